@@ -62,6 +62,7 @@ const inOrder: TrialScheduler = async (trials, runHere, onOutcome) => {
 /** The limit for a search that is derived from one of `states` states. */
 const stateLimit = (states: number): number => 4 * states + 100_000;
 
+/** `warnings` are those that the run reports, including the accepted ones. */
 type Passed = Pick<JobResult, "job" | "warnings">;
 
 /** `passed` are the results of the selected configurations that hold. There is at least one. */
@@ -234,7 +235,7 @@ class Mutator {
     const { ignoreComments, units } = subject.program;
     const { job } = this.#passed[0]!;
     const weak = markAccepted(
-      properties?.found(this.#passed.flatMap(({ warnings }) => warnings)) ?? [],
+      properties?.found(new Map(this.#passed.map((one) => [configOf(one), one.warnings]))) ?? [],
       ignoreComments,
     );
     const undecidedProperties =

@@ -12,7 +12,7 @@ export interface PropertyPart {
   readonly role: "conclusion" | "alternative";
   readonly span: Span;
   /** The expression of which it is an operand. */
-  readonly parent: Span;
+  readonly parent: Expr;
   /** The outermost call of a define that leads to it. */
   readonly call: Span | undefined;
   readonly constant: boolean;
@@ -83,7 +83,7 @@ export function partsOfProperty(formula: Expr, fixedValue: FixedValue = () => un
       const inner = `${key}${span.start}-${span.end}/`;
       const withOperand = (other: Expr) => rebuild(mapParts(expr, (part) => (part === operand ? other : part)));
       const replaced = () => withOperand({ kind: "literal", value: !isPositive, type: bool, span });
-      if (role) parts.push({ key: inner, role, span, parent: expr.span, call, constant: !isPositive, replaced });
+      if (role) parts.push({ key: inner, role, span, parent: expr, call, constant: !isPositive, replaced });
       visit(operand, expr.kind === "not" ? !isPositive : isPositive, inner, call, withOperand);
     }
   };

@@ -1,7 +1,7 @@
 /** Finds the invariants that cannot be false, and the parts of properties that are never needed. */
 import { type Diagnostic, encloses, type Span, spanKey } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
-import type { Expr } from "../../language/ir/index.ts";
+import { childrenOf, type Expr } from "../../language/ir/index.ts";
 import { invariantsThatCannotFail } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { quoted } from "./edits.ts";
@@ -19,6 +19,8 @@ interface Candidate {
   readonly property: { readonly name: string; readonly span: Span };
   readonly part: PropertyPart | undefined;
   isNeeded: boolean;
+  /** The configurations that check it. */
+  readonly configs: Set<string>;
   /** The configurations that have not decided it. */
   readonly open: Set<string>;
 }
@@ -49,10 +51,14 @@ export class WeakProperties {
             property,
             part,
             isNeeded: false,
+            configs: new Set(),
             open: new Set(),
           }));
         candidateOf().isNeeded ||= !trivial.has(property);
-        for (const part of partsOfProperty(formula, fixedValue)) candidateOf(part).open.add(config);
+        for (const part of partsOfProperty(formula, fixedValue)) {
+          candidateOf(part).configs.add(config);
+          candidateOf(part).open.add(config);
+        }
       }
     }
   }
@@ -75,11 +81,11 @@ export class WeakProperties {
     return [...new Set(this.#outermost().flatMap(({ open, property }) => (open.size > 0 ? property.name : [])))];
   }
 
-  /** Leaves out the parts that the check's own `warnings` already report. */
-  found(warnings: readonly Diagnostic[]): readonly WeakProperty[] {
-    const reported = warnings.flatMap(({ rule, span }) => (rule === "empty-implication" && span ? span : []));
-    const isReported = ({ property, part }: Candidate): boolean =>
-      part !== undefined && reported.some((span) => encloses(part.parent, span) || encloses(span, property.span));
+  /** Leaves out a part if the check has reported it in every configuration. `warnings` are by configuration. */
+  found(warnings: ReadonlyMap<string, readonly Diagnostic[]>): readonly WeakProperty[] {
+    const isReported = (one: Candidate): boolean =>
+      one.part !== undefined &&
+      [...one.configs].every((config) => warnings.get(config)!.some((warning) => isAbout(warning, one)));
     return this.#outermost()
       .filter((one) => one.open.size === 0 && !isReported(one))
       .map(warningOf);
@@ -91,6 +97,13 @@ export class WeakProperties {
     const weak = left.filter(([, { open }]) => open.size === 0).map(([key]) => key);
     return left.filter(([key]) => !weak.some((outer) => outer !== key && key.startsWith(outer))).map(([, one]) => one);
   }
+}
+
+/** A warning from inside a neighbouring part is a different finding, and accepting it must not accept this one. */
+function isAbout({ rule, span }: Diagnostic, { property, part }: Candidate): boolean {
+  if (rule !== "empty-implication" || !span || !part) return false;
+  const isOfOperand = childrenOf(part.parent).some((operand) => encloses(span, operand.span));
+  return isOfOperand || encloses(part.span, span) || encloses(span, property.span);
 }
 
 function warningOf({ property: { name, span }, part }: Candidate): WeakProperty {

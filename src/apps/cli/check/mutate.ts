@@ -46,7 +46,9 @@ export async function mutateModels(
     }
     for (const check of checks)
       if (!isJob(check)) omit(check, "it is a family; select a member with `--config` and `--set`");
-    const holding = passed.filter(({ verdict }) => verdict.findings.length === 0);
+    const holding = passed
+      .filter(({ verdict }) => verdict.findings.length === 0)
+      .map(({ job }) => ({ job, warnings: results.warningsOf(job) }));
     if (holding.length === 0) {
       for (const { job } of passed) omit(job, "it expects a violation; select a configuration that holds");
       continue;
@@ -81,7 +83,7 @@ export async function mutateModels(
 }
 
 function mutateOnAllCores(
-  passed: Results["verdicts"],
+  passed: Parameters<typeof mutate>[0],
   library: Library,
   request: CheckRequest,
   host: Host,

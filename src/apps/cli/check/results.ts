@@ -48,7 +48,7 @@ export class Results {
   /** The checks, without those that strictness makes of warnings. */
   readonly checks: Checked[] = [];
   /** With `--mutate`, the results of the configurations that are not families. */
-  readonly verdicts: Pick<JobResult, "job" | "verdict" | "warnings">[] = [];
+  readonly verdicts: Pick<JobResult, "job" | "verdict">[] = [];
   /** Errors that appeared only in a later member of a family. */
   readonly errors: Diagnostic[] = [];
   /** Why configurations have no result: a limit was reached before the search began, or the audit failed. */
@@ -105,7 +105,7 @@ export class Results {
     if (request.json) this.#json.push({ check, json: jsonOfResult(result, request, this.#context.host.command) });
     else if (isShown) printResult(shown, checks, request, this.#context, this.#traceOut !== undefined);
     this.checks.push(...own);
-    if (check && request.mutate) this.verdicts.push({ job: check, verdict: result.verdict, warnings: result.warnings });
+    if (check && request.mutate) this.verdicts.push({ job: check, verdict: result.verdict });
     this.hasDamagedFile ||= result.disk?.isDamaged === true;
     for (const { limit } of [result.verdict, ...result.unfinished]) if (isResumable(limit)) this.limits.add(limit);
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);

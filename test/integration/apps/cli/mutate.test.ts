@@ -255,6 +255,37 @@ it.each([
   expect([exit, undecidedProperties]).toEqual([kinds.length > 0 ? 15 : 0, []]);
 });
 
+describe("a warning of the check", () => {
+  const accepted = "// lockstep-ignore empty-implication: it is small\n";
+  const model = (property: string) => `model M
+    param N = 2
+    state late: Set<1..3> = {}
+    state k: 0..3 = 0
+    action go when k < N { k += 1; if k > 1 { insert k into late } }
+    terminal when True
+    check default { } expect holds
+    check small { N = 1 } expect holds\n${property}`;
+  const ofLate = "invariant P: forall i in late: i = k or k = 0";
+  const weak = (kind: string) => ({ exit: 15, weakProperties: [{ kind }] });
+
+  it.each(["", accepted])("hides no weak part of another configuration %s", async (comment) => {
+    expect(await run(model(comment + ofLate), "--strict --all")).toMatchObject(weak("alternative"));
+  });
+
+  it("hides no neighbouring part", async () => {
+    const text = model(`${accepted}invariant P: if k < 3 then (k < 2 and (late != {} => k = 1)) else late = {}`);
+    expect(await run(text, "--strict --config small")).toMatchObject(weak("conclusion"));
+  });
+
+  it.each([ofLate, "invariant P: (k = 2) => late != {}", "property P: k = 2 leadsto late != {}"])(
+    "is not repeated: %s",
+    async (property) => {
+      const text = model(accepted + property).replace("N = 2", "N = 1");
+      expect(await run(text, "--strict --all")).toMatchObject({ exit: 0, weakProperties: [] });
+    },
+  );
+});
+
 describe("lockstep-ignore", () => {
   const ofEdit = parcel.replace("action pay", "// lockstep-ignore surviving-edit: it is refunded\naction pay");
   const ofProperty = `${counter}// lockstep-ignore weak-property: for later\ninvariant P: either(1) and either(3)`;
