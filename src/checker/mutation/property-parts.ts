@@ -44,8 +44,10 @@ export function fixedValuesIn(machine: Machine): FixedValue {
       const ifEmpty = expr.quantifier === "forall";
       return fixedValue(expr.body) === ifEmpty ? ifEmpty : undefined;
     }
-    if (expr.kind === "temporal")
-      return expr.operator === "leadsto" ? negated(expr.operands[0]!) || undefined : undefined;
+    if (expr.kind === "temporal") {
+      const last = fixedValue(expr.operands.at(-1)!);
+      return expr.operator === "leadsto" ? negated(expr.operands[0]!) || last || undefined : last;
+    }
     if (expr.kind !== "logic" || expr.operator === "iff") return undefined;
     const values = expr.operands.map((operand, at) =>
       expr.operator === "implies" && at === 0 ? negated(operand) : fixedValue(operand),

@@ -1,4 +1,4 @@
-/** Finds the invariants that cannot be false, and the parts of properties that are never needed. */
+/** Finds the properties that cannot be false, and the parts that are never needed. */
 import { type Diagnostic, encloses, type Span, spanKey } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
 import { childrenOf, type Expr } from "../../language/ir/index.ts";
@@ -6,6 +6,7 @@ import { invariantsThatCannotFail } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { quoted } from "./edits.ts";
 import { fixedValuesIn, type PropertyPart, partsOfProperty } from "./property-parts.ts";
+import { temporalTautologies } from "./tautologies.ts";
 import type { Setup, Trial, TrialOutcome, TrialRunner } from "./trials.ts";
 
 export interface WeakProperty extends Diagnostic {
@@ -39,7 +40,10 @@ export class WeakProperties {
         return formula;
       })!;
       const fixedValue = fixedValuesIn(createMachine(model));
-      const trivial = new Set<object>(invariantsThatCannotFail(model, workForTypes));
+      const trivial = new Set<object>([
+        ...invariantsThatCannotFail(model, workForTypes),
+        ...temporalTautologies(model, workForTypes),
+      ]);
       for (const property of [...model.properties, ...model.behaviours.properties]) {
         const formula = formulas.get(spanKey(property.span));
         // A lemma is written for all sizes, and an axiom for all models of its theory.

@@ -8,7 +8,7 @@ export interface MutationResult {
   readonly file: string;
   /** The selected configurations that hold. An edit is noticed if one of them fails. */
   readonly configs: readonly string[];
-  /** The invariants that cannot be false, and the parts of properties that are never needed. */
+  /** The properties that cannot be false, and the parts that are never needed. */
   readonly weakProperties: readonly (MutationFinding & {
     readonly property: string;
     readonly kind: "cannot-fail" | "conclusion" | "alternative";
