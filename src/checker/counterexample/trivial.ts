@@ -26,15 +26,17 @@ export function invariantsThatCannotFail(model: Model, maxWork: number = default
   return invariants.filter(({ formula }) => trivial.includes(formula));
 }
 
-/** Whether an invariant is known to be another way to write `condition => False`, for a condition that some state has. */
-export function isDenialOf(model: Model, invariant: Expr, condition: Expr): boolean {
+/**
+ * Whether an invariant may be another way to write `condition => False`. It is not if a state is found that satisfies
+ * both, or if no state has the condition.
+ */
+export function mayBeDenialOf(model: Model, invariant: Expr, condition: Expr): boolean {
   const { type, span } = invariant;
-  const not = (operand: Expr): Expr => ({ kind: "not", operand, type, span });
-  const isValid = (formula: Expr) => trueInEveryState(model, [formula], defaultWork).length > 0;
-  return (
-    isValid({ kind: "logic", operator: "implies", operands: [condition, not(invariant)], type, span }) &&
-    !isValid(not(condition))
-  );
+  const isImpossible = (operand: Expr) =>
+    trueInEveryState(model, [{ kind: "not", operand, type, span }], defaultWork).length > 0;
+  const both: Expr = { kind: "logic", operator: "and", operands: [condition, invariant], type, span };
+  if (isImpossible(condition)) return false;
+  return isImpossible(both) || !valuesInAnyState(model, both, (values) => values.has(true)).found.has(true);
 }
 
 /**

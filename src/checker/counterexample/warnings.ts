@@ -19,7 +19,7 @@ import { dependsOnDisabledCode } from "./disabled-code.ts";
 import { mildFaultWarnings } from "./fault-warnings.ts";
 import { impossibleActions } from "./impossible-actions.ts";
 import { explainStuckRun } from "./stuck-run.ts";
-import { isDenialOf } from "./trivial.ts";
+import { mayBeDenialOf } from "./trivial.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** A part of a model that a search should exercise. It has no `warning` if the model leaves it unused on purpose. */
@@ -231,7 +231,7 @@ function conclusionParts(
       implications.some((one) => one.property === property && reported.has(spanKey(one.span))) ||
       fixed.some((condition) => seen.rulesOut(condition)) ||
       dependsOnDisabledCode(model, formula, seen) ||
-      isDenialOf(model, invariant, formula);
+      mayBeDenialOf(model, invariant, formula);
     if (isExplained) return [];
     const message = `${name} never needs its conclusion, so it holds vacuously`;
     const hint =

@@ -70,6 +70,17 @@ describe("an invariant that needs no conclusion", () => {
     `fault crash { total: 0 }  ${ofLate}`,
   ])("is not reported: %s", async (text) => expect(await warningsIn(model(text))).toEqual([]));
 
+  it.each([2, 6, 20])("is not reported if it denies its premise, with %i ids", async (count) => {
+    const text = `model M
+      param free: Set<1..${count}> = {}
+      state paid: Set<1..${count}> = {}
+      state shipped: Set<1..${count}> = {}
+      action pay { insert 1 into paid }
+      action ship { shipped := paid }
+      invariant P: forall i in shipped minus paid: i in free`;
+    expect(await warningsIn(text)).toEqual([]);
+  });
+
   it("is reported beside disabled code that it does not depend on", async () => {
     expect(await warningsIn(model("state y: Bool = False  action mark when Off { y := True }", ofLate))).toHaveLength(
       1,
