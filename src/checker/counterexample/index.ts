@@ -48,7 +48,7 @@ export { oneLine } from "./text/expressions.ts";
 export { actionText, actor, arrow, messageText } from "./text/label.ts";
 export { literalFormatter, valueFormatter } from "./text/show.ts";
 export { type MessageData, markLate, Traffic } from "./traffic.ts";
-export { couldFail, invariantsThatCannotFail } from "./trivial.ts";
+export { couldFail, invariantsThatCannotFail, mayBeDenialOf } from "./trivial.ts";
 export {
   countsRepresentatives,
   type Finding,

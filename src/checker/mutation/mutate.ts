@@ -112,9 +112,14 @@ class Mutator {
       const selected = this.#passed.map((one) => ({ config: configOf(one) }));
       const setups = this.#usable(await this.#checkOriginal(selected));
       for (const setup of setups) await this.#round(`parts of properties in ${setup.config}`, weak.trialsIn(setup));
+      // The parts come before the edits, because only they can fail the run.
+      const retriesParts = this.#otherSetups().some((setup) => !setup.set && weak.retriesIn(setup).length > 0);
+      const others = retriesParts ? await this.#checkOthers(setups) : undefined;
+      for (const setup of others ?? [])
+        await this.#round(`parts of properties in ${setup.config}`, weak.retriesIn(setup));
       for (const setup of setups) await this.#tryEdits(setup);
       retriesFrom = watch.seconds;
-      await this.#retry(Math.max(0, ...setups.map(({ counts }) => counts!.states)));
+      await this.#retry(others ?? (await this.#checkOthers(setups)));
     } catch (error) {
       if (!(error instanceof Cancelled)) throw error;
       limit = error.limit;
@@ -190,12 +195,17 @@ class Mutator {
     );
   }
 
-  /** `states` is the size of the largest selected configuration. */
-  async #retry(states: number): Promise<void> {
+  /** Returns the setups for retries. */
+  async #checkOthers(selected: readonly Setup[]): Promise<readonly Setup[]> {
+    const states = Math.max(0, ...selected.map(({ counts }) => counts!.states));
     const { maxStates = stateLimit(states) } = this.#runner.options;
     const checked = await this.#checkOriginal(this.#otherSetups().map((setup) => ({ ...setup, maxStates })));
     this.#retries = checked.filter(({ outcome }) => outcome.kind !== "invalid");
-    for (const setup of this.#usable(checked)) {
+    return this.#usable(checked);
+  }
+
+  async #retry(setups: readonly Setup[]): Promise<void> {
+    for (const setup of setups) {
       const record = (mutant: Progress, outcome: TrialOutcome): void => {
         // A model error at a size that nobody chose is usually a capacity that has not grown with it.
         if (outcome.kind === "fails" && !(setup.set && outcome.objection.kind === "error"))

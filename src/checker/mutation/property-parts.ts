@@ -18,6 +18,8 @@ export interface PropertyPart {
   readonly constant: boolean;
   /** Returns the whole formula with the constant in its place. */
   replaced(): Expr;
+  /** Returns the formula without other conjuncts and enclosing temporal operators. `value` replaces the part. */
+  isolated(value?: boolean): Expr;
 }
 
 /** Returns the value of a condition if the parameters decide it. */
@@ -59,33 +61,36 @@ export function fixedValuesIn(machine: Machine): FixedValue {
 }
 
 /** Far from the ids of a lowering, which count up, and from those of coverage marks, which count down. */
-const firstCopyId = 2 ** 40;
+let nextCopyId = 2 ** 40;
+
+/** Returns the formula with `expr` in the place of the current expression. */
+type Rebuild = (expr: Expr, isolates: boolean) => Expr;
 
 /** With `fixedValue`, the parts that parameters disable are left out. */
 export function partsOfProperty(formula: Expr, fixedValue: FixedValue = () => undefined): readonly PropertyPart[] {
   const parts: PropertyPart[] = [];
-  const visit = (
-    expr: Expr,
-    isPositive: boolean,
-    key: string,
-    call: Span | undefined,
-    rebuild: (expr: Expr) => Expr,
-  ): void => {
+  const visit = (expr: Expr, isPositive: boolean, key: string, call: Span | undefined, rebuild: Rebuild): void => {
     if (fixedValue(expr) !== undefined) return;
     if (expr.kind === "apply") {
       const { define } = expr;
       if (!isWrittenIn(define.span, define.body)) return;
-      const withBody = (body: Expr) => rebuild({ ...expr, define: { ...define, id: firstCopyId + define.id, body } });
+      const withBody: Rebuild = (body, isolates) =>
+        rebuild({ ...expr, define: { ...define, id: nextCopyId++, body } }, isolates);
       visit(define.body, isPositive, key, call ?? expr.span, withBody);
       return;
     }
+    const isContext =
+      expr.kind === "temporal" || (expr.kind === "logic" && expr.operator === (isPositive ? "and" : "or"));
     for (const [operand, role] of operandsOf(expr, isPositive, fixedValue)) {
       if (!isWrittenIn(expr.span, operand) || fixedValue(operand) !== undefined) continue;
       const { span } = operand;
       const inner = `${key}${span.start}-${span.end}/`;
-      const withOperand = (other: Expr) => rebuild(mapParts(expr, (part) => (part === operand ? other : part)));
-      const replaced = () => withOperand({ kind: "literal", value: !isPositive, type: bool, span });
-      if (role) parts.push({ key: inner, role, span, parent: expr, call, constant: !isPositive, replaced });
+      const withOperand: Rebuild = (other, isolates) =>
+        rebuild(isolates && isContext ? other : mapParts(expr, (part) => (part === operand ? other : part)), isolates);
+      const literal = (value: boolean): Expr => ({ kind: "literal", value, type: bool, span });
+      const replaced = () => withOperand(literal(!isPositive), false);
+      const isolated = (value?: boolean) => withOperand(value === undefined ? operand : literal(value), true);
+      if (role) parts.push({ key: inner, role, span, parent: expr, call, constant: !isPositive, replaced, isolated });
       visit(operand, expr.kind === "not" ? !isPositive : isPositive, inner, call, withOperand);
     }
   };

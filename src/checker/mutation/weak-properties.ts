@@ -1,8 +1,8 @@
 /** Finds the properties that cannot be false, and the parts that are never needed. */
 import { type Diagnostic, encloses, type Span, spanKey } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
-import { childrenOf, type Expr } from "../../language/ir/index.ts";
-import { invariantsThatCannotFail } from "../counterexample/index.ts";
+import { allCodeIn, bool, childrenOf, type Expr, type Model } from "../../language/ir/index.ts";
+import { invariantsThatCannotFail, mayBeDenialOf } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { quoted } from "./edits.ts";
 import { fixedValuesIn, type PropertyPart, partsOfProperty } from "./property-parts.ts";
@@ -20,10 +20,15 @@ interface Candidate {
   readonly property: { readonly name: string; readonly span: Span };
   readonly part: PropertyPart | undefined;
   isNeeded: boolean;
-  /** The configurations that check it. */
-  readonly configs: Set<string>;
+  /** The configurations that check it, each with its own lowering. */
+  readonly configs: Map<string, LoweredPart>;
   /** The configurations that have not decided it. */
   readonly open: Set<string>;
+}
+
+interface LoweredPart {
+  readonly model: Model;
+  readonly part: PropertyPart;
 }
 
 const workForTypes = 300_000;
@@ -55,29 +60,30 @@ export class WeakProperties {
             property,
             part,
             isNeeded: false,
-            configs: new Set(),
+            configs: new Map(),
             open: new Set(),
           }));
         candidateOf().isNeeded ||= !trivial.has(property);
         for (const part of partsOfProperty(formula, fixedValue)) {
-          candidateOf(part).configs.add(config);
+          candidateOf(part).configs.set(config, { model, part });
           candidateOf(part).open.add(config);
         }
       }
     }
   }
 
-  /** The trials that are still needed in a configuration, each with the function that takes its outcome. */
-  trialsIn(setup: Setup): readonly (readonly [Trial, (outcome: TrialOutcome) => void])[] {
+  /** The trials that are still needed in a selected configuration. */
+  trialsIn(setup: Setup): readonly PartTrial[] {
     return this.#outermost()
       .filter(({ open }) => open.has(setup.config))
-      .map((candidate) => [
-        { setup, part: { property: spanKey(candidate.property.span), key: candidate.part!.key } },
-        ({ kind }) => {
-          if (kind === "fails") candidate.isNeeded = true;
-          if (kind === "passes") candidate.open.delete(setup.config);
-        },
-      ]);
+      .map((one) => trialOf(one, setup));
+  }
+
+  /** The trials in another configuration, which may need a part that the selected ones do not. */
+  retriesIn(setup: Setup): readonly PartTrial[] {
+    return [...this.#candidates.values()]
+      .filter(({ part, isNeeded, open }) => part && !isNeeded && open.size === 0)
+      .map((one) => trialOf(one, setup));
   }
 
   /** The names of the properties that have an undecided part. */
@@ -85,13 +91,13 @@ export class WeakProperties {
     return [...new Set(this.#outermost().flatMap(({ open, property }) => (open.size > 0 ? property.name : [])))];
   }
 
-  /** Leaves out a part if the check has reported it in every configuration. `warnings` are by configuration. */
+  /** Leaves out denials, and the parts that the check has reported in every configuration. `warnings` are by configuration. */
   found(warnings: ReadonlyMap<string, readonly Diagnostic[]>): readonly WeakProperty[] {
     const isReported = (one: Candidate): boolean =>
       one.part !== undefined &&
-      [...one.configs].every((config) => warnings.get(config)!.some((warning) => isAbout(warning, one)));
+      [...one.configs.keys()].every((config) => warnings.get(config)!.some((warning) => isAbout(warning, one)));
     return this.#outermost()
-      .filter((one) => one.open.size === 0 && !isReported(one))
+      .filter((one) => one.open.size === 0 && !isReported(one) && ![...one.configs.values()].some(mayBeDenial))
       .map(warningOf);
   }
 
@@ -101,6 +107,28 @@ export class WeakProperties {
     const weak = left.filter(([, { open }]) => open.size === 0).map(([key]) => key);
     return left.filter(([key]) => !weak.some((outer) => outer !== key && key.startsWith(outer))).map(([, one]) => one);
   }
+}
+
+/** A trial, with the function that takes its outcome. */
+type PartTrial = readonly [Trial, (outcome: TrialOutcome) => void];
+
+const trialOf = (candidate: Candidate, setup: Setup): PartTrial => [
+  { setup, part: { property: spanKey(candidate.property.span), key: candidate.part!.key } },
+  ({ kind }) => {
+    if (kind === "fails") candidate.isNeeded = true;
+    if (kind === "passes") candidate.open.delete(setup.config);
+  },
+];
+
+/** Whether a conclusion may be false wherever it matters. The claim is then that it never matters, as in `bad => False`. */
+function mayBeDenial({ model, part }: LoweredPart): boolean {
+  const { role, constant, span } = part;
+  const formula = part.isolated();
+  if (role !== "conclusion" || allCodeIn(formula).some(({ kind }) => kind === "temporal" || kind === "taken"))
+    return false;
+  const node = { type: bool, span };
+  const operands: Expr[] = [{ ...node, kind: "not", operand: part.isolated(constant) }, part.isolated(!constant)];
+  return mayBeDenialOf(model, formula, { ...node, kind: "logic", operator: "and", operands });
 }
 
 /** A warning from inside a neighbouring part is a different finding, and accepting it must not accept this one. */

@@ -260,6 +260,31 @@ it.each([
   expect([exit, undecidedProperties]).toEqual([kinds.length > 0 ? 15 : 0, []]);
 });
 
+const clash = "forall i in inside: forall j in inside minus {i}: i mod Locks != j mod Locks";
+
+it.each([
+  `invariant P: ${clash}`,
+  `invariant P: 3 notin inside and ${clash}`,
+  `property P: always (${clash})`,
+  `define apart = ${clash}\ninvariant P: apart`,
+])("calls no denial weak: %s", async (property) => {
+  const text = `model M
+    param Locks = 1
+    state inside: Set<1..3> = {}
+    action enter(i in 1..2) { inside := {i} }\n${property}`;
+  expect(await run(text, "--strict")).toMatchObject({ exit: 0, weakProperties: [] });
+  expect((await run(text, "--strict --set Locks=2")).exit).toBe(15);
+});
+
+it("calls no part weak that another configuration needs", async () => {
+  const text = `${counter}action jump when Big { x := 3 }
+    invariant P: x = y or x = 3
+    invariant Q: y < 3 or x = 0
+    check default { } expect holds
+    check big { Big = True } expect holds`;
+  expect((await run(text)).weakProperties).toMatchObject([{ property: "Q" }]);
+});
+
 describe("a warning of the check", () => {
   const accepted = "// lockstep-ignore empty-implication: it is small\n";
   const model = (property: string) => `model M
