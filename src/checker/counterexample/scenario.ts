@@ -6,7 +6,7 @@
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
 import { type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
-import type { Machine, State, Step, Value } from "../interpreter/index.ts";
+import { isEvaluatorLimit, type Machine, type State, type Step, type Value } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
@@ -18,11 +18,15 @@ export interface RunResult {
   readonly run: Run;
   /** Why the scenario fails. Absent if it passes. */
   readonly failure?: Diagnostic;
+  /** Set if it fails only at a limit of the evaluator, or on the number of candidate states. */
+  readonly isAtLimit?: boolean;
   /** The warnings about a scenario that passes. */
   readonly warnings?: readonly Diagnostic[];
   /** One trace that follows the scenario to its end, or to a state in which it fails. */
   readonly trace?: Trace;
 }
+
+type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit">;
 
 /** A scenario with more candidate states than this is rejected as too vague. */
 const maxCandidates = 20_000;
@@ -35,15 +39,20 @@ export function runScenario(machine: Machine, run: Run): RunResult {
     for (let last = arrivals.get(state); last; last = arrivals.get(last.from)) path.unshift(last);
     return { model: machine.model, initial: path[0]?.from ?? state, steps: path.map(({ step }) => step) };
   };
-  const fail = (diagnostic: Omit<Diagnostic, "rule">, state?: State): RunResult => ({
+  const fail = ({ isAtLimit, ...diagnostic }: Problem, state?: State): RunResult => ({
     run,
     trace: traceTo(state),
     failure: { rule: "scenario", ...diagnostic },
+    ...(isAtLimit && { isAtLimit }),
   });
   const initial = machine.initialStates();
   const error = initial.failures[0];
   if (error)
-    return fail({ span: error.span, message: `run ${run.name}: model error in the initial state: ${error.message}` });
+    return fail({
+      span: error.span,
+      message: `run ${run.name}: model error in the initial state: ${error.message}`,
+      isAtLimit: isEvaluatorLimit(error),
+    });
   let candidates = distinct(machine, initial.states);
   /** The candidates before duplicates are merged. Equal states may differ in what `old` reads. */
   let reached = candidates;
@@ -68,7 +77,14 @@ export function runScenario(machine: Machine, run: Run): RunResult {
       const isNamed = step.kind === "disabled" ? matchesSoFar : matches;
       const failed = expansion.failures.find((item) => isNamed(machine, step.target, item.label, state));
       if (failed)
-        return fail({ span: step.span, message: `run ${run.name}: this step fails: ${failed.failure.message}` }, state);
+        return fail(
+          {
+            span: step.span,
+            message: `run ${run.name}: this step fails: ${failed.failure.message}`,
+            isAtLimit: isEvaluatorLimit(failed.failure),
+          },
+          state,
+        );
       if (step.kind === "disabled" && found.length > 0) {
         return fail(
           {
@@ -92,6 +108,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
         span: step.span,
         message: `run ${run.name}: more than ${maxCandidates} states are possible after this step`,
         hint: "specify the members, parameters and picks of the steps",
+        isAtLimit: true,
       });
     }
   }
@@ -111,14 +128,18 @@ function argumentError(
   run: Run,
   { self, arguments: given, picks, envelope }: RunTarget,
   state: State,
-): Omit<Diagnostic, "rule"> | undefined {
+): Problem | undefined {
   const named = [...picks, ...(envelope?.fields ?? [])].map(({ value }) => value);
   const failing = [self, ...given, ...named, envelope?.from, envelope?.to].find(
     (part) => part && machine.value(part, state) === undefined,
   );
   const result = failing && machine.evaluate(failing, state);
   if (!failing || !result || !("failure" in result)) return undefined;
-  return { span: failing.span, message: `run ${run.name}: this value cannot be evaluated: ${result.failure.message}` };
+  return {
+    span: failing.span,
+    message: `run ${run.name}: this value cannot be evaluated: ${result.failure.message}`,
+    isAtLimit: isEvaluatorLimit(result.failure),
+  };
 }
 
 /** The integers that a line gives for the parameters of its action. Their ranges then need not be enumerated. */
@@ -146,13 +167,14 @@ function checkExpect(
   state: State,
   old: State | undefined,
   candidates: number,
-): Omit<Diagnostic, "rule"> | undefined {
+): Problem | undefined {
   const { condition } = step;
   const result = machine.evaluate(condition, state, old);
   if ("failure" in result)
     return {
       span: step.span,
       message: `run ${run.name}: this expectation cannot be evaluated: ${result.failure.message}`,
+      isAtLimit: isEvaluatorLimit(result.failure),
     };
   if (result.value) return undefined;
   const reason = explain(machine, condition, state, old);
@@ -166,12 +188,7 @@ function checkExpect(
 }
 
 /** Builds the diagnostic for a step that is not enabled: why not, and which steps are. */
-function disabledStepError(
-  machine: Machine,
-  run: Run,
-  target: RunTarget,
-  candidates: readonly State[],
-): Omit<Diagnostic, "rule"> {
+function disabledStepError(machine: Machine, run: Run, target: RunTarget, candidates: readonly State[]): Problem {
   const show = valueFormatter(machine);
   const enabled = new Set<string>();
   for (const state of candidates) {

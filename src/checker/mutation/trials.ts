@@ -134,9 +134,10 @@ export class TrialRunner {
     });
     if (!job) return { kind: "invalid" };
     const machine = watch.cancellable(() => createMachine(job.model));
-    const failed =
-      job.withRuns && watch.cancellable(() => job.model.runs.find((run) => runScenario(machine, run).failure));
-    if (failed) return { kind: "fails", objection: { kind: "scenario", name: failed.name } };
+    const runs = job.withRuns ? watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))) : [];
+    const failed = runs.find(({ failure, isAtLimit }) => failure && !isAtLimit);
+    if (failed) return { kind: "fails", objection: { kind: "scenario", name: failed.run.name } };
+    if (runs.some(({ isAtLimit }) => isAtLimit)) return { kind: "undecided", limit: "evaluation" };
     const { engine = "compiled", exact = false, seed, workers, maxMemory } = this.options;
     const { maxStates, symmetry = this.options.symmetry, reduce = this.options.reduce } = setup;
     const request = { ...defaultRequest, engine, exact, seed, workers, maxMemory, maxStates, symmetry, reduce };

@@ -338,14 +338,17 @@ describe("lockstep-ignore", () => {
 });
 
 describe("limits", () => {
-  it("of the evaluator notice nothing", async () => {
-    const { edit } = await run(`model M
+  it.each(["invariant Positive: depth(n) > 0", "run positive { set; expect depth(n) > 0 }"])(
+    "of the evaluator notice nothing: %s",
+    async (claim) => {
+      const { edit } = await run(`model M
       state n: 0..5000 = 1
       define depth(k: Int): Int = if k = 0 then 0 else 1 + depth(k - 1)
       action set(k in {2, 5000}) when k != 5000 { n := k }
-      invariant Positive: depth(n) > 0`);
-    expect(edit("set without `k != 5000`")).toMatchObject({ verdict: "undecided", limit: "evaluation" });
-  });
+      ${claim}`);
+      expect(edit("set without `k != 5000`")).toMatchObject({ verdict: "undecided", limit: "evaluation" });
+    },
+  );
 
   it.each(["interpreter", "compiled"])("leave a mutant undecided in the %s engine", async (engine) => {
     const text =
