@@ -269,7 +269,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
     signal?.throwIfAborted();
     const own = warnings.add([...warningsOfSingleRun(result), ...(mutation ? warningsOfMutation(mutation) : [])]);
     const checks = [...ofSearch, ...(mutation ? checksOfMutation(mutation, requested) : [])];
-    if (allHold(ofSearch)) rejectWarnings(caller, checks, warnings.all, requested.strict);
+    if (allHold(checks)) rejectWarnings(caller, checks, warnings.all, requested.strict);
     return {
       ...resultData({ ...result, warnings: own }, checks, requested, mutation && mutationData(mutation)),
       ...acceptedProperty(warnings),

@@ -195,7 +195,7 @@ describe("the report", () => {
     (await runLine(`m.spec --mutate --engine interpreter${flags}`, { "m.spec": text })).output;
 
   it("lists one edit of a place, unless it is verbose", async () => {
-    const text = "model M\nstate x: 0..2 = 0\naction go { if x = 0 { x := 1 } else { x := 2 } }";
+    const text = "model M\nstate x: 0..2 in 0..2\naction go { if x = 0 { x := 1 } else { x := 2 } }";
     const edits = /go with `x = 0` \w+ true/g;
     expect((await reportOf(text)).match(edits)).toEqual(["go with `x = 0` always true"]);
     expect((await reportOf(text, " --verbose")).match(edits)).toHaveLength(2);
@@ -430,15 +430,17 @@ it("is in the library", { tags: "slow" }, async () => {
   await expect(check(model, { mutate: true, simulate: true })).rejects.toThrow("cannot be combined");
 });
 
-it("shows a time limit in the library as on the command line", { tags: "slow" }, async () => {
+it("shows a time limit in the verdict of the library", { tags: "slow" }, async () => {
   const text = `model M
     state x: 0..999999999 = 0
     action up when x != 2 { x := (x + 1) mod 999999999 }
     state y: 0..1 = 0
     invariant Typed: y <= 1
     terminal when True`;
-  const options = { mutate: true, maxTime: 2, maxStates: 1e9, workers: 1 };
-  expect(await check({ file: "m.spec", text }, options)).toMatchObject({ verdict: "inconclusive", limit: "time" });
-  await expect(check({ file: "m.spec", text }, { ...options, strict: true })).rejects.toThrow("Typed cannot be false");
-  expect(await run(text, "--strict --max-time 2 --max-states 1000000000")).toMatchObject({ exit: 15, limit: "time" });
+  const options = { mutate: true, strict: true, maxTime: 2, maxStates: 1e9, workers: 1 };
+  expect(await check({ file: "m.spec", text }, options)).toMatchObject({
+    verdict: "inconclusive",
+    limit: "time",
+    warnings: [{ rule: "weak-property" }],
+  });
 });
