@@ -166,11 +166,11 @@ export function editsOf(unit: Unit, theories: readonly Unit[]): readonly Edit[] 
   return [...unit.declarations, ...imported].flatMap((declaration) => inDeclaration(declaration));
 }
 
-/** Whether a crash fault is declared, other than for other types of process. */
+/** Whether a crash or restart fault is declared, other than for other types of process. */
 function mayCrash(process: string | undefined, { declarations }: Unit): boolean {
   const processes = declarations.filter((one) => one.kind === "process");
   return declarations.some((one) => {
-    if (one.kind !== "fault" || one.fault.text !== "crash") return false;
+    if (one.kind !== "fault" || !["crash", "restart"].includes(one.fault.text)) return false;
     const names = namesIn(
       one.settings?.filter(({ target }) => target.kind === "path" && target.names[0]?.text === "of"),
     );

@@ -126,6 +126,27 @@ describe("edits", () => {
     expect(edits.filter(({ verdict }) => verdict === "invalid")).toEqual([]);
   });
 
+  it.each([
+    ["fault restart { total: 1 }", ["noticed"]],
+    ["fault restart { of: P, total: 1 }", ["noticed"]],
+    ["fault restart { of: Q, total: 1 }", []],
+    ["", []],
+  ])("drop `durable` only where a fault loses state: %j", async (fault, verdicts) => {
+    const { edits } = await run(`model Disk
+      process P as p {
+        durable saved: Bool = False
+        action save { saved := True }
+      }
+      process Q as q {
+        volatile busy: Bool = False
+        action work { busy := True }
+      }
+      ${fault}
+      step invariant Kept: old(p.saved) => p.saved
+      terminal when True`);
+    expect(edits.filter(({ kind }) => kind === "durable").map(({ verdict }) => verdict)).toEqual(verdicts);
+  });
+
   it("are noticed by scenarios", async () => {
     const { edit } = await run(`${parcel}run late { cancel; expect disabled pay }`);
     expect(edit(latePayment)).toMatchObject({ verdict: "noticed", noticedBy: { kind: "scenario", name: "late" } });
