@@ -76,9 +76,31 @@ export function definesUsedBy(code: readonly Node[], units: readonly Unit[]): Re
 
 export const codeIn = (part: unknown): readonly Node[] => nodesIn(part) as readonly Node[];
 
+function mentions(node: Node, name: string): boolean {
+  if ("message" in node && "fields" in node.message)
+    return node.message.fields.some((field) => !field.value && field.name.text === name);
+  if (node.kind === "field") return "object" in node && node.field.text === name;
+  return node.kind === "name" && node.name === name;
+}
+
+/** The variables that only limit the search: bounds or constraints read them, and otherwise only their own assignments. */
+function boundCountersIn(unit: Unit): ReadonlySet<Declaration> {
+  const members = membersOf(unit);
+  const code = codeIn(members);
+  const bounds = codeIn(members.map((one) => (one.kind === "constraint" ? one : "bound" in one && one.bound)));
+  const variableOf = (place: Expression): Expression => (place.kind === "index" ? variableOf(place.object) : place);
+  const isCounter = (name: string): boolean => {
+    if (!bounds.some((node) => mentions(node, name))) return false;
+    const updates = codeIn(code.filter((node) => node.kind === "assign" && mentions(variableOf(node.place), name)));
+    return code.every((node) => !mentions(node, name) || bounds.includes(node) || updates.includes(node));
+  };
+  return new Set(members.filter((one) => one.kind === "field" && isCounter(one.name.text)));
+}
+
 /** Returns the parts of a model's rules that only observe it: bounds, and statements with no other effect. */
 export function observersIn(unit: Unit): ReadonlySet<object> {
   const found = new Set<object>();
+  const counters = boundCountersIn(unit);
   for (const scope of unit.declarations) {
     const own = scope.kind === "process" ? scope.body : [scope];
     const visible = [...own, ...unit.declarations, ...membersOf(unit)];
@@ -93,7 +115,7 @@ export function observersIn(unit: Unit): ReadonlySet<object> {
     const observes = (node: Node): boolean => {
       const target =
         "place" in node ? declarationOf(node.place) : "call" in node ? declarationOf(node.call) : undefined;
-      if (target?.kind === "field") return target.storage === "ghost";
+      if (target?.kind === "field") return target.storage === "ghost" || counters.has(target);
       if (target?.kind === "procedure") return target.body.statements.every(observes);
       if (node.kind === "for") return node.body.statements.every(observes);
       if ("elseIf" in node) return [...node.then.statements, ...(node.otherwise?.statements ?? [])].every(observes);
@@ -111,6 +133,7 @@ export function observersIn(unit: Unit): ReadonlySet<object> {
 export function editsOf(unit: Unit, theories: readonly Unit[]): readonly Edit[] {
   const units = [unit, ...theories];
   const observed = new Set([...observersIn(unit)].flatMap(codeIn));
+  const counters = boundCountersIn(unit);
   const activeIn = (part: unknown): readonly Node[] => codeIn(part).filter((node) => !observed.has(node));
   const used = definesUsedBy(activeIn(membersOf(unit).filter(isRule)), units);
   const parameters = units.flatMap(membersOf).flatMap((one) => (one.kind === "param" ? one.name.text : []));
@@ -144,7 +167,7 @@ export function editsOf(unit: Unit, theories: readonly Unit[]): readonly Edit[] 
         if (!used.has(declaration)) return [];
         return of(declaration.name.text, inCode(declaration.value)).map((edit) => ({ ...edit, define: declaration }));
       case "field": {
-        if (declaration.storage !== "durable" || !mayCrash(process, unit)) return [];
+        if (declaration.storage !== "durable" || counters.has(declaration) || !mayCrash(process, unit)) return [];
         const replacement = { ...declaration, storage: "volatile" };
         return of(declaration.name.text, [
           { kind: "durable", span: declaration.span, text: "is volatile", node: declaration, replacement },

@@ -147,6 +147,33 @@ describe("edits", () => {
     expect(edits.filter(({ kind }) => kind === "durable").map(({ verdict }) => verdict)).toEqual(verdicts);
   });
 
+  it.each([
+    ["bound tries < 2", "", "", false],
+    ["", "", "constraint p.tries < 2", false],
+    ["", "", "", true],
+    ["when tries != 1 bound tries < 2", "", "", true],
+    ["bound tries < 2", "send Try { tries } to p", "", true],
+    ["bound tries < 2", "seen[tries] := True", "", true],
+    ["bound tries < 2", "", "invariant Few: p.tries < 3", true],
+  ])("skip a counter only if bounds alone read it: %j %j %j", async (clauses, statement, declaration, isEdited) => {
+    const { edits } = await run(`model Retry
+      message Try { tries: 0..3 } from P to P
+      network set
+      process P as p {
+        durable tries: 0..3 = 0
+        volatile seen: Map<0..3, Bool> = { n: False for n in 0..3 }
+        action retry ${clauses} {
+          tries := min(tries + 1, 3)
+          ${statement}
+        }
+      }
+      fault restart { total: 1 }
+      ${declaration}
+      terminal when True`);
+    const kinds = edits.filter(({ line }) => line === 5 || line === 8).map(({ kind }) => kind);
+    expect(kinds).toEqual(isEdited ? ["durable", "statement"] : []);
+  });
+
   it("are noticed by scenarios", async () => {
     const { edit } = await run(`${parcel}run late { cancel; expect disabled pay }`);
     expect(edit(latePayment)).toMatchObject({ verdict: "noticed", noticedBy: { kind: "scenario", name: "late" } });
