@@ -182,6 +182,7 @@ export function editsOf(unit: Unit, theories: readonly Unit[]): readonly Edit[] 
           })),
         );
       default:
+        // The other declarations state no rule.
         return [];
     }
   };
@@ -274,6 +275,7 @@ function changesOf(node: Node): readonly Change[] {
       return replaced("quorum", "a quorum of one", { kind: "binary", operator: ">", symbol: ">", left, right, span });
     }
     default:
+      // Code without an edit only makes the advice less complete.
       return "comprehension" in node ? withTrueConditions(node.comprehension.where) : [];
   }
 }

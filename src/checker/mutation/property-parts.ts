@@ -129,6 +129,7 @@ function operandsOf(expr: Expr, isPositive: boolean, fixedValue: FixedValue): re
       if (expr.operator === "leadsto") return [[expr.operands[1]!, isPositive && "conclusion"]];
       return expr.operands.map((operand, at) => [operand, expr.operator === "until" && at === 0 && "conclusion"]);
     default:
+      // Any other expression is tested only as a whole.
       return [];
   }
 }
