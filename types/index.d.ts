@@ -41,7 +41,7 @@ export interface CheckOptions extends ModelOptions {
   readonly strict?: boolean;
   /**
    * Whether to test, after a pass, if the check would have noticed a bug. The result then has `mutation`, and a warning
-   * for each weak property. It gets `maxTime` again.
+   * for each weak property. It gets `maxTime` again, and at that limit the result is inconclusive.
    */
   readonly mutate?: boolean;
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
@@ -141,7 +141,7 @@ export interface CheckResult extends WithAcceptedWarnings {
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
   readonly proofsNotRun?: readonly string[];
-  /** The invariants that no state can violate at this size, so that the pass does not test them. Absent if none is known. */
+  /** The invariants that no state can violate with these parameters, so that the pass does not test them. Absent if none is known. */
   readonly cannotFail?: readonly string[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
   readonly inferredQuorums?: readonly InferredQuorum[];
@@ -2035,16 +2035,20 @@ export interface MutationEdit extends MutationFinding {
   /** A shortest path that ends with a new step. */
   readonly path?: {
     readonly config: string;
+    /** If there are several initial states, the values that identify its own, such as `n1.active = True`. */
+    readonly initial?: readonly string[];
     readonly steps: readonly string[];
   };
   /** The limit that left it undecided, such as `states` or `time`. */
   readonly limit?: string;
 }
-/** What makes a check fail. `expectation`: an expected violation is gone. */
+/** What makes a check fail. */
 export interface MutationFailure {
-  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error" | "expectation";
+  readonly kind: "property" | "scenario" | "assertion" | "deadlock" | "error";
   /** The name of the property or scenario. */
   readonly name?: string;
+  /** The message of an error that is only an exceeded capacity, such as a full network. */
+  readonly capacity?: string;
 }
 /** A place in a model that a mutation reports. */
 export interface MutationFinding {
@@ -2059,9 +2063,9 @@ export interface MutationFinding {
 export interface MutationResult {
   readonly model: string;
   readonly file: string;
-  /** The selected configurations. An edit is noticed if one of them fails. */
+  /** The selected configurations that hold. An edit is noticed if one of them fails. */
   readonly configs: readonly string[];
-  /** The invariants that cannot be false, and the parts of properties that are never needed. */
+  /** The properties that cannot be false, and the parts that are never needed. */
   readonly weakProperties: readonly (MutationFinding & {
     readonly property: string;
     readonly kind: "cannot-fail" | "conclusion" | "alternative";
