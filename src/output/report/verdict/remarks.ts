@@ -66,7 +66,9 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
   if (owed) remarks.push(...abstractFairnessRemarks(owed, path));
   if (failure)
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
-  if (failure || image || explanation.blocked.length > 0) remarks.push(...originLines(explanation));
+  if (failure || image) remarks.push(...originLines(explanation));
+  else if (explanation.blocked.length > 0)
+    remarks.push(...originLines(explanation).map((one, at) => (at === 0 ? { ...one, label: "values" } : one)));
   if (caller) remarks.push(strong("in", caller.name, { aside: `(${lineName(caller.span, path)})`, span: caller.span }));
   if (explanation.fullNetwork) remarks.push(...fullNetworkRemarks(explanation.fullNetwork));
   if (unexplained)

@@ -158,7 +158,7 @@ test("a run provides formula values, alternative steps and watched expressions",
 
 const ends = `${counter}terminal when True\n`;
 test.each([
-  [counter, "bad", "deadlock", "hint"],
+  [counter, "bad", "deadlock", "values hint"],
   [`${ends}reachable Far: ∃ q ∈ P: q.n > 2`, "bad", "reachable Far not reached", "wanted"],
   [`${ends}step invariant Slow: ∀ q ∈ P: q.n ≤ old(q.n) + 1`, "bad", "step invariant Slow violated", "why"],
   [`${ends}property Ends: ∀ q ∈ P: eventually q.n ≠ 0`, "bad", "property Ends violated", "loop why hint"],
