@@ -65,6 +65,7 @@ it.each([
 });
 
 it("leaves a model to the full search if only a step that was put off could make an antecedent true", async () => {
-  const text = `model Test\n${race}\nstep invariant Stays: old(x + y = 2) → x = 1`;
+  // The conclusion demands a change, so stuttering does not cover the antecedent.
+  const text = `model Test\n${race}\nstep invariant Resets: old(x + y = 2) → x = 0`;
   expect(await compareSearches(modelIn(text), false)).toMatchObject({ isDecided: false });
 });
