@@ -2030,8 +2030,11 @@ export interface MutationEdit extends MutationFinding {
     readonly config: string;
     readonly set?: string;
   };
-  /** How a survivor changes the steps. `unknown`: the first states have no new step. Absent for fairness. */
-  readonly effect?: "new-step" | "fewer-steps" | "unchanged" | "unknown";
+  /**
+   * How a survivor changes the steps. `unknown`: the first states have no new step. `same-counts`: likewise, and the
+   * numbers of states and steps are the original's. Absent for fairness.
+   */
+  readonly effect?: "new-step" | "fewer-steps" | "unchanged" | "same-counts" | "unknown";
   /** A shortest path that ends with a new step. */
   readonly path?: {
     readonly config: string;
@@ -2039,7 +2042,7 @@ export interface MutationEdit extends MutationFinding {
     readonly initial?: readonly string[];
     readonly steps: readonly string[];
   };
-  /** The limit that left it undecided, such as `states` or `time`. */
+  /** The limit that left it or its retry undecided, such as `states`, `time`, or the model's own `capacity`. */
   readonly limit?: string;
 }
 /** What makes a check fail. */
@@ -2070,7 +2073,7 @@ export interface MutationResult {
     readonly property: string;
     readonly kind: "cannot-fail" | "conclusion" | "alternative";
   })[];
-  /** The properties for which a limit left that open. */
+  /** The properties for which that is undecided. */
   readonly undecidedProperties: readonly string[];
   readonly edits: readonly MutationEdit[];
   /** The other configurations or larger sizes, with the verdict of the unedited model. Survivors are retried where it holds. */

@@ -1,9 +1,11 @@
 /** Tells whether a formula may depend on code that a configuration switches off, and be vacuous only for that reason. */
+import { spanText, wordsOfText } from "../../base/source/index.ts";
 import {
   type Action,
   allCodeIn,
+  type CodeHolder,
   type Expr,
-  isFixed,
+  isExpr,
   type Message,
   type Model,
   readsState,
@@ -12,27 +14,41 @@ import {
 
 type Code = ReturnType<typeof allCodeIn>[number];
 
-/** What is known about the parameters of a configuration. */
-interface Switches {
-  rulesOut(condition: Expr): boolean;
-  isUnusedOnPurpose(action: Action): boolean;
-}
+/** Lowering replaces a parameter with its value, so only the text shows it. A constant definition counts as one. */
+export const mentionsParameter = (model: Model, holder: CodeHolder): boolean =>
+  allCodeIn(holder).some(
+    (code) =>
+      isExpr(code) && !readsState(code) && wordsOfText(spanText(code.span)).some((word) => model.namesValue?.(word)),
+  );
 
-/** Follows the variables and messages that `formula` reads to the actions that write them, and on to what those read. */
-export function dependsOnDisabledCode(model: Model, formula: Expr, switches: Switches): boolean {
+/**
+ * Follows the variables and messages that `formula` reads to the code that writes them, and on to what that reads. Any
+ * parameter there may be a switch, unless it is in a bound.
+ */
+export function mayDependOnDisabledCode(
+  model: Model,
+  formula: Expr,
+  isUnusedOnPurpose: (action: Action) => boolean,
+): boolean {
   if (!readsState(formula)) return false;
   // The model has no code for such a fault.
   if (model.hasDisabledFault) return true;
   const read = new Set(allCodeIn(formula).flatMap(readsOf));
   const remaining = new Map(model.actions.map((action) => [action, allCodeIn(action)]));
-  for (const part of read)
+  for (const part of read) {
+    if ("initial" in part) {
+      if (mentionsParameter(model, part.initial.value)) return true;
+      for (const other of allCodeIn(part.initial.value).flatMap(readsOf)) read.add(other);
+    }
     for (const [action, code] of remaining) {
       if (!code.some((one) => writes(one, part))) continue;
-      if (switches.isUnusedOnPurpose(action) || code.some((one) => hasDisabledPart(one, switches))) return true;
+      const { parameters, guard, rounds, body } = action;
+      if (isUnusedOnPurpose(action) || mentionsParameter(model, [parameters, guard, rounds, body])) return true;
       remaining.delete(action);
       for (const other of code.flatMap(readsOf)) read.add(other);
       if (action.receives) read.add(action.receives.message);
     }
+  }
   return false;
 }
 
@@ -43,13 +59,3 @@ function readsOf(code: Code): readonly (Variable | Message)[] {
 
 const writes = (code: Code, part: Variable | Message): boolean =>
   (code.kind === "assign" && code.place.root.variable === part) || (code.kind === "send" && code.message === part);
-
-function hasDisabledPart(code: Code, switches: Switches): boolean {
-  if (code.kind === "match") return isFixed(code.subject);
-  if (code.kind === "logic")
-    return code.operands.some((part) => (code.operator === "and" ? switches.rulesOut(part) : isFixed(part)));
-  if (code.kind === "require") return switches.rulesOut(code.condition);
-  if (code.kind !== "if") return false;
-  const hasElse = "kind" in code.otherwise || code.otherwise.length > 0;
-  return hasElse ? isFixed(code.condition) : switches.rulesOut(code.condition);
-}

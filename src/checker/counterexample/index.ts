@@ -18,6 +18,7 @@ export { eventsOf } from "./client-events.ts";
 export { forgeryText } from "./counted-forgeries.ts";
 export { type Coverage, CoverageCounter, type CoveredPoint, coverageOf, type Gap } from "./coverage.ts";
 export { recordMarks } from "./coverage-marks.ts";
+export { mentionsParameter } from "./disabled-code.ts";
 export { executedOn } from "./executed.ts";
 export { culprits, explain } from "./explain.ts";
 export { type Explanation, explainFinding, formulaText } from "./explanation.ts";
@@ -48,7 +49,7 @@ export { oneLine } from "./text/expressions.ts";
 export { actionText, actor, arrow, messageText } from "./text/label.ts";
 export { literalFormatter, valueFormatter } from "./text/show.ts";
 export { type MessageData, markLate, Traffic } from "./traffic.ts";
-export { couldFail, invariantsThatCannotFail, mayBeDenialOf } from "./trivial.ts";
+export { couldFail, dependsOnRules, invariantsThatCannotFail, isDenialOf } from "./trivial.ts";
 export {
   countsRepresentatives,
   type Finding,

@@ -6,7 +6,14 @@
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
 import { type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
-import { isEvaluatorLimit, type Machine, type State, type Step, type Value } from "../interpreter/index.ts";
+import {
+  exceedsCapacity,
+  isEvaluatorLimit,
+  type Machine,
+  type State,
+  type Step,
+  type Value,
+} from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
@@ -20,13 +27,15 @@ export interface RunResult {
   readonly failure?: Diagnostic;
   /** Set if it fails only at a limit of the evaluator, or on the number of candidate states. */
   readonly isAtLimit?: boolean;
+  /** Set if a step fails because a network or a collection is full. */
+  readonly isAtCapacity?: boolean;
   /** The warnings about a scenario that passes. */
   readonly warnings?: readonly Diagnostic[];
   /** One trace that follows the scenario to its end, or to a state in which it fails. */
   readonly trace?: Trace;
 }
 
-type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit">;
+type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit" | "isAtCapacity">;
 
 /** A scenario with more candidate states than this is rejected as too vague. */
 const maxCandidates = 20_000;
@@ -39,11 +48,12 @@ export function runScenario(machine: Machine, run: Run): RunResult {
     for (let last = arrivals.get(state); last; last = arrivals.get(last.from)) path.unshift(last);
     return { model: machine.model, initial: path[0]?.from ?? state, steps: path.map(({ step }) => step) };
   };
-  const fail = ({ isAtLimit, ...diagnostic }: Problem, state?: State): RunResult => ({
+  const fail = ({ isAtLimit, isAtCapacity, ...diagnostic }: Problem, state?: State): RunResult => ({
     run,
     trace: traceTo(state),
     failure: { rule: "scenario", ...diagnostic },
     ...(isAtLimit && { isAtLimit }),
+    ...(isAtCapacity && { isAtCapacity }),
   });
   const initial = machine.initialStates();
   const error = initial.failures[0];
@@ -82,6 +92,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
             span: step.span,
             message: `run ${run.name}: this step fails: ${failed.failure.message}`,
             isAtLimit: isEvaluatorLimit(failed.failure),
+            isAtCapacity: exceedsCapacity(failed.failure),
           },
           state,
         );

@@ -4,19 +4,31 @@
  * such a property proves nothing.
  */
 
-import { type Expr, isOwnInvariant, type Model, type Property, type Formula as Said } from "../../language/ir/index.ts";
+import {
+  allCodeIn,
+  type CodeHolder,
+  type Expr,
+  isOwnInvariant,
+  type Model,
+  type Property,
+  type Formula as Said,
+} from "../../language/ir/index.ts";
 import { trueInEveryState, valuesInAnyState } from "../interpreter/index.ts";
 import { type Formula, isTriviallyTrue } from "../search/index.ts";
 
 /** The work that every check can afford, in evaluated expressions. */
 const defaultWork = 20_000;
 
+/** Whether code asks what actions can do. Such a property tests the rules, even if it is true in every state. */
+export const dependsOnRules = (holder: CodeHolder): boolean =>
+  allCodeIn(holder).some(({ kind }) => kind === "enabled" || kind === "urgent");
+
 /**
  * Returns the invariants and step invariants that no well-typed state violates, as far as `maxWork` decides it. A million
  * units take about half a second. Lemmas and axioms are left out.
  */
 export function invariantsThatCannotFail(model: Model, maxWork: number = defaultWork): readonly Property[] {
-  const invariants = model.properties.filter(isOwnInvariant);
+  const invariants = model.properties.filter((one) => isOwnInvariant(one) && !dependsOnRules(one.formula));
   if (invariants.length === 0) return [];
   const trivial = trueInEveryState(
     model,
@@ -27,16 +39,23 @@ export function invariantsThatCannotFail(model: Model, maxWork: number = default
 }
 
 /**
- * Whether an invariant may be another way to write `condition => False`. It is not if a state is found that satisfies
- * both, or if no state has the condition.
+ * Whether an invariant is another way to write `condition => False`. It is not if a state is found that satisfies
+ * both, or if no state has the condition. Undefined if not all states could be tried.
  */
-export function mayBeDenialOf(model: Model, invariant: Expr, condition: Expr): boolean {
+export function isDenialOf(
+  model: Model,
+  invariant: Expr,
+  condition: Expr,
+  maxWork: number = defaultWork,
+): boolean | undefined {
   const { type, span } = invariant;
   const isImpossible = (operand: Expr) =>
-    trueInEveryState(model, [{ kind: "not", operand, type, span }], defaultWork).length > 0;
+    trueInEveryState(model, [{ kind: "not", operand, type, span }], maxWork).length > 0;
   const both: Expr = { kind: "logic", operator: "and", operands: [condition, invariant], type, span };
   if (isImpossible(condition)) return false;
-  return isImpossible(both) || !valuesInAnyState(model, both, (values) => values.has(true)).found.has(true);
+  if (isImpossible(both)) return true;
+  const { found, complete } = valuesInAnyState(model, both, (values) => values.has(true));
+  return found.has(true) ? false : complete || undefined;
 }
 
 /**

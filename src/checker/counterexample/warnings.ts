@@ -15,11 +15,11 @@ import {
   type TemporalProperty,
 } from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
-import { dependsOnDisabledCode } from "./disabled-code.ts";
+import { mayDependOnDisabledCode } from "./disabled-code.ts";
 import { mildFaultWarnings } from "./fault-warnings.ts";
 import { impossibleActions } from "./impossible-actions.ts";
 import { explainStuckRun } from "./stuck-run.ts";
-import { mayBeDenialOf } from "./trivial.ts";
+import { isDenialOf } from "./trivial.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** A part of a model that a search should exercise. It has no `warning` if the model leaves it unused on purpose. */
@@ -230,8 +230,8 @@ function conclusionParts(
     const isExplained =
       implications.some((one) => one.property === property && reported.has(spanKey(one.span))) ||
       fixed.some((condition) => seen.rulesOut(condition)) ||
-      dependsOnDisabledCode(model, formula, seen) ||
-      mayBeDenialOf(model, invariant, formula);
+      mayDependOnDisabledCode(model, formula, (action) => seen.isUnusedOnPurpose(action)) ||
+      isDenialOf(model, invariant, formula) !== false;
     if (isExplained) return [];
     const message = `${name} never needs its conclusion, so it holds vacuously`;
     const hint =

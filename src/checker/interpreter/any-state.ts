@@ -178,7 +178,9 @@ function randomChooser({ universe: { order }, observer }: Evaluator): Chooser {
     const chooser = list();
     return chooser[choose(chooser.length)];
   };
-  return { choose, among, valueOf: ({ type }) => anyValue(type, order, choose) };
+  // Values of a large type would otherwise hardly ever be equal.
+  const oftenSmall = (of: number) => choose(of > 16 && choose(2) === 0 ? 2 : of);
+  return { choose, among, valueOf: ({ type }) => anyValue(type, order, oftenSmall) };
 }
 
 class ArbitraryStates {

@@ -15,7 +15,7 @@ export type * from "./machine.ts";
 export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";
 export type { Changes } from "./states/changes.ts";
-export { isEvaluatorLimit } from "./states/failure.ts";
+export { exceedsCapacity, isEvaluatorLimit } from "./states/failure.ts";
 export { crossesPartition } from "./states/partition.ts";
 export type * from "./states/steps.ts";
 export { type Constraints, valuesNearZero } from "./symbolic/constraints.ts";

@@ -1,6 +1,7 @@
 /** Finds the actions whose steps an edit may change, by comparing the lowered models. */
 import { cached } from "../../base/support/index.ts";
-import { type Action, allCodeIn, isHandshake, type Model } from "../../language/ir/index.ts";
+import { type Action, isHandshake, type Model } from "../../language/ir/index.ts";
+import { dependsOnRules } from "../counterexample/index.ts";
 
 /** Each action of `mutant` that is not returned has the same steps as the original's action with its id. */
 export function changedActions(original: Model, mutant: Model): readonly Action[] {
@@ -16,11 +17,8 @@ export function changedActions(original: Model, mutant: Model): readonly Action[
   // The sender of a handshake runs the handler too.
   if (messages.some((message) => isHandshake(mutant, message)) || !isSameCode(contextOf(original), contextOf(mutant)))
     return actions;
-  return actions.filter((action, at) => dependsOnOthers(action) || !isSameCode(original.actions[at], action));
+  return actions.filter((action, at) => dependsOnRules(action) || !isSameCode(original.actions[at], action));
 }
-
-const dependsOnOthers = (action: Action): boolean =>
-  allCodeIn(action).some(({ kind }) => kind === "enabled" || kind === "urgent");
 
 /** Compares graphs of objects, apart from locations and ids. An edit shifts the ids of later locals and defines. */
 function isSameCode(one: unknown, other: unknown, assumed = new Map<object, Set<object>>()): boolean {

@@ -79,6 +79,7 @@ type Progress = { -readonly [Key in keyof Mutant]: Mutant[Key] } & { passes: num
 const effects: readonly (StepComparison["effect"] | undefined)[] = [
   "new-step",
   "unknown",
+  "same-counts",
   "fewer-steps",
   "unchanged",
   undefined,
@@ -90,7 +91,9 @@ class Mutator {
   readonly #watch: CheckerSupervisor;
   readonly #schedule: TrialScheduler;
   readonly #mutants: readonly Progress[];
-  #retries: Mutation["retries"] = [];
+  /** Set once the original has been checked in the other setups. */
+  #retries: Mutation["retries"] | undefined;
+  #arePartsRetried = false;
 
   constructor(passed: readonly Passed[], runner: TrialRunner, watch: CheckerSupervisor, schedule: TrialScheduler) {
     this.#passed = passed;
@@ -113,13 +116,12 @@ class Mutator {
       const setups = this.#usable(await this.#checkOriginal(selected));
       for (const setup of setups) await this.#round(`parts of properties in ${setup.config}`, weak.trialsIn(setup));
       // The parts come before the edits, because only they can fail the run.
-      const retriesParts = this.#otherSetups().some((setup) => !setup.set && weak.retriesIn(setup).length > 0);
-      const others = retriesParts ? await this.#checkOthers(setups) : undefined;
-      for (const setup of others ?? [])
-        await this.#round(`parts of properties in ${setup.config}`, weak.retriesIn(setup));
+      const states = Math.max(0, ...setups.map(({ counts }) => counts!.states));
+      const { maxStates = stateLimit(states) } = this.#runner.options;
+      await this.#retryParts(weak, maxStates);
       for (const setup of setups) await this.#tryEdits(setup);
       retriesFrom = watch.seconds;
-      await this.#retry(others ?? (await this.#checkOthers(setups)));
+      await this.#retry(this.#usable(await this.#checkOthers(maxStates)));
     } catch (error) {
       if (!(error instanceof Cancelled)) throw error;
       limit = error.limit;
@@ -195,18 +197,30 @@ class Mutator {
     );
   }
 
-  /** Returns the setups for retries. */
-  async #checkOthers(selected: readonly Setup[]): Promise<readonly Setup[]> {
-    const states = Math.max(0, ...selected.map(({ counts }) => counts!.states));
-    const { maxStates = stateLimit(states) } = this.#runner.options;
-    const checked = await this.#checkOriginal(this.#otherSetups().map((setup) => ({ ...setup, maxStates })));
-    this.#retries = checked.filter(({ outcome }) => outcome.kind !== "invalid");
-    return this.#usable(checked);
+  async #checkOthers(maxStates: number): Promise<Mutation["retries"]> {
+    this.#retries ??= await this.#checkOriginal(this.#otherSetups().map((setup) => ({ ...setup, maxStates })));
+    return this.#retries;
+  }
+
+  /** A part may be meant for another configuration, or for a feature that is switched off. A larger size is no excuse. */
+  async #retryParts(weak: WeakProperties, maxStates: number): Promise<void> {
+    const hasWork = (setup: Setup): boolean => weak.retriesIn(setup).length > 0;
+    const retryIn = async (checked: Mutation["retries"]): Promise<void> => {
+      const large = checked.flatMap(({ setup, outcome }) => (outcome.kind === "undecided" ? setup : []));
+      for (const setup of [...this.#usable(checked), ...large])
+        await this.#round(`parts of properties with ${setup.set ?? setup.config}`, weak.retriesIn(setup));
+    };
+    if (this.#otherSetups().some((setup) => !setup.set && hasWork(setup)))
+      await retryIn(await this.#checkOthers(maxStates));
+    for (const setup of switchedSetups(this.#passed[0]!))
+      if (hasWork(setup)) await retryIn(await this.#checkOriginal([{ ...setup, maxStates }]));
+    this.#arePartsRetried = true;
   }
 
   async #retry(setups: readonly Setup[]): Promise<void> {
     for (const setup of setups) {
       const record = (mutant: Progress, outcome: TrialOutcome): void => {
+        if (outcome.kind === "undecided") mutant.limit = outcome.limit;
         // A model error at a size that nobody chose is usually a capacity that has not grown with it.
         if (outcome.kind === "fails" && !(setup.set && outcome.objection.kind === "error"))
           mutant.noticed = { setup, objection: outcome.objection };
@@ -214,10 +228,7 @@ class Mutator {
       await this.#round(
         `survivors with ${setup.set ?? setup.config}`,
         this.#mutants
-          .filter(
-            ({ verdict, noticed, comparison }) =>
-              verdict === "survived" && !noticed && comparison?.effect !== "fewer-steps",
-          )
+          .filter(({ verdict, noticed }) => verdict === "survived" && !noticed)
           .map((mutant) => [{ setup, edit: this.#mutants.indexOf(mutant) }, (outcome) => record(mutant, outcome)]),
       );
     }
@@ -244,22 +255,33 @@ class Mutator {
     const { unit, subject } = this.#runner;
     const { ignoreComments, units } = subject.program;
     const { job } = this.#passed[0]!;
-    const weak = markAccepted(
-      properties?.found(new Map(this.#passed.map((one) => [configOf(one), one.warnings]))) ?? [],
-      ignoreComments,
+    const found = properties?.found(
+      new Map(this.#passed.map((one) => [configOf(one), one.warnings])),
+      this.#arePartsRetried,
     );
-    const undecidedProperties =
-      properties?.undecided ?? [...job.model.properties, ...job.model.behaviours.properties].map(({ name }) => name);
+    const weak = markAccepted(found?.weak ?? [], ignoreComments);
+    // An accepted part fails nothing, whether it is weak or not.
+    const undecided = markAccepted(found?.undecided ?? [], ignoreComments);
+    const undecidedProperties = found
+      ? [...new Set(undecided.flatMap(({ property, acceptance }) => (acceptance ? [] : property)))]
+      : [...job.model.properties, ...job.model.behaviours.properties].map(({ name }) => name);
     const asWarning = ({ edit }: Mutant): Diagnostic => ({
       rule: "surviving-edit",
       span: edit.span,
       message: edit.text,
     });
     const mutants = this.#mutants.map(({ edit, verdict, noticed, ...rest }): Mutant => {
-      if (verdict === "undecided") return { edit, verdict, limit: limit ?? rest.limit ?? "memory" };
+      if (verdict === "undecided") return { edit, verdict, limit: rest.limit ?? limit ?? "memory" };
       if (verdict !== "survived") return { edit, verdict, noticed };
       const { acceptance } = markAccepted([asWarning({ edit, verdict })], ignoreComments)[0]!;
-      return { edit, verdict, noticed, comparison: rest.comparison, acceptance };
+      return {
+        edit,
+        verdict,
+        noticed,
+        comparison: rest.comparison,
+        limit: noticed ? undefined : rest.limit,
+        acceptance,
+      };
     });
     // Any other selection may notice more than the plain check, for which a comment is still needed. A variant may need it too.
     const isPlain =
@@ -270,7 +292,11 @@ class Mutator {
       units.filter(({ kind }) => kind === "model").length === 1;
     const staleComments = unusedIgnoreWarnings(
       ignoreComments.filter(({ scope }) => isPlain && encloses(unit.span, { ...scope[0]!, end: scope[0]!.start })),
-      [...weak, ...mutants.filter(({ verdict }) => verdict === "survived" || verdict === "undecided").map(asWarning)],
+      [
+        ...weak,
+        ...undecided,
+        ...mutants.filter(({ verdict }) => verdict === "survived" || verdict === "undecided").map(asWarning),
+      ],
       (rule) => rule === "surviving-edit" || (rule === "weak-property" && undecidedProperties.length === 0),
     );
     mutants.sort((a, b) => editKinds.indexOf(a.edit.kind) - editKinds.indexOf(b.edit.kind));
@@ -280,10 +306,22 @@ class Mutator {
       weak,
       undecidedProperties,
       mutants,
-      retries: this.#retries,
+      retries: this.#retries?.filter(({ outcome }) => outcome.kind !== "invalid") ?? [],
       staleComments,
     };
   }
 }
 
 const configOf = ({ job }: Passed): string => job.configuration.name;
+
+const switchedValues: ReadonlyMap<string, string> = new Map([
+  ["False", "True"],
+  ["True", "False"],
+  ["0", "1"],
+]);
+
+/** The configuration with one Boolean parameter negated, or one parameter raised from zero. */
+const switchedSetups = ({ job }: Passed): readonly Setup[] =>
+  job.model.parameters
+    .filter(({ shown }) => switchedValues.has(shown))
+    .map(({ name, shown }) => ({ config: job.configuration.name, set: `${name}=${switchedValues.get(shown)}` }));

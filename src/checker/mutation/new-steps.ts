@@ -13,10 +13,13 @@ interface Path {
   readonly steps: readonly string[];
 }
 
-/** `unknown`: the states that were compared have no new step, but there are more. */
+/**
+ * `unknown`: the states that were compared have no new step, but there are more. `same-counts`: likewise, and both
+ * models have the same numbers of states and steps.
+ */
 export type StepComparison =
   | { readonly effect: "new-step"; readonly path: Path }
-  | { readonly effect: "fewer-steps" | "unchanged" | "unknown" };
+  | { readonly effect: "fewer-steps" | "unchanged" | "same-counts" | "unknown" };
 
 /** A state of the original model. */
 interface Node {

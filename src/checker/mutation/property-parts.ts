@@ -25,9 +25,10 @@ export interface PropertyPart {
 /** Returns the value of a condition if the parameters decide it. */
 type FixedValue = (expr: Expr) => boolean | undefined;
 
-export function fixedValuesIn(machine: Machine): FixedValue {
+/** The value of a constant for which `isUnknown` holds decides nothing. */
+export function fixedValuesIn(machine: Machine, isUnknown?: (constant: Expr) => boolean): FixedValue {
   const fixedValue: FixedValue = (expr) => {
-    if (isFixed(expr)) {
+    if (isFixed(expr) && !isUnknown?.(expr)) {
       const result = machine.evaluate(expr, machine.assemble([], []));
       return "value" in result ? result.value : undefined;
     }
@@ -36,7 +37,7 @@ export function fixedValuesIn(machine: Machine): FixedValue {
       return value === undefined ? undefined : !value;
     };
     if (expr.kind === "not") return negated(expr.operand);
-    if (expr.kind === "apply") return fixedValue(expr.define.body);
+    if (expr.kind === "apply" && !isFixed(expr)) return fixedValue(expr.define.body);
     if (expr.kind === "letIn") return fixedValue(expr.body);
     if (expr.kind === "if") {
       const condition = fixedValue(expr.condition);

@@ -16,7 +16,7 @@ import {
   selectModel,
   withoutCounts,
 } from "../driver/index.ts";
-import { createMachine, isEvaluatorLimit } from "../interpreter/index.ts";
+import { createMachine, exceedsCapacity, isEvaluatorLimit } from "../interpreter/index.ts";
 import { withEdit } from "./apply-edit.ts";
 import { type Edit, editsOf } from "./edits.ts";
 import { StepComparer, type StepComparison } from "./new-steps.ts";
@@ -41,7 +41,7 @@ export const subjectOf = (job: Job): MutationSubject => ({
 /** A configuration, and how to search it. */
 export interface Setup extends Pick<JobRequest, "maxStates" | "symmetry" | "reduce"> {
   readonly config: string;
-  /** A setting that makes it larger, such as `Clients=3`. */
+  /** A setting that changes it, such as `Clients=3`. */
   readonly set?: string;
   /** Those of the original model. */
   readonly counts?: { readonly states: number; readonly transitions: number };
@@ -68,14 +68,13 @@ export interface Objection {
 
 export type TrialOutcome =
   | { readonly kind: "invalid" }
-  | { readonly kind: "undecided"; readonly limit: NonNullable<Verdict["limit"]> | "evaluation" }
+  | { readonly kind: "undecided"; readonly limit: NonNullable<Verdict["limit"]> | "evaluation" | "capacity" }
   | { readonly kind: "fails"; readonly objection: Objection }
   /** `setup` has the counts, and the reductions that the search has used. */
   | { readonly kind: "passes"; readonly setup: Setup; readonly comparison?: StepComparison };
 
-/** The number of steps to compare. If a large model has the same counts as before, a new step is unlikely. */
+/** The number of steps to compare. If a model has too many, and the same counts as before, finding a new one is unlikely. */
 const comparedSteps = { unlikely: 5000, likely: 400_000 };
-const fewTransitions = 5000;
 
 export type TrialOptions = Partial<
   Pick<JobRequest, "engine" | "exact" | "seed" | "workers" | "maxMemory" | "maxStates" | "symmetry" | "reduce">
@@ -135,7 +134,7 @@ export class TrialRunner {
     if (!job) return { kind: "invalid" };
     const machine = watch.cancellable(() => createMachine(job.model));
     const runs = job.withRuns ? watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))) : [];
-    const failed = runs.find(({ failure, isAtLimit }) => failure && !isAtLimit);
+    const failed = runs.find(({ failure, isAtLimit, isAtCapacity }) => failure && !isAtLimit && !isAtCapacity);
     if (failed) return { kind: "fails", objection: { kind: "scenario", name: failed.run.name } };
     if (runs.some(({ isAtLimit }) => isAtLimit)) return { kind: "undecided", limit: "evaluation" };
     const { engine = "compiled", exact = false, seed, workers, maxMemory } = this.options;
@@ -144,6 +143,10 @@ export class TrialRunner {
     const verdict = await searchJob(job, { ...request, audit: "off", compares: true }, watch);
     if (part && isProbeCovered(job.model, verdict)) return { kind: "fails", objection: { kind: "property" } };
     const outcome = outcomeOf(verdict, setup);
+    // A mutant that only exceeds a capacity might pass with a larger one.
+    const isFull =
+      outcome.kind === "fails" ? outcome.objection.capacity : runs.some(({ isAtCapacity }) => isAtCapacity);
+    if (isFull && (edit !== undefined || outcome.kind === "passes")) return { kind: "undecided", limit: "capacity" };
     if (outcome.kind !== "passes" || !compares) return outcome;
     const { states, transitions } = verdict.statistics;
     const hasSameCounts = states === setup.counts?.states && transitions === setup.counts.transitions;
@@ -156,7 +159,7 @@ export class TrialRunner {
     const compared = await watch.run(
       comparer.compare(
         machine,
-        hasSameCounts && transitions > fewTransitions ? comparedSteps.unlikely : comparedSteps.likely,
+        hasSameCounts && transitions > comparedSteps.likely ? comparedSteps.unlikely : comparedSteps.likely,
       ),
     );
     watch.throwIfStopped();
@@ -167,7 +170,7 @@ export class TrialRunner {
     }
     return {
       ...outcome,
-      comparison: compared.value.effect === "unknown" && hasSameCounts ? { effect: "unchanged" } : compared.value,
+      comparison: compared.value.effect === "unknown" && hasSameCounts ? { effect: "same-counts" } : compared.value,
     };
   }
 
@@ -216,8 +219,8 @@ function outcomeOf(verdict: Verdict, setup: Setup): TrialOutcome {
 
 function objectionOf(finding: Finding): Objection {
   if (finding.kind === "error") {
-    const { kind, rule, message } = finding.failure;
-    return rule === "capacity" || rule === "overflow" ? { kind, capacity: message } : { kind };
+    const { kind, message } = finding.failure;
+    return exceedsCapacity(finding.failure) ? { kind, capacity: message } : { kind };
   }
   return finding.kind === "deadlock" ? { kind: "deadlock" } : { kind: "property", name: finding.property.name };
 }

@@ -2,7 +2,7 @@
 import { type Diagnostic, encloses, type Span, spanKey } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
 import { allCodeIn, bool, childrenOf, type Expr, type Model } from "../../language/ir/index.ts";
-import { invariantsThatCannotFail, mayBeDenialOf } from "../counterexample/index.ts";
+import { dependsOnRules, invariantsThatCannotFail, isDenialOf, mentionsParameter } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { quoted } from "./edits.ts";
 import { fixedValuesIn, type PropertyPart, partsOfProperty } from "./property-parts.ts";
@@ -24,6 +24,8 @@ interface Candidate {
   readonly configs: Map<string, LoweredPart>;
   /** The configurations that have not decided it. */
   readonly open: Set<string>;
+  /** Whether a limit has ended a retry. */
+  hasOpenRetry: boolean;
 }
 
 interface LoweredPart {
@@ -44,7 +46,9 @@ export class WeakProperties {
         formulas.set(spanKey(span), formula);
         return formula;
       })!;
-      const fixedValue = fixedValuesIn(createMachine(model));
+      const machine = createMachine(model);
+      const fixedValue = fixedValuesIn(machine);
+      const valueWithAnyParameters = fixedValuesIn(machine, (constant) => mentionsParameter(model, constant));
       const trivial = new Set<object>([
         ...invariantsThatCannotFail(model, workForTypes),
         ...temporalTautologies(model, workForTypes),
@@ -54,7 +58,8 @@ export class WeakProperties {
         // A lemma is written for all sizes, and an axiom for all models of its theory.
         if ("isLemma" in property || property.theory) continue;
         if (!formula || property.kind === "reachable" || property.kind === "possible") continue;
-        if (formula.kind !== "literal" && fixedValue(formula) !== undefined) continue;
+        const isTautology = valueWithAnyParameters(formula) === true;
+        if (!isTautology && fixedValue(formula) !== undefined) continue;
         const candidateOf = (part?: PropertyPart): Candidate =>
           cached(this.#candidates, `${spanKey(property.span)}/${part?.key ?? ""}`, () => ({
             property,
@@ -62,8 +67,9 @@ export class WeakProperties {
             isNeeded: false,
             configs: new Map(),
             open: new Set(),
+            hasOpenRetry: false,
           }));
-        candidateOf().isNeeded ||= !trivial.has(property);
+        candidateOf().isNeeded ||= !isTautology && (!trivial.has(property) || dependsOnRules(formula));
         for (const part of partsOfProperty(formula, fixedValue)) {
           candidateOf(part).configs.set(config, { model, part });
           candidateOf(part).open.add(config);
@@ -76,29 +82,44 @@ export class WeakProperties {
   trialsIn(setup: Setup): readonly PartTrial[] {
     return this.#outermost()
       .filter(({ open }) => open.has(setup.config))
-      .map((one) => trialOf(one, setup));
+      .map((one) =>
+        trialOf(one, setup, (kind) => {
+          if (kind === "passes") one.open.delete(setup.config);
+        }),
+      );
   }
 
   /** The trials in another configuration, which may need a part that the selected ones do not. */
   retriesIn(setup: Setup): readonly PartTrial[] {
     return [...this.#candidates.values()]
       .filter(({ part, isNeeded, open }) => part && !isNeeded && open.size === 0)
-      .map((one) => trialOf(one, setup));
+      .map((one) =>
+        trialOf(one, setup, (kind) => {
+          one.hasOpenRetry ||= kind === "undecided";
+        }),
+      );
   }
 
-  /** The names of the properties that have an undecided part. */
-  get undecided(): readonly string[] {
-    return [...new Set(this.#outermost().flatMap(({ open, property }) => (open.size > 0 ? property.name : [])))];
-  }
-
-  /** Leaves out denials, and the parts that the check has reported in every configuration. `warnings` are by configuration. */
-  found(warnings: ReadonlyMap<string, readonly Diagnostic[]>): readonly WeakProperty[] {
+  /**
+   * Leaves out denials, and the parts that the check has reported in every configuration. `warnings` are by configuration.
+   * `isRetried` tells whether all retries have run.
+   */
+  found(
+    warnings: ReadonlyMap<string, readonly Diagnostic[]>,
+    isRetried: boolean,
+  ): Record<"weak" | "undecided", readonly WeakProperty[]> {
     const isReported = (one: Candidate): boolean =>
       one.part !== undefined &&
       [...one.configs.keys()].every((config) => warnings.get(config)!.some((warning) => isAbout(warning, one)));
-    return this.#outermost()
-      .filter((one) => one.open.size === 0 && !isReported(one) && ![...one.configs.values()].some(mayBeDenial))
-      .map(warningOf);
+    const weak: WeakProperty[] = [];
+    const undecided: WeakProperty[] = [];
+    for (const one of this.#outermost().filter((one) => !isReported(one))) {
+      const denials = one.open.size > 0 ? [undefined] : [...one.configs.values()].map(isDenial);
+      if (denials.includes(true)) continue;
+      const isOpen = denials.includes(undefined) || one.hasOpenRetry || (one.part && !isRetried);
+      (isOpen ? undecided : weak).push(warningOf(one));
+    }
+    return { weak, undecided };
   }
 
   /** The candidates that may be weak, except those inside one that is. */
@@ -112,23 +133,23 @@ export class WeakProperties {
 /** A trial, with the function that takes its outcome. */
 type PartTrial = readonly [Trial, (outcome: TrialOutcome) => void];
 
-const trialOf = (candidate: Candidate, setup: Setup): PartTrial => [
+const trialOf = (candidate: Candidate, setup: Setup, otherwise: (kind: TrialOutcome["kind"]) => void): PartTrial => [
   { setup, part: { property: spanKey(candidate.property.span), key: candidate.part!.key } },
   ({ kind }) => {
     if (kind === "fails") candidate.isNeeded = true;
-    if (kind === "passes") candidate.open.delete(setup.config);
+    else otherwise(kind);
   },
 ];
 
-/** Whether a conclusion may be false wherever it matters. The claim is then that it never matters, as in `bad => False`. */
-function mayBeDenial({ model, part }: LoweredPart): boolean {
+/** Whether a conclusion is false wherever it matters. The claim is then that it never matters, as in `bad => False`. */
+function isDenial({ model, part }: LoweredPart): boolean | undefined {
   const { role, constant, span } = part;
   const formula = part.isolated();
   if (role !== "conclusion" || allCodeIn(formula).some(({ kind }) => kind === "temporal" || kind === "taken"))
     return false;
   const node = { type: bool, span };
   const operands: Expr[] = [{ ...node, kind: "not", operand: part.isolated(constant) }, part.isolated(!constant)];
-  return mayBeDenialOf(model, formula, { ...node, kind: "logic", operator: "and", operands });
+  return isDenialOf(model, formula, { ...node, kind: "logic", operator: "and", operands }, workForTypes);
 }
 
 /** A warning from inside a neighbouring part is a different finding, and accepting it must not accept this one. */

@@ -26,7 +26,13 @@ import { ImportedValues } from "./declarations/imported-values.ts";
 import { reportClashingMembers } from "./declarations/imports.ts";
 import { initializers } from "./declarations/initial-values.ts";
 import { initializationOrderOf } from "./declarations/initialization-order.ts";
-import { checkAssumptions, lowerStructured, namesUsedBy, shownParameters } from "./declarations/parameters.ts";
+import {
+  checkAssumptions,
+  lowerStructured,
+  namesUsedBy,
+  namesValue,
+  shownParameters,
+} from "./declarations/parameters.ts";
 import { attackerOf } from "./environment/attacker.ts";
 import { withCrossing } from "./environment/crossing-queries.ts";
 import { observeResets } from "./environment/disconnect.ts";
@@ -259,6 +265,7 @@ function lowerUnit(
     deprecations: context.deprecations,
     ...(context.inferredWholes.length > 0 && { inferredWholes: context.inferredWholes }),
     namesUsedBy: (name) => namesUsedBy(unit, name),
+    namesValue: (name) => namesValue(unit, name),
     query: (node) => lowerQuery(context, declared.names, node),
   };
   checkTemporalScopes(context, model, unit.kind === "theory" ? undefined : actions);

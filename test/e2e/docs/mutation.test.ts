@@ -28,6 +28,13 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** With these edits, a client sends without end, and fills the network before a property objects. */
+const floods = [
+  "Client.ask without `phase = Idle`",
+  "Client.release without `phase = Holding`",
+  "Client.ask without `phase := Waiting`",
+];
+
 /** The last version of each model on a page that is meant to hold. */
 const shownModels: ReadonlyMap<string, string> = new Map(
   ["README.md", ...readdirSync("docs/tutorials").map((name) => `docs/tutorials/${name}`)].flatMap((page) =>
@@ -48,7 +55,8 @@ async function expectSurvivors(model: string, survivors: readonly string[]): Pro
   expect(mutations).toMatchObject([{ weakProperties: [], undecidedProperties: [] }]);
   const { edits } = mutations[0]!;
   expect(edits.length).toBeGreaterThan(survivors.length);
-  expect(edits.filter(({ verdict }) => verdict !== "noticed")).toMatchObject(
+  const others = edits.filter(({ message, limit }) => !(limit === "capacity" && floods.includes(message)));
+  expect(others.filter(({ verdict }) => verdict !== "noticed")).toMatchObject(
     survivors.map((message) => ({ message, verdict: "survived" })),
   );
 }

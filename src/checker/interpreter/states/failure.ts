@@ -55,3 +55,6 @@ export type ShownValue = { readonly text: string; readonly value: Value; readonl
 /** Whether the evaluator gave up on an expression that may well have a value. */
 export const isEvaluatorLimit = ({ rule, cause }: Failure): boolean =>
   rule === "recursion-depth" || cause === "enumeration" || cause === "integer-overflow";
+
+/** Whether a network or a collection is full. */
+export const exceedsCapacity = ({ rule }: Failure): boolean => rule === "capacity" || rule === "overflow";

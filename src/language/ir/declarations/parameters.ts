@@ -12,6 +12,7 @@ import { propertyScope, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
 import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
+import { visibleTheories } from "../program/exports.ts";
 import { declaresParameter, withBases } from "../program/gained-parameters.ts";
 import { ownParameters } from "../program/imported-parameters.ts";
 import type { Program } from "../program/program.ts";
@@ -179,6 +180,13 @@ export function shownParameters(
 export const namesUsedBy = ({ declarations }: Unit, name: string): readonly string[] =>
   declarations.flatMap((node) =>
     (node.kind === "define" || node.kind === "param") && node.name.text === name ? namesIn(node.value) : [],
+  );
+
+export const namesValue = (unit: Unit, name: string): boolean =>
+  [unit, ...visibleTheories(unit)].some(({ declarations }) =>
+    declarations.some(
+      (node) => (node.kind === "param" || (node.kind === "define" && !node.parameters)) && node.name.text === name,
+    ),
   );
 
 export function checkAssumptions(context: Reporter, unit: Unit, names: ConstantNames, sizes?: SizeRecorder): void {

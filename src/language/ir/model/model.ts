@@ -92,6 +92,8 @@ export interface Model {
   readonly inferredWholes?: readonly InferredWhole[];
   /** The names that occur in the value of the top-level definition or the parameter with this name. */
   readonly namesUsedBy?: (name: string) => readonly string[];
+  /** Whether the model or a theory has a parameter, or a definition without arguments, with this name. */
+  readonly namesValue?: (name: string) => boolean;
   /** Type-checks an ad hoc expression about a state or step, in the scope of this model. */
   readonly query?: (expression: Expression) => Phase<Expr>;
 }

@@ -77,7 +77,8 @@ function sectionsOf({ weakProperties, edits, limit }: MutationResult): readonly 
     shown,
   ];
   const flags = new Set(survivors.flatMap(({ noticedBy }) => (noticedBy ? flagOf(noticedBy) : [])));
-  const undecided = edits.filter(({ verdict }) => verdict === "undecided");
+  const open = edits.filter(({ verdict }) => verdict === "undecided");
+  const undecided = open.filter((one) => one.limit !== "capacity");
   const advice = undecided.some((one) => one.limit === "states") ? "; raise --max-states" : "";
   return [
     [
@@ -105,6 +106,27 @@ function sectionsOf({ weakProperties, edits, limit }: MutationResult): readonly 
       "change",
       "no step: redundant, or not exercised with these parameters",
       2,
+    ),
+    section(
+      unnoticed("same-counts"),
+      "keeps",
+      "keep",
+      "the numbers of states and steps; not all steps were compared",
+      2,
+    ),
+    section(
+      open.filter((one) => one.limit === "capacity"),
+      "only exceeds",
+      "only exceed",
+      "a capacity",
+      0,
+    ),
+    section(
+      survivors.filter((one) => one.limit),
+      "is",
+      "are",
+      "undecided in a retry",
+      0,
     ),
     section(undecided, "is", "are", `undecided${advice}`, limit ? 0 : 2),
     section(

@@ -174,6 +174,41 @@ describe("edits", () => {
     expect(kinds).toEqual(isEdited ? ["durable", "statement"] : []);
   });
 
+  it.each(["", "run twice { p.greet; p.greet }"])("are not noticed by a full network %s", async (scenario) => {
+    const text = `model M
+      message Hi from P to P
+      network unordered capacity 1
+      process P as p {
+        durable greeted: Bool = False
+        action greet { if not greeted { greeted := True; send Hi to self } }
+        on Hi { }
+      }
+      ${scenario}`;
+    expect((await run(text)).edit("P.greet without `greeted := True`")).toMatchObject({
+      verdict: "undecided",
+      limit: "capacity",
+    });
+    expect((await runLine("m.spec --mutate --engine interpreter", { "m.spec": text })).output).toContain(
+      "2 edits only exceed a capacity",
+    );
+  });
+
+  it.each([
+    [60, "new-step"],
+    [500, "same-counts"],
+  ])("that keep the counts are not called unchanged, at size %i", { tags: "slow" }, async (size, effect) => {
+    const text = `model M
+      state x: 0..${size} = 0
+      state y: 0..${size} = 0
+      state done: Bool = False
+      state marked: Bool = False
+      action right bound x < ${size} { x += 1 }
+      action up bound y < ${size} { y += 1 }
+      action finish bound x + y = ${2 * size} { done := True; marked := True }`;
+    const { mutation } = await check({ file: "m.spec", text }, { mutate: true, workers: 1, reduce: "off" });
+    expect(mutation?.edits.find(({ message }) => message.includes("marked"))?.effect).toBe(effect);
+  });
+
   it("are noticed by scenarios", async () => {
     const { edit } = await run(`${parcel}run late { cancel; expect disabled pay }`);
     expect(edit(latePayment)).toMatchObject({ verdict: "noticed", noticedBy: { kind: "scenario", name: "late" } });
@@ -208,6 +243,16 @@ describe("configurations", () => {
     expect(edit(crowding)).toMatchObject({ verdict: "survived", effect: "unchanged", noticedBy });
     expect(edit("sit without `insert g into seated`")?.verdict).toBe("survived");
     expect(exit).toBe(15);
+  });
+
+  it("retry a survivor that only removes steps", async () => {
+    const { edit } = await run(`model M
+      param N = 1
+      state x: 0..N = 0
+      action up when x < N { x += 1 }
+      reachable Last: x = N - 1
+      terminal when True`);
+    expect(edit("up without `x += 1`")).toMatchObject({ effect: "fewer-steps", noticedBy: { set: "N=2" } });
   });
 
   it.each(["--all", "--config two", "--set Guests=2"])("are selected by %s", async (flags) => {
@@ -290,6 +335,12 @@ it.each([
   ["step invariant P: old(x) = 2 => x = old(x)", []],
   ["step invariant P: old(x) != 2 or x = old(x)", []],
   ["step invariant P: if old(x) = 2 then x = old(x) else x > old(x)", []],
+  ["invariant P: x = 1 => True", ["cannot-fail"]],
+  ["invariant P: x = 1 or Big or True", ["cannot-fail"]],
+  ["property P: x = 1 leadsto True", ["cannot-fail"]],
+  ["invariant P: x = 1 => not Big", []],
+  ["invariant P: x = 2 => not enabled(up)", []],
+  ["property P: always (x = 2 => not enabled(up))", []],
   ["property P: always (x <= 3)", ["cannot-fail"]],
   ["property P: x = 1 leadsto x >= 1", ["cannot-fail"]],
   ["property P: always eventually (x >= 0)", ["cannot-fail"]],
@@ -333,13 +384,55 @@ it("calls no part weak that another configuration needs", async () => {
   expect((await run(text)).weakProperties).toMatchObject([{ property: "Q" }]);
 });
 
+it.each([
+  ["False", "Audit"],
+  ["True", "not Audit"],
+  ["0", "Audit > 0"],
+])("calls no part weak that the parameter value %s disables", async (value, guard) => {
+  const text = `${counter}param Audit = ${value}
+    state audited: Set<0..3> = {}
+    action audit when ${guard} { audited := {x} }
+    invariant P: forall i in audited: i <= x
+    invariant Q: 3 notin audited or x = 0`;
+  expect(await run(text)).toMatchObject({ weakProperties: [{ property: "Q" }], undecidedProperties: [] });
+});
+
+describe("a part is undecided", () => {
+  const undecided = { exit: 3, weakProperties: [], undecidedProperties: ["P"] };
+
+  it("if it may be a denial, unless a comment accepts it", async () => {
+    const text = (comment: string) => `model M
+      message Hi from Node to Node
+      network unordered capacity 1 overflow block
+      state waiting: Set<Node> = {}
+      process Node as n[1..1] { action greet { send Hi to self }  on Hi { waiting := {} } }
+      ${comment}
+      invariant P: forall w in waiting: inFlight(Hi)`;
+    expect(await run(text(""), "--strict")).toMatchObject(undecided);
+    const { exit, json } = await run(text("// lockstep-ignore weak-property: for later"), "--strict");
+    expect([exit, json.results[0].warnings]).toEqual([0, undefined]);
+  });
+
+  it("if its retry is", async () => {
+    const text = `model M
+      param N = 2
+      state x: 0..99 = 0
+      action up bound x < N { x += 1 }
+      invariant P: x < 50 or x = 50
+      check default { } expect holds
+      check big { N = 50 } expect holds`;
+    expect(await run(text, "--strict --max-states 20")).toMatchObject(undecided);
+    expect((await run(text, "--strict")).exit).toBe(0);
+  });
+});
+
 describe("a warning of the check", () => {
   const accepted = "// lockstep-ignore empty-implication: it is small\n";
   const model = (property: string) => `model M
     param N = 2
     state late: Set<1..3> = {}
     state k: 0..3 = 0
-    action go when k < N { k += 1; if k > 1 { insert k into late } }
+    action go bound k < N { k += 1; if k > 1 { insert k into late } }
     terminal when True
     check default { } expect holds
     check small { N = 1 } expect holds\n${property}`;

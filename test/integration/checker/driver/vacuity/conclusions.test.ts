@@ -16,7 +16,7 @@ state seen: Set<Id> = {}
 state late: Set<Id> = {}
 state last: Option<Id> = None
 process Node as n[1..Max] { durable busy: Bool = False  action work { busy := True } }
-action up when x < Max { x += 1 }
+action up when x < len(Node) { x += 1 }
 action see(i in Id) { insert i into seen; if x = 2 { insert i into late; last := Some(i) } }
 terminal when True
 ${lines.join("\n")}
@@ -33,6 +33,8 @@ describe("an invariant that needs no conclusion", () => {
   it.each([
     ofLate,
     ofPairs,
+    `action clear bound x <= Max { late := {} }  ${ofLate}`,
+    "state a: 0..9999 = 0  state b: 0..9999 = 0  action pay { a := 1; b := 1 }  invariant P: forall i in late: a = b",
     "invariant P: x = 1 => exists i in Id: i = x => i in late",
     "invariant P: if x = 2 then seen = {} else True",
     "invariant P: match last { None: True, Some(i): i in seen }",
@@ -67,6 +69,13 @@ describe("an invariant that needs no conclusion", () => {
     "lemma P: forall i in late: i in seen",
     `action delay when Off { late := seen }  ${ofLate}`,
     `action jump { if Off { x := 2 } }  ${ofLate}`,
+    `action copy { if not Off { return }; late := seen }  ${ofLate}`,
+    `action copy { for i in seen where Off { insert i into late } }  ${ofLate}`,
+    `action copy { late := { i for i in seen where Off } }  ${ofLate}`,
+    `action copy { let wanted = Off; if wanted { late := seen } }  ${ofLate}`,
+    `action copy { if len(late) + 1 < Max { late := seen } }  ${ofLate}`,
+    `define wanted = False  action copy { if wanted { late := seen } }  ${ofLate}`,
+    `state wanted: Bool = Off  action copy { if wanted { late := seen } }  ${ofLate}`,
     `fault crash { total: 0 }  ${ofLate}`,
   ])("is not reported: %s", async (text) => expect(await warningsIn(model(text))).toEqual([]));
 
