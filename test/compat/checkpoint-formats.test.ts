@@ -47,7 +47,7 @@ it.each([
   const checkpoint = readCheckedJson<{ search: object }>(path)!;
   writeCheckedJson(path, { ...checkpoint, search: { ...checkpoint.search, ...change } });
   const { code, output } = await run(folder, "--resume");
-  expect([code, output]).toEqual([0, expect.stringMatching(/348 states · .*\n.*started again\n/)]);
+  expect([code, output]).toEqual([0, expect.stringMatching(/348 states · .*started again\n/s)]);
   expect(output).not.toContain("resumed at");
 });
 

@@ -80,6 +80,7 @@ it("imports modules on demand only for what it leaves to the whole program", () 
     "disk",
     "disk-folder",
     "dot",
+    "mutate",
     "queued",
     "read-hooks",
     "result-renderer",
