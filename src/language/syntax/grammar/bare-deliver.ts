@@ -9,14 +9,14 @@ const clauseWords: readonly string[] = ["when", "for", "as"];
 const startsEntry = (word: string): boolean => mayStartDeclaration(word) || ["remove", "liveness"].includes(word);
 const followsTarget = (word: string): boolean => [...clauseWords, ",", "|", ")"].includes(word) || startsEntry(word);
 
-/** Whether the `deliver` at index `at` has no message type. `startsLine` takes a distance from that token. */
+/** Whether the token at index `at` is a `deliver` without a type. `startsLine` takes a distance from that token. */
 export function isBareDeliver(
   tokens: readonly IToken[],
   at: number,
   startsLine: (distance: number) => boolean,
 ): boolean {
   const [word, next] = [tokens[at + 1]?.image ?? "", tokens[at + 2]?.image ?? ""];
-  if (!followsTarget(word) || next === "") return false;
+  if (tokens[at]?.image !== "deliver" || !followsTarget(word) || next === "") return false;
   if (tokens.some(({ image }, index) => image === word && tokens[index - 1]?.image === "message")) return false;
   if (!followsTarget(next)) return true;
   // Both readings remain, as with `step invariant`. A variant may inherit such a message, so the layout decides.
