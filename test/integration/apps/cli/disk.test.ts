@@ -98,7 +98,7 @@ describe("resuming", { tags: "slow" }, () => {
     await run("--max-states", "40");
     session.files.set("moved.spec", model.replaceAll("\n", "\r\n"));
     const { code, output } = await session.run(["moved.spec", "--disk", folder, "--resume", "--set", "N=3"]);
-    expect([code, output]).toEqual([0, expect.stringMatching(/125 states.*\n {2}resumed at \d+ states/)]);
+    expect([code, output]).toEqual([0, expect.stringMatching(/125 states.*\n {2}resumed at \d+ states/s)]);
   });
 });
 
