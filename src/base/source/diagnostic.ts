@@ -22,6 +22,8 @@ export interface Diagnostic {
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
   /** Marks a warning about text that can hide a violation, if others of its rule cannot. */
   readonly mayHideViolation?: boolean;
+  /** Set if `found` has one item on each line. */
+  readonly isFoundList?: boolean;
   /** Marks the error for a line whose end is missing. */
   readonly isUnfinishedLine?: boolean;
   /** For a warning: the `lockstep-ignore` comment that accepts it. */

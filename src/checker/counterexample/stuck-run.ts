@@ -1,15 +1,17 @@
 /** Explains a `held-up` warning: the run that is stuck at a bound, and the fairness that keeps it from counting. */
+
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Action, Fairness } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { endsInStuttering, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
-import { lastState, type Trace } from "./behaviours/trace.ts";
+import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";
 import { cutActionsOf } from "./cut-actions.ts";
 import { qualifiedName } from "./missing-fairness.ts";
-import { actionText, arrow } from "./text/label.ts";
+import { stateChanges } from "./text/changes.ts";
+import { actionText, dispatches } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 
-export function explainStuckRun(run: Trace, machine: Machine): Pick<Diagnostic, "found" | "hint"> {
+export function explainStuckRun(run: Trace, machine: Machine): Pick<Diagnostic, "found" | "hint" | "isFoundList"> {
   const { model } = machine;
   const statuses = fairnessOn(run, model.behaviours, machine);
   const unmet = model.behaviours.fairness.filter((_condition, at) => statuses[at]!.how === "unmet");
@@ -17,16 +19,21 @@ export function explainStuckRun(run: Trace, machine: Machine): Pick<Diagnostic, 
   const names = namesOf(cut)
     .map((name) => `\`${name}\``)
     .join(", ");
-  const found = `this stuck run: ${runText(run, machine)}`;
+  const found = ["this stuck run:", ...runLines(run, machine)].join("\n");
   if (endsOutsideConstraints(run, machine)) {
     const remedy = "replace the constraint with a `bound` on actions that need no fairness, or with guards";
-    return { found, hint: `a constraint cuts ${names || "every step"} there. To check such runs, ${remedy}` };
+    return {
+      found,
+      isFoundList: true,
+      hint: `a constraint cuts ${names || "every step"} there. To check such runs, ${remedy}`,
+    };
   }
   const lines = [...new Set(unmet.flatMap((condition) => narrowedLine(condition, cut) ?? []))];
   const example = lines.length > 0 ? `, as in ${lines.join(" and ")}` : "";
   const them = namesOf(cut).length > 1 ? "them" : "it";
   return {
     found,
+    isFoundList: true,
     hint: `a bound cuts ${names} there. To get this run as a counterexample, leave ${them} out of the fairness${example}. If progress does rely on ${them}, replace the bound with a guard, and claim progress only below that limit`,
   };
 }
@@ -64,19 +71,21 @@ function narrowedLine({ strength, family, patterns }: Fairness, cut: readonly Ac
 
 const maxSteps = 30;
 
-function runText(run: Trace, machine: Machine): string {
+/** One line for each of the last steps of the prefix and of the loop, with what it changes and sends. */
+function runLines(run: Trace, machine: Machine): readonly string[] {
   const show = valueFormatter(machine);
-  const listed = (steps: Trace["steps"]): string => {
-    const texts = steps.slice(-maxSteps).map(({ label }) => {
-      const { self, envelope, forged, action } = label;
-      const step = `${self === undefined ? "" : `${self}: `}${actionText(label, show)}`;
-      if (!envelope) return step;
-      if (!action.receives) return `${step} ${arrow(envelope, [envelope.to], show)}`;
-      return `${step} from ${envelope.from}${forged ? " (forged)" : ""}`;
-    });
-    return [...(steps.length > maxSteps ? [`… (${steps.length - maxSteps} more)`] : []), ...texts].join(" · ");
-  };
+  const lines = run.steps.map((step, at) => {
+    const { self } = step.label;
+    const parts = [
+      `${self === undefined ? "" : `${self}: `}${actionText(step.label, show)}`,
+      ...stateChanges(run.model, stateAt(run, at), step.target, self, show),
+      ...dispatches(step, show).map(({ text }) => text),
+    ];
+    return `${at + 1} ${parts.join(" · ")}`;
+  });
+  const last = (all: readonly string[]): readonly string[] =>
+    all.length > maxSteps ? ["…", ...all.slice(-maxSteps)] : all;
   const start = loopStart(run);
-  const end = endsInStuttering(run) ? "no further steps" : `forever ${listed(run.steps.slice(start))}`;
-  return `${listed(run.steps.slice(0, start)) || "the initial state"}, then ${end}`;
+  const end = endsInStuttering(run) ? ["then no further steps"] : ["then forever:", ...last(lines.slice(start))];
+  return [...(start > 0 ? last(lines.slice(0, start)) : ["the initial state"]), ...end];
 }

@@ -33,7 +33,10 @@ export function diagnosticText(
     ["hint", diagnostic.hint],
   ] as const) {
     if (!text) continue;
-    const wrapped = wrap(text, width - 11);
+    const wrapped =
+      word === "found" && diagnostic.isFoundList
+        ? text.split("\n").flatMap((item) => wrap(item, width - 11, "    "))
+        : wrap(text, width - 11);
     lines.push(
       ...wrapped.map((line, index) => `  ${index === 0 ? paint.faint(word.padEnd(8)) : " ".repeat(8)} ${line}`),
     );

@@ -138,7 +138,7 @@ describe("`held-up`", () => {
 
   it("shows the stuck run, and a declaration that reveals the bug", async () => {
     const { found, hint } = await warningOf(lagging(bounded, "fair weak Server"));
-    expect(found).toMatch(/^this stuck run: (server: (ask|serve)( · )?){4}, then no further steps$/);
+    expect(found).toMatch(/^this stuck run:\n(\d server: (ask|serve) · \w+: .* → .*\n){4}then no further steps$/);
     expect(hint).toContain("a bound cuts `Server.ask`");
     expect(await followedFairness(lagging(bounded, /`(fair .*?)`/.exec(hint!)![1]))).toEqual([]);
   });
@@ -158,7 +158,7 @@ describe("`held-up`", () => {
       }
       fair strong Node.flip, Node.count ${claim}
       model Goal state done: Bool = False action finish { done := True } fair weak finish`);
-      expect(found).toMatch(/count.*count.*, then forever n\d: flip/);
+      expect(found).toMatch(/count.*count.*\nthen forever:\n\d n\d: flip/s);
       expect(hint).toContain("a bound cuts `Node.count` there");
     },
   );
