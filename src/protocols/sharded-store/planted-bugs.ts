@@ -36,7 +36,7 @@ export const plantedBugs = {
   "an old configuration brings a shard back": {
     rule: "a node's epoch only grows",
     edits: [["node.ts", "epoch < replica.epoch || (epoch === replica.epoch", "(epoch === replica.epoch"]],
-    shows: "must set n1.roles",
+    shows: "must leave n1.roles unchanged",
   },
   "a node keeps a shard that has moved away": {
     rule: "a removed replica is deleted",

@@ -101,7 +101,7 @@ export const plantedBugs = {
         "to: follower, epoch, history: leadership!.best!.history }",
       ],
     ],
-    shows: "on CEpoch s2 ─NewLeader{epoch: 1, history: []}",
+    shows: "from s1 s2 ─NewLeader{epoch: 1, history: []}",
     search: 1,
   },
   "a late follower is not sent the commit position": {
