@@ -120,6 +120,8 @@ beforeAll(async () => {
 });
 
 const models = (flags = ""): string[] => ["models/good", "flawed/bad"].map((one) => `own/${one}.spec ${flags}`.trim());
+/** Only `--verbose` shows the negligible collision risk that `--exact` and the interpreter remove. */
+const searches = (flags = ""): string[] => [...models(flags), `${models(flags)[0]} --verbose`];
 const each = (command: string, operands: readonly string[], flags = ""): string[] =>
   operands.map((one) => `${command} ${one} ${flags}`.trim());
 const proofs = (flags = ""): string[] => each("prove", ["proved.spec", "open.spec"], flags);
@@ -156,9 +158,9 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
     },
     unseen: { ...clock, "it repeats the rest of the command line until it is stopped": "watch" },
     modes: {
-      "a search": { lines: models(), unseen: ofSearch },
-      "--all": { lines: models("--all"), unseen: ofSearch },
-      "a family": { lines: models("--config sizes"), unseen: { ...ofSearch, [implied]: "all" } },
+      "a search": { lines: searches(), unseen: ofSearch },
+      "--all": { lines: searches("--all"), unseen: ofSearch },
+      "a family": { lines: searches("--config sizes"), unseen: { ...ofSearch, [implied]: "all" } },
       "the interpreter": {
         lines: models("--engine interpreter"),
         unseen: { [implied]: "exact", "it limits the liveness check": "max-memory" },
