@@ -221,7 +221,7 @@ class Mutator {
     for (const setup of setups) {
       const record = (mutant: Progress, outcome: TrialOutcome): void => {
         if (outcome.kind === "undecided") mutant.limit = outcome.limit;
-        // A model error at a size that nobody chose is usually a capacity that has not grown with it.
+        // After a parameter is raised automatically, a model error usually means that a fixed capacity is too small.
         if (outcome.kind === "fails" && !(setup.set && outcome.objection.kind === "error"))
           mutant.noticed = { setup, objection: outcome.objection };
       };
