@@ -90,4 +90,7 @@ it("makes a bundled protocol strict only as it is shipped", () => {
   expect(isStrict({ ...bundled }, model, {}, files)).toBe(false);
   expect(isStrict(bundled, "own.spec", {}, files)).toBe(false);
   expect(isStrict(bundled, model, { processes: desk().processes }, files)).toBe(false);
+  // `simulate raft --max-time 3` passes with a warning about each size for which no time was left.
+  expect(isStrict(bundled, model, { maxTime: 3 }, files)).toBe(false);
+  expect(isStrict({ ...bundled, strict: true }, model, { maxTime: 3 }, files)).toBe(true);
 });
