@@ -115,7 +115,10 @@ const lineStartsOf = (text: string): readonly number[] => [
   ...Array.from(text.matchAll(/\r\n|[\n\r\u2028\u2029]/g), (match) => match.index + match[0].length),
 ];
 
-/** Returns undefined if the map or one of its sources is missing or malformed. The script then stands for itself. */
+/**
+ * Returns undefined if the map or one of its files is missing or malformed, or if it has no files. The script then stands
+ * for itself. A source such as `virtual:settings` is not a file, but code that a bundler's plugin has added.
+ */
 function readSourceMap(url: string | undefined, script: string) {
   if (url === undefined) return undefined;
   try {
@@ -125,15 +128,21 @@ function readSourceMap(url: string | undefined, script: string) {
     const payload = JSON.parse(json) as SourceMapPayload;
     const root = payload.sourceRoot ? payload.sourceRoot.replace(/\/?$/, "/") : "";
     const files = new Map(
-      payload.sources.map((name, at) => {
-        const path = isAbsolute(root + name)
-          ? pathOfScript(root + name)
-          : fileURLToPath(new URL(root + name, location));
-        return [name, { path, text: payload.sourcesContent?.[at] ?? readFileSync(path, "utf8") }];
+      payload.sources.flatMap((name, at) => {
+        const path = pathOfSource(root + name, location);
+        return path
+          ? [[name, { path, text: payload.sourcesContent?.[at] ?? readFileSync(path, "utf8") }] as const]
+          : [];
       }),
     );
-    return { map: new SourceMap(payload), files };
+    return files.size > 0 ? { map: new SourceMap(payload), files } : undefined;
   } catch {
     return undefined;
   }
+}
+
+function pathOfSource(name: string, map: URL): string | undefined {
+  if (isAbsolute(name)) return pathOfScript(name);
+  const url = new URL(name, map);
+  return url.protocol === "file:" ? fileURLToPath(url) : undefined;
 }

@@ -6,7 +6,7 @@
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { buildSync } from "esbuild";
+import { build } from "esbuild";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { installedProject } from "./package.ts";
 
@@ -151,7 +151,7 @@ it.each([
 // Node loads the first itself. The loader compiles the second once more, because the package is not a module.
 it.each(["index.mjs", "index.js"])("follows the source map of a bundle, %s", async (file) => {
   write("sources", esm("ts"));
-  buildSync({
+  await build({
     absWorkingDir: home,
     entryPoints: ["sources/index.ts"],
     outfile: `bundle/${file}`,
@@ -160,6 +160,27 @@ it.each(["index.mjs", "index.js"])("follows the source map of a bundle, %s", asy
   });
   expect(await coverageOf(`bundle/${file}`, "--coverage")).toMatchObject({
     files: ["sources/handlers.ts", "sources/index.ts"],
+    gaps: expectedGaps,
+  });
+});
+
+it("follows the source map of a bundle that has a virtual module", async () => {
+  write("with-virtual", esm("ts"));
+  const virtual = {
+    name: "virtual",
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /^identity$/ }, ({ path }) => ({ path, namespace: "virtual" }));
+      onLoad({ filter: /./, namespace: "virtual" }, () => ({ contents: "export const identity = (value) => value;" }));
+    },
+  };
+  await build({
+    absWorkingDir: home,
+    entryPoints: ["with-virtual/index.ts"],
+    outfile: "bundle/virtual.mjs",
+    ...{ external: ["lockstep"], plugins: [virtual], bundle: true, sourcemap: true, format: "esm" },
+  });
+  expect(await coverageOf("bundle/virtual.mjs", "--coverage")).toMatchObject({
+    files: ["with-virtual/handlers.ts", "with-virtual/index.ts"],
     gaps: expectedGaps,
   });
 });
@@ -215,7 +236,9 @@ it("counts the same calls as the reference search", async () => {
     await compare("two-phase-commit", "--set", "Managers=1", "--engine", engine, "--coverage", `${engine}.lcov`);
     return readFileSync(path.join(home, `${engine}.lcov`), "utf8");
   };
-  expect(await lcovOf("tables")).toBe(await lcovOf("interpreter"));
+  const counted = await lcovOf("tables");
+  expect(counted).toMatch(/^FNDA:[1-9]/m);
+  expect(counted).toBe(await lcovOf("interpreter"));
 });
 
 it("rejects code that runs only in external programs", async () => {
