@@ -1,6 +1,5 @@
 /** Runs the inductions that a search for lemmas asks for, and keeps the one that has proved most. */
 import type { Phase } from "../../base/source/index.ts";
-import { parse } from "../../language/syntax/index.ts";
 import {
   type ClaimResult,
   type Induction,
@@ -12,6 +11,7 @@ import {
 } from "../induction/index.ts";
 import type { Lemmas, ProofJob } from "./job.ts";
 import type { ProofAttempt } from "./lemma-search.ts";
+import { withoutLemmas } from "./lemma-text.ts";
 
 export type Query = Parameters<NonNullable<InductionEnvironment["onQuery"]>>[0];
 
@@ -145,14 +145,7 @@ function withoutProvedAssumptions(claims: readonly ClaimResult[]): readonly Clai
   });
 }
 
-function provedPartOf({ declarations, uses }: Lemmas, proved: readonly string[]): Lemmas {
-  const heading = "model Variant from Base\n";
-  let text = `${heading}${declarations}\n`;
-  for (const node of parse({ path: "lemmas.spec", text }).value!.units[0]!.declarations.toReversed())
-    if (node.kind === "property" && !proved.includes(node.name.text))
-      text = text.slice(0, node.span.start) + text.slice(node.span.end).trimStart();
-  return {
-    declarations: text.slice(heading.length).trimEnd(),
-    uses: new Map([...uses].filter(([name]) => proved.includes(name))),
-  };
-}
+const provedPartOf = ({ declarations, uses }: Lemmas, proved: readonly string[]): Lemmas => ({
+  declarations: withoutLemmas(declarations, (name) => !proved.includes(name)),
+  uses: new Map([...uses].filter(([name]) => proved.includes(name))),
+});
