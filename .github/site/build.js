@@ -82,7 +82,13 @@ export async function buildSite(base) {
     for (const [path, page] of pages) {
       const html = markdown.render(page.tokens, models.buttonsOf(path, page));
       const search = page.kind === "markdown" && !navigation.isInternal(path);
-      writePage(join("pages", routeOf(path)), html, { title: page.title, search, aside: page.kind !== "source" });
+      const settings = {
+        title: page.title,
+        search,
+        command: navigation.commands.get(path),
+        aside: page.kind !== "source",
+      };
+      writePage(join("pages", routeOf(path)), html, settings);
     }
     const manual = { address: `${base}docs/`, themeKey: "vitepress-theme-appearance" };
     write("public/playground/site.json", JSON.stringify({ ...site, files: models.files, manual }));

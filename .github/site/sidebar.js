@@ -41,18 +41,26 @@ function titleProblems(paths, pages) {
   });
 }
 
-/** Returns the `sidebar`, which pages are internal, and a line for each page that it would lack or name badly. */
+/**
+ * Returns the `sidebar`, which pages are internal, the command that each page describes, and a line for each page that the
+ * sidebar would lack or name badly.
+ */
 export function navigationOf(pages) {
-  const { tokens, links } = pages.get(indexPage);
+  const { text, tokens, links } = pages.get(indexPage);
   const sections = tokens.flatMap(({ type, tag, map }, at) =>
     type === "heading_open" && tag === "h2" ? { name: tokens[at + 1].content, line: map[0], paths: [] } : [],
   );
   const listed = new Set([indexPage]);
+  const commands = new Map();
+  const lines = text.split("\n");
   for (const { target, line } of links) {
     const section = sections.findLast((one) => one.line < line);
     if (!section || listed.has(target)) continue;
     section.paths.push(target);
     listed.add(target);
+    // As in "* [How do I format a model?](models/fmt.md) `fmt`".
+    if (links.find((one) => one.line === line).target === target)
+      commands.set(target, /^\* \[.*?\]\(\S+\) `(?:--)?(\w+)`/.exec(lines[line - 1])?.[1]);
   }
 
   // A folder's README, such as that of the decision records, lists the pages of that folder in place of the index.
@@ -66,14 +74,15 @@ export function navigationOf(pages) {
 
   const itemOf = (path) => {
     const { title } = pages.get(path);
-    const text = title.replace(/^Tutorial: (.)/, (_, first) => first.toUpperCase());
-    return { text: escaped(text), link: linkTo(path) };
+    const shown = title.replace(/^Tutorial: (.)/, (_, first) => first.toUpperCase());
+    return { text: escaped(shown), link: linkTo(path) };
   };
   const sidebar = sections.map(({ name, paths }, at) => ({ text: name, collapsed: at > 0, items: paths.map(itemOf) }));
   const internal = sections.find(({ name }) => name === internalSection)?.paths ?? [];
   return {
     sidebar,
     problems,
+    commands,
     isInternal: (path) => /^(?:docs\/internals|src)\//.test(path) || internal.includes(path),
   };
 }

@@ -4,11 +4,14 @@ import { fileURLToPath } from "node:url";
 
 const generated = (name) => fileURLToPath(new URL(`../generated/${name}`, import.meta.url));
 
-/** Returns the HTML that the search indexes for a page. */
+/** Returns the HTML that the search indexes for a page. The title of a command's page starts with that command. */
 function searchedHtml(stub, { path }) {
-  if (!JSON.parse(stub.split("\n")[1]).search) return "";
+  const { search, command } = JSON.parse(stub.split("\n")[1]);
+  if (!search) return "";
   const html = readFileSync(path.replace(/\.md$/, ".txt"), "utf8");
-  return html.replace(/<a class="playground".*?<\/a>|<span class="lang">.*?<\/span>/g, "");
+  return html
+    .replace(/<a class="playground".*?<\/a>|<span class="lang">.*?<\/span>/g, "")
+    .replace(/<h1.*?>/, (tag) => (command ? `${tag}${command}: ` : tag));
 }
 
 /** VitePress sends these functions to the browser as text, so they cannot use other names of this file. */
@@ -26,9 +29,9 @@ const searchOptions = {
       .split(/[\s\p{P}]+/u),
   // A short word with one letter changed is usually another word, as with "loss" and "logs".
   fuzzy: (term) => (term.length > 5 ? 0.2 : false),
-  // A page ranks above a section with the same words, and the notes on releases rank below both.
-  boostDocument: (id, _term, { titles }) => {
-    if (titles.length === 0) return 1.5;
+  // A page ranks above a section with the same words, especially for its command. The notes on releases rank below both.
+  boostDocument: (id, term, { title, titles }) => {
+    if (titles.length === 0) return title.toLowerCase().startsWith(`${term}: `) ? 6 : 1.5;
     return /\/(?:upgrading|changes)\.html/.test(id) ? 0.5 : 1;
   },
 };

@@ -62,10 +62,12 @@ it("has a search, highlighting and the playground, and needs no other host", { t
   await page.getByRole("searchbox").fill("partial-order reduction");
   await page.locator("a.result[href*='/docs/models/large-models.html']").first().waitFor();
   expect(await page.locator("a.result[href*='/internals/']").count()).toBe(0);
-  // The page of a command comes before the many sections that have its name.
-  await page.getByRole("searchbox").fill("compare");
-  await page.locator("li:first-child > a.result[href*='/docs/code/compare.html']").waitFor();
   for (const [query, target] of [
+    // The page of a command comes before the many sections that have its name.
+    ["compare", "code/compare.html"],
+    ["prove", "models/prove.html"],
+    ["explore", "code/explore.html"],
+    ["fmt", "models/fmt.html"],
     ["vscode", "tools/lsp.html"],
     ["out of memory", "models/large-models.html"],
     ["message loss", "language/messages-time-faults.html#loss"],
