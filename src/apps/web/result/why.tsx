@@ -83,6 +83,10 @@ const stepLinks = ({ remarks }: RunData): RunData["remarks"] =>
 /** These remarks come last, so that the cause is visible without scrolling. */
 const backgroundLabels: ReadonlySet<string> = new Set(["loop", "fair", "cites", "again"]);
 
+/** The remarks of a run of code keep their order, because `.dock.fitted` needs the final values to come last. */
+const isBackground = (label: string, { layout }: RunData): boolean =>
+  layout !== undefined || backgroundLabels.has(label);
+
 export function Why({ reader, run }: Props) {
   const step = reader.step.value;
   const isOpen = useSignal(false);
@@ -111,9 +115,9 @@ export function Why({ reader, run }: Props) {
       {formula && <p class="mono">{formula.text}</p>}
       {isStuck && <BlockedTable blocked={blocked} />}
       <dl>
-        {remarks.filter(({ label }) => !backgroundLabels.has(label)).map(entry)}
+        {remarks.filter(({ label }) => !isBackground(label, run)).map(entry)}
         <Reads run={run} step={step} />
-        {remarks.filter(({ label }) => backgroundLabels.has(label)).map(entry)}
+        {remarks.filter(({ label }) => isBackground(label, run)).map(entry)}
       </dl>
       {onlyAsks && <Alternatives reader={reader} run={run} />}
       {canAsk && !onlyAsks && !isStuck && (
