@@ -30,7 +30,8 @@ function apply(process, node, { state = node.state, store, send, later } = {}) {
 
 /**
  * Runs both processes on every sequence of requests and timers within the bounds. The result is `equivalent`,
- * `declines` if the mutant differs only by ignoring inputs, which a model permits, or `forbidden`.
+ * `declines` if the mutant differs only by ignoring inputs, which a model permits, `malformed` if it returns a message
+ * or timer without a type, or `forbidden`.
  */
 export function classify(original, mutant, { requests, isWithin }) {
   const start = (process) => apply(process, { state: process.recover({}), disk: {}, timers: [] });
@@ -47,7 +48,9 @@ export function classify(original, mutant, { requests, isWithin }) {
       const expected = apply(original, ours, original.step(ours.state, input));
       let actual: typeof expected;
       try {
-        actual = apply(mutant, theirs, mutant.step(theirs.state, input));
+        const step = mutant.step(theirs.state, input);
+        if ([step?.send, step?.later].some((effect) => effect && effect.type === undefined)) return "malformed";
+        actual = apply(mutant, theirs, step);
       } catch {
         return "forbidden";
       }

@@ -11,12 +11,17 @@ export async function verdictOf(service, processes) {
     return "holds";
   } catch (error) {
     if (!error.checks) throw error;
-    return error.checks.some(({ verdict }) => verdict === "violated") ? "violated" : "undecided";
+    return ["violated", "error"].find((one) => error.checks.some(({ verdict }) => verdict === one)) ?? "undecided";
   }
 }
 
 /** A mutant is undecided if it declines every request, or if it repeats a member of a list without limit. */
-const verdicts = { forbidden: ["violated"], declines: ["holds", "undecided"], equivalent: ["holds", "undecided"] };
+const verdicts = {
+  forbidden: ["violated"],
+  malformed: ["error"],
+  declines: ["holds", "undecided"],
+  equivalent: ["holds", "undecided"],
+};
 
 export function serviceMutantTests(sample: Sample) {
   describe.each(Object.keys(services))("%s", { tags: "slow" }, (service) => {
