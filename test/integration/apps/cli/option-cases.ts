@@ -171,7 +171,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       },
       "--disk": { lines: models(`--disk ${store}`), unseen: ofSearch },
       "--json": { lines: models("--json"), unseen: { ...ofSearch, [implied]: "trace quiet" } },
-      "--as-run": { lines: models("--as-run"), unseen: ofSearch },
+      "--as-run": { lines: searches("--as-run"), unseen: ofSearch },
       "--dot": { lines: models("--dot"), unseen: { ...memory, [implied]: "continue exact quiet" } },
       "--scenario": { lines: models("--scenario once") },
       "--replay": { lines: ["--replay saved.json"], unseen: { [implied]: "audit" } },
@@ -202,7 +202,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
     },
   },
   compare: {
-    values: { ...ofCode, search: "missing", engine: "interpreter", "test-out": "out.test.mjs", progress: "0" },
+    values: { ...ofCode, search: "missing", engine: "interpreter", progress: "0" },
     unseen: {
       ...clock,
       ...resources,

@@ -42,6 +42,7 @@ const sharedValues: CommandCases["values"] = {
   sarif: "out.sarif",
   html: "out.html",
   "trace-out": "out.json",
+  "test-out": "out.test.mjs",
   "max-states": "1",
   "max-depth": "1",
   "max-memory": "64MiB",
