@@ -76,18 +76,27 @@ describe("several workers", () => {
     expect("outcome" in result && result.outcome.statistics.states, "of 10⁸").toBeLessThan(5e7);
   });
 
-  it("fail the search when one of them exits", async () => {
-    const start = bundle.startWorker;
-    const dying: StartWorker = <Order, Sent>(task: Task) => {
-      const worker = start<Order, Sent>(task);
-      return {
-        ...worker,
-        onEnd: (handler: (reason: string) => void) => void setTimeout(() => handler("it was killed"), 50),
-      };
+  it("fail the search when one of them exits after it has done a part", async () => {
+    let exit: (reason: string) => void;
+    const startWorker: StartWorker = <Order, Sent>(task: Task) => ({
+      ...bundle.startWorker<Order, Sent>(task),
+      onEnd(handler) {
+        exit = handler;
+      },
+    });
+    const merge = vi.spyOn(Explorer.prototype, "merge");
+    // The exit of a thread is an event, so it arrives when the search yields.
+    const yieldToEventLoop = async () => {
+      if (merge.mock.calls.length > 0) exit("it was killed");
     };
-    await expect(run({ counters: 8, limit: 9 }, 2, { startWorker: dying })).rejects.toThrow(
+    const watch = supervised({ ...realTime, yieldToEventLoop });
+    await expect(run({ counters: 8, limit: 9 }, 2, { startWorker, watch })).rejects.toThrow(
       /a worker exited unexpectedly.*killed/,
     );
+  });
+
+  it("fail the search when one of them exits as it starts", async () => {
+    const start = bundle.startWorker;
     const failing: StartWorker = (task) => {
       if (task.kind !== "search") return start(task);
       const program = { ...task.assignment.program, seed: Number.NaN };
