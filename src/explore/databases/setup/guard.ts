@@ -55,7 +55,12 @@ const connectTimes = new WeakMap<Socket, number>();
 /** When each socket last received data, if it has since the guard was installed. */
 const readTimes = new WeakMap<Socket, number>();
 
-export const isOlderThan = (socket: Socket, time: number): boolean => (connectTimes.get(socket) ?? 0) < time;
+/** The socket that connected. After `tls.connect({ socket })`, as in pg, that is the plain socket below the TLS one. */
+const connectionOf = (socket: Socket & { _parent?: Socket }): Socket =>
+  socket._parent ? connectionOf(socket._parent) : socket;
+
+export const isOlderThan = (socket: Socket, time: number): boolean =>
+  (connectTimes.get(connectionOf(socket)) ?? 0) < time;
 
 /** Whether a connection was established before `time`, and has received nothing since. */
 export const isSilentSince = (socket: Socket, time: number): boolean =>
@@ -116,7 +121,7 @@ export function guardWrites(
     const owner = findSetup();
     const setup = owner ?? findUnfinished(socket);
     // The standard output and a child's standard input cannot be read, so they are not connections.
-    if (!setup || socket.server || !socket.readable || checkedSockets.has(socket)) return original();
+    if (!setup || socket.server || !socket.readable || checkedSockets.has(connectionOf(socket))) return original();
     const chunks: unknown[] = Array.isArray(data) ? data.map(({ chunk }) => chunk) : [data];
     const check = () => {
       const { remoteAddress, remotePort } = socket;

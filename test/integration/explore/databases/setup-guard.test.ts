@@ -7,10 +7,12 @@ import { createRequire } from "node:module";
 import net from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import tls from "node:tls";
 import { promisify } from "node:util";
 import threads from "node:worker_threads";
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { clientFile, startPostgres, startRedis } from "./servers.ts";
+import { anonymousTls } from "./socket-programs.mjs";
 
 const wipe = clientFile("wipe.js");
 const pg = createRequire(wipe)("pg");
@@ -215,4 +217,31 @@ it.each([
   const written = new Promise((resolve) => stdio[descriptor].write(message, resolve));
   expect(warnings()).not.toContain("was stopped");
   await written;
+});
+
+it("treats a socket that is upgraded to TLS like the connection below it", async () => {
+  const warnings = watchWarnings();
+  const server = tls.createServer(anonymousTls, (peer) => peer.on("error", () => {}).resume()).listen(0, "127.0.0.1");
+  await once(server.unref(), "listening");
+  const { port } = server.address();
+  async function connect() {
+    const socket = net.connect(port, "127.0.0.1");
+    onTestFinished(() => void socket.destroy());
+    await once(socket, "connect");
+    return socket;
+  }
+  async function upgradeAndRequest(socket) {
+    const secure = tls.connect({ socket, ...anonymousTls });
+    await once(secure, "secureConnect");
+    secure.write("*1\r\n$8\r\nFLUSHALL\r\n");
+  }
+  const earlier = await connect();
+  await startPostgres(() => void new Promise((settle) => onTestFinished(settle)));
+  await upgradeAndRequest(await connect());
+  let allowed: net.Socket;
+  await startPostgres(async () => (allowed = await connect()), { allow: [`127.0.0.1:${port}`] });
+  await upgradeAndRequest(allowed);
+  expect(warnings()).not.toContain("was stopped");
+  await upgradeAndRequest(earlier);
+  expect(warnings()).toContain(`uses an open connection to 127.0.0.1:${port},`);
 });
