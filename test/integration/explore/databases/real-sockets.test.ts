@@ -6,7 +6,7 @@ import net from "node:net";
 import { setTimeout as wait } from "node:timers/promises";
 import tls from "node:tls";
 import { fileURLToPath } from "node:url";
-import { afterAll, describe, expect, it, onTestFailed } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { counterexampleOf, endsOf, Log, outcomeOf, sleep } from "../../../unit/explore/outcomes.ts";
 import { clientFile, startPostgres, startRedis } from "./servers.ts";
 import { anonymousTls, contexts, handles } from "./socket-programs.mjs";
@@ -25,9 +25,7 @@ const virtualPorts = { port: cache.port, tlsPort: cache.port };
 it.each(Object.keys(contexts))("the callbacks of %s run in the contexts of real Node", async (name) => {
   const app = ({ load }) => load(file).contexts[name](virtualPorts);
   const ends = await endsOf({ stores: { cache }, nodes: { app }, delays: 0 }, ({ app }) => app);
-  const seen = {};
-  onTestFailed(() => console.error("The callbacks that had run in real Node:", seen));
-  expect(ends.map((one) => JSON.parse(one))).toEqual([await contexts[name]({ port, tlsPort }, seen)]);
+  expect(ends.map((one) => JSON.parse(one))).toEqual([await contexts[name]({ port, tlsPort })]);
 });
 
 /**

@@ -13,20 +13,19 @@ export const anonymousTls = { ciphers: "aNULL:@SECLEVEL=0", maxVersion: "TLSv1.2
 const storage = new AsyncLocalStorage();
 const within = (name, run) => storage.run(name, run);
 
-/** Makes a program return the context in which each of its callbacks first ran. It records them in `seen` as it goes. */
-const recording =
-  (program) =>
-  async (ports, seen = {}) => {
-    const note = (name) => () => {
-      seen[name] ??= storage.getStore() ?? "none";
-    };
-    const watch = (name, emitter, events) => {
-      for (const event of events.split(" ")) emitter.on(event, note(`${name} ${event}`));
-      return emitter;
-    };
-    await program({ ...ports, note, watch });
-    return seen;
+/** Makes a program return the context in which each of its callbacks first ran. */
+const recording = (program) => async (ports) => {
+  const seen = {};
+  const note = (name) => () => {
+    seen[name] ??= storage.getStore() ?? "none";
   };
+  const watch = (name, emitter, events) => {
+    for (const event of events.split(" ")) emitter.on(event, note(`${name} ${event}`));
+    return emitter;
+  };
+  await program({ ...ports, note, watch });
+  return seen;
+};
 
 const closing = (emitter) => new Promise((resolve) => emitter.once("close", resolve));
 
