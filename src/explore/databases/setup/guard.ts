@@ -45,8 +45,8 @@ function isNewSocket(path: string, { startTime }: SetupPolicy): boolean {
   return (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Infinity) > startTime;
 }
 
-/** The sockets that were checked when they connected. */
-const checkedSockets = new WeakSet<Socket>();
+/** The destinations of the sockets that a `setup` was allowed to connect. */
+const checkedSockets = new WeakMap<Socket, string>();
 /** The clock for the age of a connection. `explore` replaces `process.uptime` while it runs. */
 export const { uptime } = process;
 /** When each of the other sockets connected. One that is older than the guard has no entry. */
@@ -78,7 +78,7 @@ export function guardConnections(findSetup: FindSetup): void {
     if (text.startsWith(`${absentHost}:`))
       setup.onConnect(socket, Object.assign(new Error(`getaddrinfo ENOTFOUND ${absentHost}`), { code: "ENOTFOUND" }));
     else if (mayReach(setup.policy, text) || (isOtherPipe && isNewSocket(text, setup.policy))) {
-      checkedSockets.add(socket);
+      checkedSockets.set(socket, text);
       setup.onConnect(socket);
       return original();
     } else {
@@ -121,7 +121,9 @@ export function guardWrites(
     const owner = findSetup();
     const setup = owner ?? findUnfinished(socket);
     // The standard output and a child's standard input cannot be read, so they are not connections.
-    if (!setup || socket.server || !socket.readable || checkedSockets.has(connectionOf(socket))) return original();
+    if (!setup || socket.server || !socket.readable) return original();
+    const checked = checkedSockets.get(connectionOf(socket));
+    if (checked !== undefined && (!owner || mayReach(owner.policy, checked))) return original();
     const chunks: unknown[] = Array.isArray(data) ? data.map(({ chunk }) => chunk) : [data];
     const check = () => {
       const { remoteAddress, remotePort } = socket;

@@ -154,6 +154,17 @@ it.each(["idle", "busy"])("stops a request on an earlier connection that is %s",
   await expect(startPostgres(setup)).rejects.toThrow(`uses an open connection to 127.0.0.1:${port},`);
 });
 
+it("does not extend the `allow` of one `setup` to another that shares its connection", async () => {
+  watchWarnings();
+  const client = new pg.Client(own.url).on("error", () => {});
+  onTestFinished(() => void client.connection.stream.destroy());
+  const allow = [`127.0.0.1:${own.port}`];
+  await startPostgres(() => client.connect(), { allow });
+  await startPostgres(() => client.query("table customer"), { allow });
+  expect((await client.query("table customer")).rowCount).toBe(1);
+  await expect(startPostgres(() => client.query("drop table customer"))).rejects.toThrow(refusal);
+});
+
 it("reports a `setup` that does not await its work, and still guards that work", async () => {
   const warnings = watchWarnings();
   let resume = () => {};
