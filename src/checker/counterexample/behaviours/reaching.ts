@@ -19,7 +19,14 @@ export function reachingBySearch(machine: Machine, maxStates: number): Reaching 
     const result = expr && machine.evaluate(expr, state);
     return result && "value" in result ? result.value : undefined;
   };
+  // A nested `canReach` asks about the same states in every outer search.
+  const answers = new Map<string, boolean | undefined>();
   const reaching: Reaching = (goal, start) => {
+    const question = `${goal} ${machine.key(start)}`;
+    if (!answers.has(question)) answers.set(question, search(goal, start));
+    return answers.get(question);
+  };
+  const search: Reaching = (goal, start) => {
     const formula = goals[goal];
     assert(formula, "the goal number must be known");
     const known = new Set([machine.key(start)]);
