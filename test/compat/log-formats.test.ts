@@ -7,7 +7,7 @@ it("reads a log in the format lockstep/2", async () => {
   const session = createSession(200);
   const files = ["counter.spec", "2.jsonl"];
   for (const name of files)
-    session.files.set(name, readFileSync(`test/compat/fixtures/next/log-format/${name}`, "utf8"));
+    session.files.set(name, readFileSync(`test/compat/fixtures/a7a83108/log-format/${name}`, "utf8"));
   const { code, text } = await session.run(["conform", ...files, "--strict"]);
   expect(code, text).toBe(0);
   expect(text).toContain("MaxCount");

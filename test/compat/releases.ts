@@ -7,6 +7,7 @@ export const releases: readonly string[] = [
   "39a60717",
   "fca27e01",
   "9312cc89",
+  "a7a83108",
 ];
 
 export const newestRelease = releases.at(-1)!;

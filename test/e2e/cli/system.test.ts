@@ -12,7 +12,7 @@ const cli = "node_modules/lockstep/dist/cli.js";
 
 /** `changed.mjs` has `put` as that handler, reports `stop`, and leaves a timer running. */
 async function shelf(put = "Object", timeout = 2000) {
-  const cwd = copyOfFixture("next/system");
+  const cwd = copyOfFixture("a7a83108/system");
   symlinkSync(join(await installedProject(), "node_modules"), join(cwd, "node_modules"));
   const system = `{ ...shelf.system, timeout: ${timeout}, actions: { ...shelf.system.actions, put: ${put} }, stop }`;
   writeFileSync(

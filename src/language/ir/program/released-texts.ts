@@ -14,6 +14,7 @@ const versions = new Map<string, string | undefined>([
   ["39a60717", "0.3.0"],
   ["fca27e01", "0.4.0"],
   ["9312cc89", "0.5.0"],
+  ["a7a83108", "0.6.0"],
 ]);
 
 /** The releases that had variants, from oldest to newest. */
