@@ -161,6 +161,16 @@ export interface CheckResult extends WithAcceptedWarnings {
     readonly parameters: readonly string[];
     readonly steps: number;
   }[];
+  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did, or after a violation or random walks. */
+  readonly fullNetworks?: readonly {
+    /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
+    readonly bound: string;
+    /** The names of the parameters that set the capacity. */
+    readonly parameters: readonly string[];
+    readonly overflow: "drop" | "block";
+    /** The position among the model's networks, from 1. */
+    readonly network: number;
+  }[];
   /** The names of the model's other configurations, which this call did not check. Absent if there are none. */
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
@@ -353,6 +363,7 @@ function resultData(
     ...(result.disk && { disk: diskJson(result.disk) }),
     within: compactBoundsText(model, statistics),
     ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
+    ...(statistics.fullNetworks?.length ? { fullNetworks: statistics.fullNetworks } : {}),
     ...(job.proofsNotRun && { proofsNotRun: job.proofsNotRun }),
     ...(result.cannotFail && { cannotFail: result.cannotFail }),
     ...quorumFields(model),

@@ -159,6 +159,10 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
           finding || !statistics.cutBy?.length
             ? undefined
             : statistics.cutBy.map(({ bound, steps }) => ({ bound, steps })),
+        fullNetworks:
+          finding || !statistics.fullNetworks?.length
+            ? undefined
+            : statistics.fullNetworks.map(({ bound, overflow }) => ({ bound, overflow })),
         otherConfigurations: finding || others.length === 0 ? undefined : others,
         proofsNotRun: job.proofsNotRun,
         cannotFail: event.result.cannotFail,

@@ -5,7 +5,7 @@
 
 import { coverageMarksOf, type Expr, type PickStmt } from "../../language/ir/index.ts";
 import type { Expansion, Machine, Observer, State } from "../interpreter/index.ts";
-import { asSearchable } from "../interpreter/index.ts";
+import { asSearchable, fullNetworksIn } from "../interpreter/index.ts";
 
 interface MarkRecorder {
   readonly searchable: ReturnType<typeof asSearchable>;
@@ -62,6 +62,7 @@ export function recordMarks(machine: Machine, evaluated: () => void = () => {}):
       expand: (state) => {
         const expansion = machine.expand(state, undefined, { explainsCuts: true });
         markActions(expansion);
+        for (const id of fullNetworksIn(expansion)) seen[marks.fullNetworks.get(id) ?? -1] = 1;
         if (expansion.cuts.length === 0) markStuttering(state);
         return expansion;
       },

@@ -56,6 +56,7 @@ export {
   findingKind,
   mayHaveShorterTraces,
   type PropertyResult,
+  type ReachedCapacity,
   type Statistics,
   type SymmetryUse,
   type Verdict,

@@ -28,6 +28,11 @@ export interface Statistics {
     readonly steps: number;
   }[];
   /**
+   * The networks whose `overflow drop` or `block` has affected a send. `cut` does not count such sends. Absent after a
+   * violation or random walks, and if the search has resumed a checkpoint that does not record them.
+   */
+  readonly fullNetworks?: readonly ReachedCapacity[];
+  /**
    * An upper bound on the probability that a state was missed because of a fingerprint collision. 0 if whole states
    * were compared.
    */
@@ -38,6 +43,17 @@ export interface Statistics {
   readonly cpuSeconds?: number;
   /** The peak memory of the process so far, in bytes. */
   readonly peakMemory?: number;
+}
+
+/** A network that dropped or blocked a send. */
+export interface ReachedCapacity {
+  /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
+  readonly bound: string;
+  /** The names of the parameters that set the capacity. */
+  readonly parameters: readonly string[];
+  readonly overflow: "drop" | "block";
+  /** The position among the model's networks, from 1. */
+  readonly network: number;
 }
 
 /** Describes the symmetry reduction that a search used. */

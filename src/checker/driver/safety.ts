@@ -4,7 +4,7 @@
  */
 
 import { Cancelled } from "../../base/support/index.ts";
-import { type DeadData, deadDataOf, type Sort, type StepClasses } from "../../language/ir/index.ts";
+import { coverageMarksOf, type DeadData, deadDataOf, type Sort, type StepClasses } from "../../language/ir/index.ts";
 import { type Finding, isTraced, minimizeQuickly, recordMarks, type Verdict } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import {
@@ -18,7 +18,7 @@ import {
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import type { AuditedRequest } from "./auditor.ts";
 import { compileAndSearch } from "./compiled.ts";
-import { cutsByBound, withCutCounters } from "./cut-bounds.ts";
+import { cutsByBound, markedFullNetworks, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned } from "./dead-data/reduced-machine.ts";
 import { DeadDataSample } from "./dead-data/sample.ts";
 import type { CheckerSupervisor } from "./environment.ts";
@@ -80,6 +80,7 @@ export async function checkSafety(
         seconds: watch.seconds,
         cut: statistics.cut + statistics.constrained,
         cutBy: cutsByBound(machine.model, statistics),
+        fullNetworks: findings.length === 0 ? markedFullNetworks(machine.model, marks) : undefined,
         collision: resources?.collision,
         bytesPerState: watch.environment.computer && resources?.bytesPerState,
         cpuSeconds: watch.environment.computer?.cpuSeconds(),
@@ -183,12 +184,15 @@ async function runFull(
   const { storage, renaming, deadlock, removesDeadData, maxStates = Number.POSITIVE_INFINITY } = request;
   const resumed = storage && savedAttempt(storage);
   const decidesAt = renaming?.sorts.length && renaming.fewStates > 0 ? fewStates : statesWorthRestart;
+  let firstMarks: Uint8Array | undefined;
   const runSampled = async (sampled: FullRequest, firstDecisionAt?: number) => {
     const sample = new DeadDataSample(deadlock, firstDecisionAt);
     const result = await runWithSymmetry(machine, sampled, watch, { sample });
+    firstMarks = result.marks;
     const isStopped = result.outcome.kind !== "holds" && result.outcome.limit === "states";
     return { result, worthwhile: isStopped ? sample.worthwhile : undefined };
   };
+  const inMemory = { ...request, storage: undefined, maxStates: decidesAt, workers: 1, maxMemory: sampleBytes };
   let deadData: DeadData | undefined;
   if (resumed ? resumed.stage === "dead-data" : removesDeadData === "always")
     deadData = watch.cancellable(() => deadDataOf(machine.model, deadlock));
@@ -200,7 +204,6 @@ async function runFull(
     deadData = worthwhile;
   } else {
     // A checkpoint does not hold the first states, so a search on disk samples them in memory before it starts.
-    const inMemory = { ...request, storage: undefined, maxStates: decidesAt, workers: 1, maxMemory: sampleBytes };
     if (!resumed) deadData = (await runSampled(inMemory, decidesAt)).worthwhile;
     if (!deadData) {
       const { result, worthwhile } = await runSampled(request);
@@ -209,7 +212,23 @@ async function runFull(
     }
   }
   const found = deadData && (await runWithoutDeadData(machine, request, watch, deadData));
-  return found ?? runWithSymmetry(machine, request, watch, {});
+  if (!found) return runWithSymmetry(machine, request, watch, {});
+  if (found.outcome.kind === "violated") return found;
+  // Dead messages take up room too, so the first states of a search that keeps them may show further full networks.
+  const { fullNetworks } = coverageMarksOf(machine.model);
+  const unseen = [...deadData!.messages.keys()]
+    .flatMap(({ network }) => fullNetworks.get(network) ?? [])
+    .filter((mark) => found.marks[mark] === 0);
+  if (unseen.length > 0 && !firstMarks && !watch.poll())
+    await runSampled({
+      ...inMemory,
+      maxStates: Math.min(maxStates, decidesAt),
+      attempt: undefined,
+      meanwhile: undefined,
+      auditor: undefined,
+    });
+  for (const mark of unseen) found.marks[mark] = firstMarks?.[mark] ?? 0;
+  return found;
 }
 
 /** Returns undefined if only a search with the dead data can give the verdict. */

@@ -9,6 +9,7 @@ import {
   cuttingBoundsOf,
   type Expr,
   withoutConclusionMarks,
+  withoutNetworkMarks,
 } from "../../language/ir/index.ts";
 import { setMark } from "./actions/coverage-marks.ts";
 import { countCause, recordFalseConjunct } from "./actions/cut-counters.ts";
@@ -135,8 +136,9 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
 function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, options: CompileOptions): Compilation {
   const area = new Area();
   const { features = featuresOf() } = options;
-  const allMarks = options.marks ? coverageMarksOf(layout.model) : undefined;
-  const marks = allMarks && !features.conclusionMarks ? withoutConclusionMarks(allMarks) : allMarks;
+  let marks = options.marks ? coverageMarksOf(layout.model) : undefined;
+  if (marks && !features.networkMarks) marks = withoutNetworkMarks(marks);
+  if (marks && !features.conclusionMarks) marks = withoutConclusionMarks(marks);
   const cutting = options.countsCuts ? cuttingBoundsOf(layout.model) : undefined;
   return {
     model: layout.model,

@@ -2,6 +2,7 @@
 
 /** The immutable collections that values are built from. */
 export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from "immutable";
+export { fullNetworksIn } from "./actions/expand.ts";
 export { requirementsOf } from "./actions/instances.ts";
 export { trueInEveryState, valuesInAnyState } from "./any-state.ts";
 export { ChoiceSolver, type Solution } from "./choice-solver.ts";

@@ -8,7 +8,7 @@
  * A ring whose channels have room for all messages of an election therefore needs no further search.
  */
 import { cached } from "../../base/support/index.ts";
-import type { Model } from "../../language/ir/index.ts";
+import type { Model, Network } from "../../language/ir/index.ts";
 import type { Expansion, State, Step } from "../interpreter/index.ts";
 import type { Budget } from "./budget.ts";
 import { networkOf, type Route } from "./cells.ts";
@@ -16,31 +16,44 @@ import type { Dependencies } from "./dependencies.ts";
 
 export class OverflowRisks {
   readonly #model: Model;
+  readonly #overflows: readonly Network["overflow"][];
   readonly #dependencies: Dependencies;
   readonly #budget: Budget;
   readonly #keyOf: (state: State) => string;
-  readonly #deliveredEarly = new Set<string>();
+  /** The id of the network of each such pool. */
+  readonly #deliveredEarly = new Map<string, number>();
   readonly #mayExceed = new Set<string>();
   /** For each state that is yet to be expanded, by pool: the most messages that a path to it has sent. */
   readonly #sent = new Map<string, Map<string, number>>();
   /** Whether a step has led to an expanded state. It may close a cycle, so the counts are no bound. */
   #hasBackEdge = false;
 
-  constructor(model: Model, dependencies: Dependencies, budget: Budget, keyOf: (state: State) => string) {
+  /** It follows only the networks that have one of the `overflows`. */
+  constructor(
+    model: Model,
+    overflows: readonly Network["overflow"][],
+    dependencies: Dependencies,
+    budget: Budget,
+    keyOf: (state: State) => string,
+  ) {
     this.#model = model;
+    this.#overflows = overflows;
     this.#dependencies = dependencies;
     this.#budget = budget;
     this.#keyOf = keyOf;
   }
 
-  get pools(): readonly string[] {
-    return [...this.#deliveredEarly].filter((pool) => this.#hasBackEdge || this.#mayExceed.has(pool));
+  get pools(): readonly (readonly [name: string, network: number])[] {
+    return [...this.#deliveredEarly].filter(([pool]) => this.#hasBackEdge || this.#mayExceed.has(pool));
   }
 
   /** Records that the search takes `steps` from `state`. `advances` tells whether a step's target is expanded later. */
   add(state: State, expansion: Expansion, steps: readonly Step[], advances: (step: Step) => boolean): void {
     if (steps.length < expansion.steps.length)
-      for (const { label } of steps) for (const pool of this.#poolOf(label.envelope)) this.#deliveredEarly.add(pool);
+      for (const {
+        label: { envelope },
+      } of steps)
+        for (const pool of this.#poolOf(envelope)) this.#deliveredEarly.set(pool, envelope!.message.network);
     // What a blocked branch sends is not counted, but can overflow. One that a full network stopped has done so.
     for (const { label } of expansion.stopped ?? [])
       for (const route of this.#dependencies.groups.of(label).sends)
@@ -63,11 +76,11 @@ export class OverflowRisks {
     this.#budget.spend(counts.size);
   }
 
-  /** The name of the route's pool, if the verdict reports that it is full: as an error, or as a bound that cuts. */
+  /** The name of the route's pool, if it is followed. */
   #poolOf(route: Route | undefined): readonly string[] {
     if (!route) return [];
     const { capacity, overflow } = networkOf(this.#model, route);
-    const isReported = capacity !== undefined && (overflow === "error" || overflow === "bound");
-    return isReported ? [this.#dependencies.trafficOf(route).pool.name] : [];
+    const isFollowed = capacity !== undefined && this.#overflows.includes(overflow);
+    return isFollowed ? [this.#dependencies.trafficOf(route).pool.name] : [];
   }
 }

@@ -45,6 +45,7 @@ export interface ReducedResult {
 
 /** The least work that the expansion of a state costs. */
 const workPerState = 200;
+const noSteps: Expansion = { steps: [], failures: [], cuts: [], cut: 0, deadlocked: false };
 const stopped = "the check was stopped first";
 
 /** Returns the reason instead of a result if the reduction does not decide the model. */
@@ -73,6 +74,8 @@ class ReducedSearch {
   /** The marks of the antecedents of step invariants that some step would set, if it changed nothing that they read. */
   readonly #possibleMarks = new Set<number>();
   readonly #risks: OverflowRisks;
+  /** The risks of missing that a network blocks a send. One that drops has none, since its senders read how full it is. */
+  readonly #blockRisks: OverflowRisks;
   #enabledSteps = 0;
   #takenSteps = 0;
 
@@ -97,14 +100,17 @@ class ReducedSearch {
     };
     const dependencies = new Dependencies(analysis, start);
     this.#rules = { ...analysis, dependencies, tracker: new ReadTracker(analysis) };
-    this.#risks = new OverflowRisks(model, dependencies, budget, this.#searchable.key);
+    const { key } = this.#searchable;
+    this.#risks = new OverflowRisks(model, ["error", "bound"], dependencies, budget, key);
+    // These must not make the attempt give up.
+    this.#blockRisks = new OverflowRisks(model, ["block"], dependencies, new Budget(Number.POSITIVE_INFINITY), key);
   }
 
   async run(): Promise<ReducedResult> {
     const options = this.#options;
     let outcome = await search(this.#reduced(undefined), options);
     let searches = 1;
-    for (const pool of this.#risks.pools) {
+    for (const [pool] of this.#risks.pools) {
       this.#requireConclusive(outcome);
       if (outcome.kind === "violated" && outcome.violations[0].kind !== "unreached" && !options.continueAfterViolation)
         break;
@@ -118,7 +124,26 @@ class ReducedSearch {
     if (outcome.kind === "holds" && [...this.#possibleMarks].some((mark) => !this.#marks[mark]))
       throw new GaveUp("it cannot tell whether a step invariant is vacuous");
     this.#requireConclusive(outcome);
+    if (outcome.kind === "holds") await this.#markBlockingNetworks();
     return { outcome, marks: this.#marks, searches };
+  }
+
+  /** Looks for a blocked send in each network that has shown none. These searches do not count in the statistics. */
+  async #markBlockingNetworks(): Promise<void> {
+    const { fullNetworks } = coverageMarksOf(this.#machine.model);
+    for (const [pool, network] of this.#blockRisks.pools) {
+      const mark = fullNetworks.get(network);
+      if (mark === undefined || this.#marks[mark]) continue;
+      const reduced = this.#reduced(pool);
+      const expand = (state: State) => (this.#marks[mark] ? noSteps : reduced.expand(state));
+      try {
+        await search({ ...reduced, expand }, { ...this.#options, only: [], deadlock: false });
+      } catch (error) {
+        // The verdict does not depend on this.
+        if (error instanceof GaveUp || error instanceof Cancelled) return;
+        throw error;
+      }
+    }
   }
 
   #requireConclusive(outcome: ReducedResult["outcome"]): void {
@@ -149,7 +174,8 @@ class ReducedSearch {
       const isInside = ({ target }: Step) => isTrue(whole.inside(target));
       const accepts = (steps: readonly Step[]) => steps.some(advances) && steps.every(isInside);
       const steps = new StubbornSets(rules, state, expansion).smallest(accepts);
-      if (watched === undefined) this.#risks.add(state, expansion, steps, advances);
+      if (watched === undefined)
+        for (const risks of [this.#risks, this.#blockRisks]) risks.add(state, expansion, steps, advances);
       for (const step of steps) if (advances(step) && isInside(step)) queued.add(whole.key(step.target));
       queued.delete(whole.key(state));
       this.#spend(whole.key(state), expansion.steps.length, steps.length, queued.size);

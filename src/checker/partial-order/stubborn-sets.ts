@@ -52,9 +52,9 @@ export class StubbornSets {
     this.#state = state;
     const { groups } = rules.dependencies;
     for (const step of steps) cached(this.#steps, groups.of(step.label), () => []).push(step);
-    for (const { label, isFull } of stopped) {
+    for (const { label, full } of stopped) {
       const group = groups.of(label);
-      this.#stopped.set(group, isFull || this.#stopped.get(group) === true);
+      this.#stopped.set(group, full !== undefined || this.#stopped.get(group) === true);
     }
   }
 

@@ -23,6 +23,7 @@ export {
   isOwnInvariant,
   type PickStmt,
   withoutConclusionMarks,
+  withoutNetworkMarks,
 } from "./analysis/coverage-marks.ts";
 export { type CuttingBounds, cuttingBoundsOf } from "./analysis/cutting-bounds.ts";
 export { accessesOf } from "./analysis/dead-data/accesses.ts";

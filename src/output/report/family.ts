@@ -90,8 +90,8 @@ export class FamilySummary {
       this.#total[statistic] += verdict.statistics[statistic] ?? 0;
     this.#hasRepresentatives ||= countsRepresentatives(verdict);
     // The value of a parameter may differ between members.
-    for (const { bound, parameters } of verdict.statistics.cutBy ?? [])
-      this.#cutBy.add(parameters.join(" and ") || bound);
+    const { cutBy = [], fullNetworks = [] } = verdict.statistics;
+    for (const { bound, parameters } of [...cutBy, ...fullNetworks]) this.#cutBy.add(parameters.join(" and ") || bound);
     const held = kind === "holds" ? heldProperties(result).properties : [];
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
     this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));

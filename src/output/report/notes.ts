@@ -20,6 +20,7 @@ import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { exemptionNotes } from "./verdict/exemptions.ts";
 import { quorumNotes } from "./verdict/inferred-quorums.ts";
+import { namedBoundTexts } from "./verdict/pass-scope.ts";
 import { lineName } from "./verdict/remarks.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
 
@@ -54,12 +55,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass
     ...(result.guidedWalks ? [faint(guidedWalksText(result.guidedWalks))] : []),
     ...(isAskedFor ? [] : selectedPropertiesNotes(job)),
     ...undecidedNotes(verdict),
-    ...(isUnderPass || verdict.findings.length > 0
-      ? []
-      : listNote(
-          "cut by",
-          verdict.statistics.cutBy?.map(({ bound }) => bound),
-        )),
+    ...(isUnderPass || verdict.findings.length > 0 ? [] : listNote("cut by", namedBoundTexts(verdict.statistics))),
     ...untestedNotes(result.cannotFail),
     ...livelockNotes(job.model, verdict),
     ...(job.duplicates === "bounded" && verdictKind(verdict) === "holds"

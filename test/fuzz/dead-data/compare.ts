@@ -56,6 +56,7 @@ export async function compareRemoval(model: Model, run: number, reducing = check
   const findingsOf = ({ findings }: Verdict) => findings.map(summaryOf).sort();
   deepStrictEqual(findingsOf(reduced), findingsOf(whole));
   if (request.continue) deepStrictEqual(reduced.properties, whole.properties);
+  deepStrictEqual(reduced.statistics.fullNetworks, whole.statistics.fullNetworks);
   const lostMarks = [...(whole.marks?.keys() ?? [])].filter((at) => whole.marks![at]! > reduced.marks![at]!);
   if (lostMarks.length > 0) {
     // An action that a full network cuts counts as enabled. With more room, it may turn out to have no step.

@@ -34,7 +34,7 @@ export async function compareSearches(model: Model, deadlock: boolean, search = 
     deepStrictEqual(first.kind === "unreached", full.findings[0]!.kind === "unreached");
     if (first.kind === "unreached") deepStrictEqual(outcome.properties, full.properties);
   } else {
-    deepStrictEqual(marks, full.marks, "the vacuity warnings differ");
+    deepStrictEqual(marks, full.marks, "the vacuity warnings or the full networks differ");
     const { cut, constrained } = outcome.statistics;
     deepStrictEqual(cut + constrained > 0, full.statistics.cut > 0, "one search cuts steps");
   }

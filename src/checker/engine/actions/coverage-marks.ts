@@ -16,6 +16,9 @@ export function setMark({ marks, runtime }: Compilation, mark: (marks: CoverageM
   return i32.store8(i32.const(0), i32.const(1), runtime.frame + marks.offset + number);
 }
 
+export const markFullNetwork = (unit: Compilation, network: number): Code =>
+  setMark(unit, ({ fullNetworks }) => fullNetworks.get(network));
+
 /**
  * Generates code that evaluates the antecedents of these implications while any of them has not yet been true.
  * `makeRoutine` creates the function that evaluates them, and `passed` holds its arguments. With `proviso`, a true

@@ -11,6 +11,8 @@ export interface Flow {
   readonly leave: Label;
   /** Absent if the statements have no choice points. */
   readonly choices?: Choices;
+  /** By network id: the local that is 1 once the branch has had a message dropped. The first such send adds it. */
+  readonly dropped: Map<number, number>;
   /** Set for a trial execution, whose effects are discarded. */
   readonly trial?: boolean;
 }

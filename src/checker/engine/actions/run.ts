@@ -7,8 +7,9 @@ import { contentType } from "../layout/plan.ts";
 import { duplicateSlot, hasCapacity, takeFromSlot } from "../network/changes.ts";
 import { bitAt, channelAt, planOf } from "../network/envelopes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
-import { block, jump, jumpIf, Label } from "../wasm/structure.ts";
+import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { Choices, hasChoices } from "./choices.ts";
+import { markFullNetwork } from "./coverage-marks.ts";
 import type { Flow } from "./flow.ts";
 import { completeHandshake } from "./handshake.ts";
 import type { Instance, Origin } from "./instances.ts";
@@ -32,7 +33,7 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, ma
   const { model } = routine.unit;
   const choices = hasChoices(action, model) ? new Choices(routine) : undefined;
   const [done, cut, blocked, leave] = [new Label("done"), new Label("cut"), new Label("blocked"), new Label("leave")];
-  const flow: Flow = { action, blocked, cut, leave, choices };
+  const flow: Flow = { action, blocked, cut, leave, choices, dropped: new Map() };
   const failed = new Label("failed");
   const body = routine.trying(
     () => [
@@ -46,11 +47,14 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, ma
     jump(failed),
   );
   const hooks = makeHooks();
+  const dropped = [...flow.dropped];
+  const markDropped = dropped.map(([id, flag]) => when(local.get(flag), markFullNetwork(routine.unit, id)));
   const branch: Code = [
     hooks.start,
+    dropped.map(([, flag]) => local.set(flag, i32.const(0))),
     block(done, [
       block(failed, [
-        block(cut, [block(blocked, [body, hooks.completed, jump(done)]), jump(done)]),
+        block(cut, [block(blocked, [body, markDropped, hooks.completed, jump(done)]), jump(done)]),
         hooks.cut,
         jump(done),
       ]),

@@ -1,6 +1,6 @@
 /** Compiles the statements that change a network: `send`, subject to the network's capacity, and `discard`. */
 
-import { assert } from "../../../base/support/index.ts";
+import { assert, cached } from "../../../base/support/index.ts";
 import type { Action, Expr, Message, Network, Stmt } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
@@ -24,6 +24,7 @@ import { check, convertInto } from "../values/conversion.ts";
 import { eachItem } from "../values/items.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { jump, when } from "../wasm/structure.ts";
+import { markFullNetwork } from "./coverage-marks.ts";
 import { recordCause } from "./cut-counters.ts";
 import type { Flow } from "./flow.ts";
 
@@ -50,8 +51,9 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
     return encodeEnvelope(routine, { message, from: sender, to: cellOf(receiver), content: content.value });
   };
   const before = [content.before, from.before, to.before];
+  const refused = recordRefusal(message, scope, flow);
   if (network.overflow === "drop" && !network.each && network.capacity !== undefined)
-    return [before, sendOrDrop(network.capacity, each, encodeFor, scope, flow)];
+    return [before, sendOrDrop(network.capacity, each, encodeFor, refused, scope, flow)];
   return [
     before,
     each((receiver) => {
@@ -59,16 +61,31 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
       const available = hasRoom(item, scope, flow);
       const put = insert(scope, item, flow.blocked);
       if (!available) return [item.before, put];
-      if (network.overflow === "drop") return [item.before, when(available, put)];
+      if (network.overflow === "drop") return [item.before, when(available, put, refused)];
       const full =
         network.overflow === "block"
-          ? jump(flow.blocked)
+          ? [refused ?? [], jump(flow.blocked)]
           : network.overflow === "bound"
             ? [recordCause(routine.unit, network), jump(flow.cut)]
             : routine.fail();
       return [item.before, checkRoomWithRemoved(scope, item, flow.blocked), when(i32.eqz(available), full), put];
     }),
   ];
+}
+
+/**
+ * Records that a full network blocks or drops a send. A drop counts only if the branch goes on to complete. Returns
+ * undefined if the search does not record it.
+ */
+function recordRefusal(message: Message, { routine, trial }: Scope, flow: Flow): Code | undefined {
+  const { id, overflow } = planOf(routine, message).network;
+  if (trial || flow.trial || !routine.unit.marks?.marks.fullNetworks.has(id)) return undefined;
+  // A notice that does not fit blocks its connection reset.
+  if (overflow === "block" || message.isNotice) return markFullNetwork(routine.unit, id);
+  return local.set(
+    cached(flow.dropped, id, () => routine.local()),
+    i32.const(1),
+  );
 }
 
 /** Whether a send of `message` may use slack that its step has vacated. */
@@ -115,6 +132,7 @@ function sendOrDrop(
   capacity: number,
   each: (body: (receiver: Value) => Code) => Code,
   encodeFor: (receiver: Value) => EncodedEnvelope,
+  refused: Code | undefined,
   scope: Scope,
   flow: Flow,
 ): Code {
@@ -160,6 +178,7 @@ function sendOrDrop(
     counting,
     local.set(available, space),
     when(none, local.set(available, i32.const(0))),
+    refused ? when(i32.ltS(local.get(available), local.get(left)), refused) : [],
     sending,
   ];
 }

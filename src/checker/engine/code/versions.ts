@@ -1,11 +1,11 @@
 /**
  * The versions of the engine. A checkpoint is valid only for the code that wrote it, so it records a version, which
- * selects the features of the resumed search. Release 0.5.0 has version 4, 0.4.0 has version 3, and earlier releases
- * have version 1.
+ * selects the features of the resumed search. Release 0.6.0 has version 5, 0.5.0 has version 4, 0.4.0 has version 3,
+ * and earlier releases have version 1.
  */
 
 /** The version of a new search. Raise it for the first feature after a release. */
-export const engineVersion = 5;
+export const engineVersion = 6;
 
 /** The features of a search that the given version started. */
 export const featuresOf = (version: number = engineVersion) => ({
@@ -29,6 +29,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   singleBits: version >= 5,
   /** A linearizability monitor is updated by `expressions/monitor.ts`, and packed by `monitor-packing.ts`. */
   monitorLoops: version >= 5,
+  /** Coverage marks show which networks have dropped or blocked a send. */
+  networkMarks: version >= 6,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A send may replace an envelope in the slack of unlimited duplication. This is a correction too. */

@@ -2,7 +2,7 @@
  * Computes all steps from a state. It runs every branch of every enabled instance, ordered by action, member,
  * parameters and envelope.
  */
-import { type Action, isHandshake } from "../../../language/ir/index.ts";
+import { type Action, isHandshake, type Network } from "../../../language/ir/index.ts";
 import { type Evaluator, holds, type Memo, Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
 import { type Branch, keyOf, StoredState } from "../states/state.ts";
@@ -57,7 +57,7 @@ export function expand(
         }
         endings(instance, scope, (ending) => {
           if (ending.kind === "blocked" || ending.kind === "cut")
-            stopped?.push({ label: labelOf(instance), isFull: ending.branch.full !== undefined });
+            stopped?.push({ label: labelOf(instance), full: fullNetworkOf(universe, ending.branch) });
           if (ending.kind === "blocked") return;
           if (ending.kind === "cut") {
             cuts.push(labelOf(instance, ending.branch));
@@ -74,6 +74,21 @@ export function expand(
   const expansion = { steps, failures, cuts, cut: cuts.length, obstacles, stopped, deadlocked };
   const { draw } = evaluator;
   return draw?.isSampled ? { ...expansion, isSampled: true, deadlocked: deadlocked && !draw.mayMissSteps } : expansion;
+}
+
+/** The network that has stopped a branch. A notice is never dropped: its connection reset is blocked instead. */
+function fullNetworkOf({ model }: Universe, { full, sent }: Branch): Network | undefined {
+  const notice = sent.find(({ envelope, dropped }) => dropped && envelope.message.isNotice);
+  return notice ? model.networks[notice.envelope.message.network] : full;
+}
+
+/** The ids of the networks that have dropped a message of a step or, with `explainsCuts`, have blocked a branch. */
+export function fullNetworksIn({ steps, stopped = [] }: Pick<Expansion, "steps" | "stopped">): ReadonlySet<number> {
+  const ids = new Set<number>();
+  for (const { sent } of steps)
+    for (const { envelope, dropped } of sent) if (dropped) ids.add(envelope.message.network);
+  for (const { full } of stopped) if (full && full.overflow !== "bound") ids.add(full.id);
+  return ids;
 }
 
 export function labelOf({ action, self, parameters, envelope, forged, isAided }: Instance, branch?: Branch): Label {

@@ -126,8 +126,8 @@ export interface ExpansionOptions {
 
 export interface StoppedBranch {
   readonly label: Label;
-  /** Whether a network had no room for one of its messages. */
-  readonly isFull: boolean;
+  /** The network that had no room for one of its messages, if any. */
+  readonly full: Network | undefined;
 }
 
 /** All steps, failures and cut steps from one state. */

@@ -2,7 +2,7 @@
  * Assigns the coverage marks used to detect vacuity. A mark is something that must happen at least once in an
  * exhaustive search: each action is taken, a forged message is received, each `pick` has several choices, each
  * antecedent is true, and each invariant needs a conclusion. The search keeps one byte per mark, which is 0 until it is
- * covered; this file assigns the byte indices.
+ * covered; this file assigns the byte indices. Further marks record which networks have dropped or blocked a send.
  */
 import { type Span, spanKey } from "../../../base/source/index.ts";
 import { readsState } from "../model/mentions.ts";
@@ -45,10 +45,12 @@ export interface CoverageMarks {
   /** Covered when the `pick` is reached with at least one choice (`reached`) and with more than one (`several`). */
   readonly picks: ReadonlyMap<PickStmt, { readonly reached: number; readonly several: number }>;
   readonly implications: readonly ImplicationMark[];
-  /** Covered when an invariant needs one of its conclusions. These marks have the highest numbers. */
+  /** Covered when an invariant needs one of its conclusions. These marks follow all of the above. */
   readonly conclusions: readonly (ConditionMark & ConclusionTest)[];
   /** The marks of `implications` and `conclusions`. */
   readonly conditions: readonly ConditionMark[];
+  /** By network id: covered when a full network blocks a step, or drops a message of one. These have the highest numbers. */
+  readonly fullNetworks: ReadonlyMap<number, number>;
 }
 
 /**
@@ -69,7 +71,14 @@ export function coverageMarksOf(model: Model): CoverageMarks {
   return marks;
 }
 
-/** The marks of a search that started before conclusions had any. */
+/** The marks of a search that started before full networks had any. */
+export const withoutNetworkMarks = (marks: CoverageMarks): CoverageMarks => ({
+  ...marks,
+  count: marks.count - marks.fullNetworks.size,
+  fullNetworks: new Map(),
+});
+
+/** The marks of a search that started before conclusions had any. `marks` must have none for networks. */
 export const withoutConclusionMarks = (marks: CoverageMarks): CoverageMarks => ({
   ...marks,
   count: marks.count - marks.conclusions.length,
@@ -104,7 +113,16 @@ function assignMarks(model: Model): CoverageMarks {
     const test = isOwnInvariant(one) && conclusionTestOf(one.formula);
     return test ? { ...test, formulas: [test.formula], property, mark: take() } : [];
   });
-  return { count, actions, forged, picks, implications, conclusions, conditions: [...implications, ...conclusions] };
+  const conditions = [...implications, ...conclusions];
+  const fullNetworks = new Map(
+    model.networks
+      .filter(
+        ({ capacity, overflow, handshake }) =>
+          capacity !== undefined && !handshake && ["drop", "block"].includes(overflow),
+      )
+      .map(({ id }) => [id, take()]),
+  );
+  return { count, actions, forged, picks, implications, conclusions, conditions, fullNetworks };
 }
 
 /** All `pick` statements whose choices may depend on the state. */

@@ -131,6 +131,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),
     cut: statistics.cut,
     ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
+    ...(statistics.fullNetworks?.length ? { fullNetworks: statistics.fullNetworks } : {}),
     within: compactBoundsText(model, statistics),
     ...legacyResultFields,
     ...(extras.otherConfigurations?.length ? { otherConfigurations: extras.otherConfigurations } : {}),

@@ -96,13 +96,15 @@ function capacityText({ id, capacity, each, handshake }: Network, { networks }: 
   return `at most ${plural(capacity, "message")} in flight${where}`;
 }
 
-/** The bounds that cut steps. If the search could not tell, one item that lists the candidates. */
-export function cutBoundTexts(model: Model, { cut, cutBy }: Verdict["statistics"]): readonly string[] {
-  if (cut === 0) return [];
-  if (cutBy) return cutBy.map(({ bound }) => bound);
-  return [
-    cuttingBoundsOf(model)
-      .bounds.map(({ text }) => text)
-      .join(" or "),
-  ];
+/** The bounds that are known to have cut steps, followed by the capacities that dropped or blocked a send. */
+export const namedBoundTexts = ({ cutBy = [], fullNetworks = [] }: Verdict["statistics"]): readonly string[] => [
+  ...new Set([...cutBy, ...fullNetworks].map(({ bound }) => bound)),
+];
+
+/** Like `namedBoundTexts`. If the search could not tell which bounds cut steps, one item lists the candidates. */
+export function cutBoundTexts(model: Model, statistics: Verdict["statistics"]): readonly string[] {
+  const named = namedBoundTexts(statistics);
+  if (statistics.cut === 0 || statistics.cutBy) return named;
+  const candidates = cuttingBoundsOf(model).bounds.map(({ text }) => text);
+  return [candidates.join(" or "), ...named];
 }

@@ -64,7 +64,7 @@ function headline(job: Job, checks: readonly Checked[], detail: PassOptions["det
 function rows(result: JobResult, { paint, width, detail }: PassOptions): readonly string[] {
   const { job, verdict } = result;
   const { model } = job;
-  const { cut, cutBy } = verdict.statistics;
+  const { cut, cutBy, fullNetworks = [] } = verdict.statistics;
   const [room, isFull] = [width - margin, detail === "full"];
   const isHintInHeadline = mainParameters(job).length < model.parameters.length;
   /** Lists as many items as fit in `maxLines`, between `before` and `after`. */
@@ -78,7 +78,11 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
   };
   const { properties, claims } = heldProperties(result);
   const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
-  const total = counted ? [] : [`· ${cutText(cut)}`];
+  counted?.push(
+    ...fullNetworks.map(({ bound, overflow }) => `${bound} (${overflow === "drop" ? "dropped" : "blocked"} a send)`),
+  );
+  // The number would not include the sends that a full network has affected.
+  const total = counted || fullNetworks.length > 0 ? [] : [`· ${cutText(cut)}`];
   return [
     ...row("with", packLines(separated(environmentTexts(model)), room)),
     ...row("holds", list(properties, 2, [`${plural(properties.length, "property", "properties")}:`])),

@@ -48,7 +48,7 @@ export interface ResultData {
   readonly runs: readonly RunData[];
   /** The checks: each property and each built-in check, or for a family, each member. */
   readonly asked: readonly CheckData[];
-  /** If steps were cut: every bound that can cut a step. */
+  /** If steps were cut: every bound that can cut a step. Also the networks that dropped or blocked a send. */
   readonly bounds?: readonly { readonly text: string; readonly place: LineRange }[];
   /** Present if the search was profiled. */
   readonly actions?: readonly ActionCounts[];

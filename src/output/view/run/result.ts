@@ -73,7 +73,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       notes,
       warnings: [],
       asked: checksDataOf(result, options),
-      bounds: verdict.statistics.cut > 0 ? boundsOf(job.model) : undefined,
+      bounds: boundsOf(job.model, verdict.statistics),
       actions: profile?.actions.flatMap(({ fired, fresh, cut }, at) => {
         const action = job.model.actions[at];
         if (!action) return [];
@@ -97,17 +97,20 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   );
 }
 
-function boundsOf(model: Model): ResultData["bounds"] {
+function boundsOf(model: Model, { cut, fullNetworks = [] }: JobResult["verdict"]["statistics"]): ResultData["bounds"] {
   const quoted = (before: string, { span }: { readonly span: Span }) => ({
     text: before + oneLine(spanText(span)),
     place: lineRange(span),
   });
+  const full = fullNetworks.map(({ network }) => quoted("", model.networks[network - 1]!));
+  if (cut === 0) return full.length > 0 ? full : undefined;
   return [
     ...model.actions.flatMap((action) =>
       action.bound ? quoted(`${qualifiedName(action, model)}: `, action.bound) : [],
     ),
     ...model.networks.filter(({ overflow }) => overflow === "bound").map((network) => quoted("", network)),
     ...model.constraints.map((constraint) => quoted("constraint ", constraint)),
+    ...full,
   ];
 }
 
