@@ -2,7 +2,7 @@
 
 import { ignoredOptions, valueText } from "../base/options/index.ts";
 import { positionAt, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
-import { InternalError, Supervisor } from "../base/support/index.ts";
+import { InternalError, isError, Supervisor } from "../base/support/index.ts";
 import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
 import {
   checkJob,
@@ -289,7 +289,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
     if (error instanceof DisagreementError) throw new DisagreementError(error.disagreement, "options");
     const limit = limitOf(error);
     // The engine can check some models that exceed its limits, so those limits only explain a failure.
-    const isCrash = error instanceof InternalError || error instanceof RangeError;
+    const isCrash = error instanceof InternalError || (isError(error) && error.name === "RangeError");
     const causes = limit ? [stoppedDiagnostic(limit)] : isCrash ? unsupportedFeaturesOfJobs([job]) : [];
     throw causes.length === 0 ? error : diagnosticsError(caller, causes);
   } finally {

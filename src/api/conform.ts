@@ -1,7 +1,7 @@
 /** The `conform` function: checks logs against a model from programs and tests. */
 
 import { fileURLToPath } from "node:url";
-import { isRecord, Supervisor } from "../base/support/index.ts";
+import { isRecord, isUrl, Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import {
   allHold,
@@ -174,7 +174,7 @@ export async function conform(
 }
 
 function sourceOf(log: unknown, index: number, caller: Caller): string | LogFile {
-  if (log instanceof URL) return fileURLToPath(log);
+  if (isUrl(log)) return fileURLToPath(log);
   if (typeof log === "string" && !log.includes("\n")) return log.startsWith("file:") ? fileURLToPath(log) : log;
   const { file = index === 0 ? "log" : `log ${index + 1}`, text, lines } = isRecord(log) ? log : {};
   const lineOf = (line: unknown) => `${typeof line === "string" ? line.replace(/\r?\n$/, "") : JSON.stringify(line)}\n`;

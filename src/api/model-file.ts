@@ -2,9 +2,11 @@
  * Resolves and loads the model that a library function is given, as a file or as text. Errors in the model are thrown
  * with the command line's message and as data.
  */
+
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Diagnostic } from "../base/source/index.ts";
+import { isUrl } from "../base/support/index.ts";
 import type { Job } from "../checker/driver/index.ts";
 import type { Files } from "../host/files.ts";
 import { disk } from "../host/host.ts";
@@ -62,7 +64,7 @@ export function locateModel(of: string | URL | ModelText, caller: Caller): { pat
       { rule: "usage", message: "a model that is given as `text` needs a `file`", hint },
     ]);
   }
-  if (typeof file !== "string" && !(file instanceof URL)) {
+  if (typeof file !== "string" && !isUrl(file)) {
     const hint = "for a protocol, pass its `model`";
     const message = "the model must be a path, a URL, or an object with a `file`";
     throw diagnosticsError(caller, [{ rule: "usage", message, hint }]);

@@ -1,5 +1,5 @@
 /** Reads and describes the errors of the operating system. */
-import { errorMessage } from "../base/support/index.ts";
+import { errorMessage, isError } from "../base/support/index.ts";
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: "there is no such file or folder",
@@ -30,4 +30,4 @@ export function reasonOf(error: unknown): string {
   return reasons[code] ?? (code === "" ? errorMessage(error) : code);
 }
 
-export const codeOf = (error: unknown): string => (error instanceof Error && "code" in error ? String(error.code) : "");
+export const codeOf = (error: unknown): string => (isError(error) && "code" in error ? String(error.code) : "");

@@ -7,6 +7,7 @@ import timers from "node:timers";
 import { fileURLToPath } from "node:url";
 import { isMainThread, Worker } from "node:worker_threads";
 import type { Supervisor } from "../base/support/index.ts";
+import { isError } from "../base/support/index.ts";
 import type { CallGuard, CallOptions, CallResult } from "../conformance/system/index.ts";
 import { cancellable } from "./cancellable.ts";
 import { terminateMainThread } from "./deadline.ts";
@@ -144,7 +145,7 @@ export class NodeCallGuard implements CallGuard {
 
 /** The innermost frame of an error's stack that belongs neither to Node nor to Lockstep. */
 function placeOf(error: unknown): string | undefined {
-  const stack = error instanceof Error ? String(error.stack) : "";
+  const stack = isError(error) ? String(error.stack) : "";
   for (const [, name = "", line] of stack.matchAll(
     /^ +at (?:[^(]*\(|async )?((?:file:\/\/\/|\/|\w:\\).*):(\d+):\d+\)?$/gm,
   )) {

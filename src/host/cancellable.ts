@@ -2,8 +2,10 @@
  * Cancels synchronous work. While JavaScript is busy, timers and signal handlers do not run, but Node's `vm` can
  * terminate a script on a timeout or SIGINT, even inside WebAssembly. So the work runs as such a script.
  */
+
 import { Script } from "node:vm";
 import type { CancellableResult } from "../base/support/index.ts";
+import { isError } from "../base/support/index.ts";
 import { holdWatchdog, takeInterrupt } from "./interrupts.ts";
 
 const name = Symbol.for("lockstep.cancellable");
@@ -32,7 +34,7 @@ export function cancellable<T>(work: () => T, milliseconds?: number, breakOnSigi
   try {
     return script.runInThisContext({ ...timeout, breakOnSigint });
   } catch (error) {
-    const ended = error instanceof Error && "code" in error ? reasons[String(error.code)] : undefined;
+    const ended = isError(error) && "code" in error ? reasons[String(error.code)] : undefined;
     if (ended === undefined) throw error;
     return { ended };
   }

@@ -9,6 +9,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Diagnostic } from "../base/source/index.ts";
 import type { CancellableResult } from "../base/support/index.ts";
+import { isError } from "../base/support/index.ts";
 import type { CheckerEnvironment } from "../checker/driver/index.ts";
 import { codeOf, reasonOf, type WriteKind } from "../files/index.ts";
 import type { Output } from "../output/report/index.ts";
@@ -113,7 +114,7 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | 
     try {
       return await takeSnapshot(path, stop);
     } catch (error) {
-      if (error instanceof Error && "syscall" in error) return readFailure(error);
+      if (isError(error) && "syscall" in error) return readFailure(error);
       throw error;
     }
   },

@@ -2,8 +2,10 @@
  * Locates the model that a program names: next to that program, in a folder above it, or in the working directory. This
  * lets a test anywhere in a project find `models/lock.spec`.
  */
+
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isUrl } from "../base/support/index.ts";
 import type { Model, Protocol } from "../conformance/protocol/definition/index.ts";
 import { bundledMark } from "./bundled-protocol.ts";
 import { displayPath } from "./display-paths.ts";
@@ -23,9 +25,9 @@ export function pathOfModel(
   { kind }: Pick<Host, "kind">,
 ): string | undefined {
   const file = fileOfModel(of);
-  const isUrl = file instanceof URL || file.startsWith("file:");
+  const isFileUrl = isUrl(file) || file.startsWith("file:");
   const folders = [...(program === undefined ? [] : foldersFrom(dirname(resolve(program)))), resolve(".")];
-  const candidates = isUrl ? [fileURLToPath(file)] : folders.map((above) => resolve(above, file));
+  const candidates = isFileUrl ? [fileURLToPath(file)] : folders.map((above) => resolve(above, file));
   const found = candidates.find((path) => kind(path) === "file");
   return found === undefined ? undefined : displayPath(found);
 }

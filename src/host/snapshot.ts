@@ -2,11 +2,13 @@
  * Reads a log or history once, from a file, a pipe or the standard input, and decompresses gzip. The result can be read any
  * number of times and always has the same bytes, even if a file grows meanwhile.
  */
+
 import { createHash } from "node:crypto";
 import { closeSync, constants, createReadStream, fstatSync, openSync } from "node:fs";
 import { Socket } from "node:net";
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
+import { isError } from "../base/support/index.ts";
 import { InputError, inputLimits, megabytes, ReadingStopped } from "../traces/input/limits.ts";
 import type { StopCheck } from "../traces/input/source.ts";
 import { maxBytesInMemory, readChunks, type Snapshot, Spool } from "./spool.ts";
@@ -120,7 +122,7 @@ async function* gunzip(compressed: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
       yield chunk;
     }
   } catch (error) {
-    const code = error instanceof Error && "code" in error ? String(error.code) : "";
+    const code = isError(error) && "code" in error ? String(error.code) : "";
     if (!code.startsWith("Z_")) throw error;
     throw damagedGzip(code === "Z_BUF_ERROR" ? "is cut off" : `is damaged (${(error as Error).message})`);
   }

@@ -1,8 +1,10 @@
 /** A copy of a stream that can be read many times: in memory while it is small, then in a temporary file. */
+
 import { randomUUID } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isError } from "../base/support/index.ts";
 import { InputError } from "../traces/input/limits.ts";
 import type { ByteSource } from "../traces/input/source.ts";
 
@@ -47,7 +49,7 @@ export class Spool implements Snapshot {
       for (const waiting of this.#chunks) writeFileSync(this.#fd, waiting);
       this.#chunks = [];
     } catch (error) {
-      const code = error instanceof Error && "code" in error ? ` (${String(error.code)})` : "";
+      const code = isError(error) && "code" in error ? ` (${String(error.code)})` : "";
       throw new InputError(
         "unreadable-file",
         `a temporary copy cannot be written in \`${tmpdir()}\`${code}`,

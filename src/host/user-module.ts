@@ -5,7 +5,7 @@
 import { isAbsolute, relative, resolve } from "node:path";
 import type { Jiti, JitiOptions } from "jiti";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
-import { type Cancellable, Cancelled } from "../base/support/index.ts";
+import { type Cancellable, Cancelled, isError } from "../base/support/index.ts";
 import type { TextCache } from "../files/text-cache.ts";
 import { loadingWithHooks, packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
 import { cacheWithCommonJsImports } from "./cjs-imports.ts";
@@ -90,7 +90,7 @@ export async function loadModule(
 }
 
 function messageOf(problem: unknown): string {
-  if (!(problem instanceof Error)) return `it throws ${String(problem)}`;
+  if (!isError(problem)) return `it throws ${String(problem)}`;
   const [first = ""] = problem.message.split("\n");
   return first.replace(/^ParseError: /, "").trim() || problem.name;
 }
@@ -100,7 +100,7 @@ const isInternal = (file: string) => isOwn(file) || packageOf(file) === "jiti";
 
 /** The innermost stack frame that is in a user's file. */
 function errorLocation(host: Host, problem: unknown): Span | undefined {
-  if (!(problem instanceof Error)) return undefined;
+  if (!isError(problem)) return undefined;
   const missing = /^Cannot find module '(.+)'\nRequire stack:\n- (.+)/.exec(problem.message);
   if (missing) return spanOf(host, missing[2] ?? "", (text) => text.includes(missing[1] ?? ""));
   const lines = `${problem.message}\n${problem.stack ?? ""}`.split("\n");

@@ -3,6 +3,7 @@
 import { resolve } from "node:path";
 import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
+import { isUrl } from "../../base/support/index.ts";
 import { type CheckerEnvironment, type CheckerSupervisor, memoryFor } from "../../checker/driver/index.ts";
 import { releaseServers } from "../../explore/databases/index.ts";
 import {
@@ -147,8 +148,7 @@ function loadSavedFailure(
   replay: unknown,
   { file, files }: ExplorationHost,
 ): SavedFailure | { readonly problem: string } {
-  const isUrl = Object.prototype.toString.call(replay) === "[object URL]";
-  if (typeof replay !== "string" && !isUrl) return readSavedFailure(replay, "`replay`");
+  if (typeof replay !== "string" && !isUrl(replay)) return readSavedFailure(replay, "`replay`");
   const given = String(replay);
   // `traceOut` writes relative to the working directory, so a file there is the most recent one.
   const path = pathOfModel(given, undefined, files) ?? pathOfModel(given, file, files);

@@ -101,7 +101,7 @@ export function hasAdaptedDesign(protocol: Protocol, path: string, choice: Model
   if (!isBundledModel(original, path, files)) return true;
   return ![{}, ...Object.values(original.searches ?? {})]
     .map((search) => withSearch(original, search))
-    .some((one) => configOf(one) === choice.config && isDeepStrictEqual(one.set, choice.set));
+    .some((one) => configOf(one) === choice.config && isDeepStrictEqual({ ...one.set }, { ...choice.set }));
 }
 
 function reasonToSkip(protocol: Protocol, path: string, set: Settings, files: Files): string | undefined {

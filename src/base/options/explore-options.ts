@@ -1,4 +1,5 @@
 /** The options of `explore` and of its stores. */
+import { tagOf } from "../support/index.ts";
 import { group } from "./option.ts";
 import * as shared from "./shared-options.ts";
 import * as types from "./value-types.ts";
@@ -36,8 +37,7 @@ const delays: types.ValueType = {
 };
 const time = types.valueType(
   'a Date, milliseconds since 1970, or a text such as "2030-01-01T00:00Z"',
-  (value) =>
-    ["Number", "String", "Date"].includes(types.tagOf(value)) && Number.isFinite(new Date(value as Date).getTime()),
+  (value) => ["Number", "String", "Date"].includes(tagOf(value)) && Number.isFinite(new Date(value as Date).getTime()),
 );
 const model = types.valueType("the path of a model", (value) =>
   types.path.isValid(types.isOptionsObject(value) ? value.file : value),

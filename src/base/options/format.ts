@@ -1,9 +1,10 @@
 /** Writes options as the user gives them, for advice, errors, `again` lines and the command lines of MCP tools. */
 
+import { isDate, isUrl, tagOf } from "../support/index.ts";
 import type { OptionSpec } from "./option.ts";
 import { type ShellKind, shellQuote } from "./shell-quote.ts";
 import { type CommandName, type OptionName, type OptionValues, optionsOf } from "./table.ts";
-import { isOptionsObject, tagOf } from "./value-types.ts";
+import { isOptionsObject } from "./value-types.ts";
 
 /** How the user gives options: on the command line, or to a library function. */
 export type OptionSyntax = "flags" | "options";
@@ -16,10 +17,10 @@ export const flagDescription = ({ help, type, aliases }: OptionSpec): string =>
 
 /** Writes a value as JavaScript, down to `depth` levels of nesting. */
 export function valueText(value: unknown, depth = 2): string {
-  if (typeof value === "string" || tagOf(value) === "URL") return JSON.stringify(value);
+  if (typeof value === "string" || isUrl(value)) return JSON.stringify(value);
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "function") return "a function";
-  if (typeof value !== "object" || value === null || tagOf(value) === "Date") return String(value);
+  if (typeof value !== "object" || value === null || isDate(value)) return String(value);
   if (depth === 0) return "…";
   if (Array.isArray(value)) return `[${value.map((item) => valueText(item, depth - 1)).join(", ")}]`;
   if (!isOptionsObject(value)) return `an instance of ${tagOf(value)}`;

@@ -1,8 +1,10 @@
 /** Validates the options of a library function, which may come from untyped code. */
+
 import { closest } from "../source/index.ts";
+import { tagOf } from "../support/index.ts";
 import { valueText } from "./format.ts";
 import { type CommandName, optionsOf } from "./table.ts";
-import { ignoredIfEmpty, isOptionsObject, tagOf } from "./value-types.ts";
+import { ignoredIfEmpty, isOptionsObject } from "./value-types.ts";
 
 /** Names that a user might expect, and that are too far from the real ones for `closest`. */
 const synonyms = new Map([

@@ -1,4 +1,5 @@
 /** The types of option values: how one is validated, parsed from a flag, and described in an error. */
+import { isUrl, tagOf } from "../support/index.ts";
 
 export interface ValueType {
   /** The valid values, in words. */
@@ -21,8 +22,6 @@ export type Fallback = (value: unknown) => { readonly value: unknown } | undefin
 
 export const valueType = (expected: string, isValid: ValueType["isValid"]): ValueType => ({ expected, isValid });
 
-/** Unlike `instanceof`, this also works for values from a test runner's realm. */
-export const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice("[object ".length, -1);
 export const isOptionsObject = (value: unknown): value is Record<string, unknown> => tagOf(value) === "Object";
 export const isListOf = (value: unknown, isItem: ValueType["isValid"]): value is readonly unknown[] =>
   Array.isArray(value) && [...value].every(isItem);
@@ -36,7 +35,7 @@ export const callback = valueType("a function", (value) => typeof value === "fun
 export const record = (expected: string): ValueType => valueType(expected, isOptionsObject);
 export const signal = valueType("an AbortSignal", (value) => typeof Object(value).throwIfAborted === "function");
 export const path = valueType("a path or a file URL", (value) =>
-  tagOf(value) === "URL" ? String(value).startsWith("file:") : typeof value === "string" && value !== "",
+  isUrl(value) ? String(value).startsWith("file:") : typeof value === "string" && value !== "",
 );
 
 export const texts: ValueType = {

@@ -1,4 +1,5 @@
 /** Assertions and the error class for bugs in Lockstep itself. */
+import { isError } from "./built-in-values.ts";
 /**
  * A bug in Lockstep, as opposed to an error in the user's input. The CLI exits with code 70 and asks for a bug report.
  */
@@ -9,7 +10,7 @@ export class InternalError extends Error {
 
 /** Whether `error` is a failed allocation in WebAssembly or a typed array. This is neither a bug nor an input error. */
 export function isOutOfMemoryError(error: unknown): boolean {
-  return error instanceof RangeError && /allocat|out of memory/i.test(error.message);
+  return isError(error) && error.name === "RangeError" && /allocat|out of memory/i.test(error.message);
 }
 
 /** Marks the default branch of an exhaustive `switch`. The type checker proves that it is never reached. */

@@ -4,6 +4,17 @@
  */
 
 export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
+export {
+  isDate,
+  isError,
+  isNativeMap,
+  isNativeSet,
+  isPlainObject,
+  isPromise,
+  isUint8Array,
+  isUrl,
+  tagOf,
+} from "./built-in-values.ts";
 export { cached } from "./cached.ts";
 export {
   type CancellableResult,

@@ -1,12 +1,6 @@
 /** Finds the fields of the code that were still taking new values when a limit stopped the search. It affects no verdict. */
-import { cached, distinct } from "../../base/support/index.ts";
-import {
-  type FieldValue,
-  fieldValuesOf,
-  isPlain,
-  type Members,
-  withoutAdapterFields,
-} from "../protocol/runtime/index.ts";
+import { cached, distinct, isPlainObject } from "../../base/support/index.ts";
+import { type FieldValue, fieldValuesOf, type Members, withoutAdapterFields } from "../protocol/runtime/index.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { NodeState } from "./code/node-state.ts";
 
@@ -61,6 +55,6 @@ function valuesIn({ stateGraph }: CodeNode, { memory, disk, timers }: NodeState)
 
 /** An instance of a class is compared by the result of its `toJSON`. */
 function membersOf(object: object): Members {
-  if (isPlain(object)) return Object.entries(object);
+  if (isPlainObject(object)) return Object.entries(object);
   return "toJSON" in object && typeof object.toJSON === "function" ? [[undefined, object.toJSON()]] : [];
 }

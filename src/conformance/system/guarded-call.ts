@@ -1,5 +1,5 @@
 /** A call into a real system: how it can end, and the words for that. The host implements the guard. */
-import { errorMessage } from "../../base/support/index.ts";
+import { errorMessage, isError } from "../../base/support/index.ts";
 import type { System } from "../protocol/definition/index.ts";
 
 /** `place` is where the error was created, such as `pool.js:12`. */
@@ -30,13 +30,13 @@ export const defaultTimeout = 10_000;
 export function callErrorText(subject: string, result: CallError, { timeout = defaultTimeout }: System): string {
   if ("ended" in result) return `${subject} did not finish within the \`timeout\` of ${timeout} ms`;
   const error = "error" in result ? result.error : result.uncaught;
-  const cause = error instanceof Error && error.cause !== undefined ? ` (${thrownText(error.cause)})` : "";
+  const cause = isError(error) && error.cause !== undefined ? ` (${thrownText(error.cause)})` : "";
   return `${"error" in result ? `${subject} threw` : `while ${subject} ran, there was an unhandled`} ${thrownText(error)}${cause}${result.place ? ` at ${result.place}` : ""}`;
 }
 
 function thrownText(error: unknown): string {
   try {
-    return error instanceof Error ? `${error.name}: ${error.message}` : (JSON.stringify(error) ?? errorMessage(error));
+    return isError(error) ? `${error.name}: ${error.message}` : (JSON.stringify(error) ?? errorMessage(error));
   } catch {
     return "a value that cannot be shown";
   }

@@ -2,6 +2,7 @@
 
 import { Interner } from "../../base/row-search/index.ts";
 import { closest } from "../../base/source/index.ts";
+import { tagOf } from "../../base/support/index.ts";
 import { equal, type State } from "../../checker/interpreter/index.ts";
 import { ConversionError, type FittedMachine } from "../../traces/logs/index.ts";
 import type { TargetValue } from "../../traces/matching/index.ts";
@@ -30,8 +31,6 @@ export const hasValues = (state: State, values: readonly TargetValue[]): boolean
 export const variableName = ({ variable, owner }: TargetValue): string =>
   owner === undefined ? variable.name : `${owner}.${variable.name}`;
 
-const hasTag = (data: unknown, tag: string): boolean => Object.prototype.toString.call(data) === `[object ${tag}]`;
-
 const keyedExample = "`new Map(db.orders.map((order) => [order.id, { status: order.status }]))`";
 
 export class ProjectionReader {
@@ -49,7 +48,7 @@ export class ProjectionReader {
 
   /** `data` is one projection, or a Map of them. Equal data gives the same object. */
   observationOf(data: unknown): Observation {
-    const isKeyed = hasTag(data, "Map");
+    const isKeyed = tagOf(data) === "Map";
     const entries: (readonly [string, Projection])[] = isKeyed
       ? this.#keyedProjections(data as Map<unknown, unknown>)
       : [[noKey, this.#projectionOf(data, noKey)]];
@@ -72,7 +71,7 @@ export class ProjectionReader {
   /** `data` has a field for each global variable that it shows, and an object of variables for each process. */
   #projectionOf(data: unknown, key: string): Projection {
     const errorPrefix = key === noKey ? "" : `for the key ${key}, `;
-    if (!hasTag(data, "Object") || Object.keys(data as object).length === 0)
+    if (tagOf(data) !== "Object" || Object.keys(data as object).length === 0)
       throw new UnexplorableError(
         `${errorPrefix}\`as\` must return an object with some of the model's variables, such as \`({ paid: true })\`` +
           (errorPrefix ? "" : `, or a Map with one for each key, such as ${keyedExample}`),

@@ -1,6 +1,8 @@
 /** The data of a package that all nodes share, which must be completely readable and must never change. */
+
 import { Stream } from "node:stream";
 import { types } from "node:util";
+import { tagOf } from "../../base/support/index.ts";
 import { arrowsWithHiddenThis, type Inspector, isModule } from "../../instrumentation/interception/index.ts";
 import { isNative } from "../../instrumentation/javascript/index.ts";
 import { heldValues, isHook, OuterScope } from "../runtime/index.ts";
@@ -86,7 +88,7 @@ function isReadable(value: object, inspector: Inspector): boolean {
     const { state, value: result } = inspector.promiseStateOf(value);
     return state !== "pending" && Object(result) !== result;
   }
-  const isIterator = !Object.hasOwn(value, "next") && Object.prototype.toString.call(value).includes("Iterator");
+  const isIterator = !Object.hasOwn(value, "next") && tagOf(value).includes("Iterator");
   if (types.isGeneratorObject(value) || isIterator || value instanceof Stream) return false;
   for (let parent = Object.getPrototypeOf(value); parent; parent = Object.getPrototypeOf(parent)) {
     const made: unknown = Reflect.getOwnPropertyDescriptor(parent, "constructor")?.value;

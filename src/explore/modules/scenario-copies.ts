@@ -1,5 +1,6 @@
 /** Evaluates the file of `check explore` again in each instance, and takes the node's functions from that copy. */
 
+import { isPromise } from "../../base/support/index.ts";
 import type { Reachable } from "../../instrumentation/interception/index.ts";
 import { isInFunction, mayChange, parseFile, sourceOf } from "../../instrumentation/javascript/index.ts";
 import {
@@ -148,7 +149,7 @@ export class ScenarioCopies {
     };
     try {
       const options = this.#optionsIn(registry);
-      return options instanceof Promise ? options.then(finish).catch(fail) : finish(options);
+      return isPromise(options) ? options.then(finish).catch(fail) : finish(options);
     } catch (error) {
       return fail(error);
     }
@@ -172,7 +173,7 @@ export class ScenarioCopies {
         return all[position] ?? all.default?.[position] ?? all;
       };
       const exports = registry.exportsOf(record);
-      return exports instanceof Promise ? exports.then(select) : select(exports);
+      return isPromise(exports) ? exports.then(select) : select(exports);
     }
     return new Promise((resolve, reject) => {
       let calls = 0;

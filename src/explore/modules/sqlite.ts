@@ -2,7 +2,9 @@
  * SQLite writes its files in native code, so a search would change the real database, and each run would see the rows of
  * earlier ones. A node therefore opens a database file for reading only, and is refused when it writes.
  */
+
 import { statSync } from "node:fs";
+import { isUrl } from "../../base/support/index.ts";
 import { usesFiles } from "../../instrumentation/interception/index.ts";
 import { currentActivity } from "../runtime/index.ts";
 
@@ -29,7 +31,7 @@ function guardWrites(target: Record<string, Method | undefined>, refuse: () => u
 export function readOnlyDatabase(real: unknown, name: string, option: string): unknown {
   function open(target: Method, [file, options = {}]: unknown[], subclass: object = target): object {
     const create = (settings: unknown) => Reflect.construct(target, [file, settings], subclass as Method);
-    const isFile = file instanceof URL || (typeof file === "string" && !/^$|:memory:|mode=memory/.test(file));
+    const isFile = isUrl(file) || (typeof file === "string" && !/^$|:memory:|mode=memory/.test(file));
     if (!isFile || Object(options)[option]) return create(options);
     const advice =
       `It writes the SQLite database ${file}. Nodes cannot change the real disk, so keep the data in a store. ` +

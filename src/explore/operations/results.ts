@@ -1,7 +1,7 @@
 /** Turns what an operation returns or throws into plain data. This runs inside the operation's node. */
 
 import { STATUS_CODES } from "node:http";
-import { truncate } from "../../base/support/index.ts";
+import { tagOf, truncate } from "../../base/support/index.ts";
 import { assertionIn, messageOf } from "../outcome/violations.ts";
 import {
   attempt,
@@ -25,8 +25,7 @@ function statusOf(value: unknown): { readonly status?: number } {
   return found === undefined ? {} : { status: found };
 }
 
-export const isResponse = (value: unknown): value is Response =>
-  Object.prototype.toString.call(value) === "[object Response]";
+export const isResponse = (value: unknown): value is Response => tagOf(value) === "Response";
 
 async function bodyOf(value: unknown): Promise<unknown> {
   if (isResponse(value)) {

@@ -1,5 +1,7 @@
 /** The form in which outcomes are compared: data without classes, in which some lists have no order. */
+
 import { types } from "node:util";
+import { tagOf } from "../../base/support/index.ts";
 import { isModule, variablesOf } from "../../instrumentation/interception/index.ts";
 import { isNative } from "../../instrumentation/javascript/index.ts";
 import { type AnyFunction, attempt, describeValue, encode, type Runtime } from "../runtime/index.ts";
@@ -100,14 +102,13 @@ export function treeOfValue(
     if (value === undefined || value === null || typeof value === "function" || above.has(value)) return null;
     if (typeof value !== "object") return String(value);
     if (types.isDate(value)) return value.toJSON();
-    if (types.isProxy(value) || opaqueTags.test(Object.prototype.toString.call(value))) {
+    if (types.isProxy(value) || opaqueTags.test(tagOf(value))) {
       onUnreadable(path);
       return null;
     }
     if (ArrayBuffer.isView(value)) return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString("hex");
     const isList = Array.isArray(value) || types.isSet(value);
-    if (!isList && !/^\[object (?:Object|Map|Error)\]$/.test(Object.prototype.toString.call(value)))
-      return keyText(value);
+    if (!isList && !/^(?:Object|Map|Error)$/.test(tagOf(value))) return keyText(value);
     above.add(value);
     const tree = isList
       ? new List(

@@ -1,5 +1,7 @@
 /** Describes the value of a store or of a node's result, and the differences between two such values. */
+
 import { inspect, types } from "node:util";
+import { tagOf } from "../../base/support/index.ts";
 import { type Inspector, isModule } from "../../instrumentation/interception/index.ts";
 import { describeValue, encode, isHttpApplication, NodeError } from "../runtime/index.ts";
 import type { TraceChange } from "./outcome.ts";
@@ -30,7 +32,7 @@ function partsOf(value: unknown, inspector: Inspector | undefined): ReadonlyMap<
   if (typeof value !== "object" || value === null || types.isProxy(value) || isHttpApplication(value)) return undefined;
   if (types.isMap(value)) return new Map(Array.from(value, ([key, item]) => [`.get(${textOf(key)})`, item]));
   if (Array.isArray(value)) return new Map(value.map((item, at) => [`[${at}]`, item]));
-  if (Object.prototype.toString.call(value) !== "[object Object]" && !isModule(value)) return undefined;
+  if (tagOf(value) !== "Object" && !isModule(value)) return undefined;
   const isInstance = (Object.getPrototypeOf(value)?.constructor?.name ?? "Object") !== "Object";
   const fields = [...Object.entries(value), ...((isInstance && inspector?.privateFieldsOf(value)) || [])];
   return new Map(

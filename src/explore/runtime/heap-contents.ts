@@ -1,6 +1,8 @@
 /** Lists what an object holds, including what only the inspector can read: private fields and the variables of closures. */
+
 import { AsyncResource } from "node:async_hooks";
 import { types } from "node:util";
+import { tagOf } from "../../base/support/index.ts";
 import { type Inspector, variablesOf } from "../../instrumentation/interception/index.ts";
 import { factsOf, hasPrivateMembers, isNative, sourceOf } from "../../instrumentation/javascript/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
@@ -95,7 +97,7 @@ function internalsOf(object: object, inspector: Inspector, order: EntryOrder): C
     const { state, value } = inspector.promiseStateOf(object);
     return state === "pending" ? suspended : [state, [value]];
   }
-  const isOpaque = /Generator|Iterator|WeakRef|FinalizationRegistry/.test(Object.prototype.toString.call(object));
+  const isOpaque = /Generator|Iterator|WeakRef|FinalizationRegistry/.test(tagOf(object));
   return isOpaque ? undefined : ["object", []];
 }
 

@@ -1,6 +1,6 @@
 /** Copies and compares a store that keeps all of its state in fields, and refuses one that does not. */
 import { types } from "node:util";
-import { cached } from "../../base/support/index.ts";
+import { cached, isUrl, tagOf } from "../../base/support/index.ts";
 import { factsOf, hasPrivateMembers, isNative } from "../../instrumentation/javascript/index.ts";
 import { bytesOf, type EntryOrder, isBytes } from "../runtime/index.ts";
 import type { StoreScope } from "./store-scope.ts";
@@ -8,14 +8,10 @@ import { uncopyableStore } from "./unexplorable.ts";
 
 export const isObject = (value: unknown): value is object => Object(value) === value;
 
-const isUrl = (object: object): object is URL => Object.prototype.toString.call(object) === "[object URL]";
-
 /** Whether an object has state that reflection cannot read. */
 const isOpaque = (object: object): boolean =>
   types.isProxy(object) ||
-  /^\[object (?:Promise|Weak\w+|(?:Async)?Generator|.* Iterator|Headers|URLSearchParams|Response|Blob)\]$/.test(
-    Object.prototype.toString.call(object),
-  );
+  /^(?:Promise|Weak\w+|(?:Async)?Generator|.* Iterator|Headers|URLSearchParams|Response|Blob)$/.test(tagOf(object));
 
 /** The keys of the properties that are part of an object's state. An error's stack depends on what called it. */
 function stateKeysOf(object: object): readonly (string | symbol)[] {

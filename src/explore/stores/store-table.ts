@@ -3,7 +3,9 @@
  * the method on a new instance in that state: a copy, or else one that a function creates and that is given the earlier
  * requests again.
  */
+
 import { isUtf8 } from "node:buffer";
+import { tagOf } from "../../base/support/index.ts";
 import {
   decode,
   type Encoded,
@@ -273,7 +275,7 @@ export class StoreTable {
       // `Map.set` returns the store itself.
       if (result === owner) return undefined;
       if (isIterator(result)) return new IteratorContents(result, iteratorRefusal);
-      return Object.prototype.toString.call(result) === "[object Response]" ? replyOf(result as Response) : result;
+      return tagOf(result) === "Response" ? replyOf(result as Response) : result;
     };
   }
 

@@ -1,5 +1,7 @@
 /** Finds the values in some data that could be points in time, and tells timestamps from counts (decision 0085). */
+
 import { types } from "node:util";
+import { tagOf } from "../../base/support/index.ts";
 import { variablesOf } from "../../instrumentation/interception/index.ts";
 import { type AnyFunction, dateAt, encodeData, heapReader, type Runtime } from "../runtime/index.ts";
 
@@ -84,7 +86,7 @@ export function timesIn(runtime: Runtime, root: unknown, followsClosures: boolea
         (!followsClosures || runtime.sharedScopes.some((scope) => scope.reaches(value)))
       )
         continue;
-      if (/^\[object Temporal/.test(Object.prototype.toString.call(value))) values.add(String(value));
+      if (tagOf(value).startsWith("Temporal")) values.add(String(value));
       const prototype = Object.getPrototypeOf(value);
       for (const part of contentsOf(value as object)?.[1] ?? []) if (part !== prototype) values.add(part);
     }

@@ -3,8 +3,10 @@
  * `shows`, and follows the variables that each function uses. So it finds every handler in a table, but not a contract
  * that is declared in the same file.
  */
+
 import type { Debugger } from "node:inspector";
 import { types } from "node:util";
+import { isPlainObject } from "../../base/support/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
 import {
   Inspector,
@@ -83,9 +85,6 @@ function usesOf(fn: AnyFunction, scopes: Internals["scopes"]): readonly Use[] {
   const names = variablesOf(fn, scopes).map(({ name }) => name);
   return (factsOf(fn).usesThis ? ["this", ...names] : names).map((name) => ({ name, member: undefined }));
 }
-
-const isPlainObject = (value: unknown): value is object =>
-  typeof value === "object" && value !== null && [Object.prototype, null].includes(Object.getPrototypeOf(value));
 
 /** A compiled module may export through getters, so they are called. */
 function memberOf(owner: object, name: string): unknown {

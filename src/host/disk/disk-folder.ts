@@ -3,11 +3,13 @@
  * checks that the command asked for, and one folder per search. Those are named after a hash of the search's identity,
  * so a search can only ever continue its own checkpoint.
  */
+
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { Phase } from "../../base/source/index.ts";
 import type { Supervisor } from "../../base/support/index.ts";
+import { isError } from "../../base/support/index.ts";
 import {
   engineVersion,
   type SearchIdentity,
@@ -78,7 +80,7 @@ export function storedSearchesIn(path: string): StoredSearches | undefined {
       },
     };
   } catch (error) {
-    if (error instanceof FolderError || (error instanceof Error && "syscall" in error)) return undefined;
+    if (error instanceof FolderError || (isError(error) && "syscall" in error)) return undefined;
     throw error;
   }
 }
@@ -105,7 +107,7 @@ export async function openDiskFolder(request: DiskRequest, watch: Supervisor): P
         diagnostics: [error instanceof DamagedFile ? { ...diagnostic, hint: startAgain(request) } : diagnostic],
       };
     }
-    if (!(error instanceof Error && "syscall" in error)) throw error;
+    if (!(isError(error) && "syscall" in error)) throw error;
     const message = `cannot use the folder \`${request.path}\`: ${reasonOf(error)}`;
     return { diagnostics: [{ rule: "checkpoint", message }] };
   }

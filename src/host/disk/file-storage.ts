@@ -18,7 +18,7 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { assert } from "../../base/support/index.ts";
+import { assert, isError } from "../../base/support/index.ts";
 import type { DiskUse, JobStorage } from "../../checker/driver/index.ts";
 import { StorageError } from "../../checker/search/index.ts";
 import { codeOf, makeFolder, reasonOf, syncFolder } from "../../files/index.ts";
@@ -230,7 +230,7 @@ export class FileStorage implements JobStorage {
     if (error instanceof FolderError) {
       this.#isDamaged = true;
       this.#failure = error.message;
-    } else if (error instanceof Error && "syscall" in error)
+    } else if (isError(error) && "syscall" in error)
       this.#failure ??= `cannot ${verb} \`${this.#shownPath}\`: ${reasonOf(error)}`;
     else throw error;
   }

@@ -1,4 +1,5 @@
 /** Recognizes the kinds of object that a traversal treats specially. */
+import { tagOf } from "../../base/support/index.ts";
 import { isNative } from "../javascript/index.ts";
 import { builtin } from "./builtins.ts";
 
@@ -22,7 +23,7 @@ export const isModule = (value: unknown): value is object =>
   typeof value === "object" &&
   value !== null &&
   !builtin("node:util")?.types.isProxy(value) &&
-  (valueIn(value, "__esModule") === true || Object.prototype.toString.call(value) === "[object Module]");
+  (valueIn(value, "__esModule") === true || tagOf(value) === "Module");
 
 /**
  * Whether this is a collection of `immutable`. These mutate themselves only to cache hashes, which is not hidden state.

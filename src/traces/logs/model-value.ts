@@ -5,7 +5,7 @@
  */
 
 import { closest } from "../../base/source/index.ts";
-import { isRecord, shorten, unreachable } from "../../base/support/index.ts";
+import { isNativeMap, isNativeSet, isPromise, isRecord, shorten, unreachable } from "../../base/support/index.ts";
 import {
   bagValue,
   ImmutableMap,
@@ -155,11 +155,11 @@ function readCase(type: Extract<Type, { kind: "variant" }>, given: unknown, reso
 
 function itemsOf(given: unknown, expected: string): readonly unknown[] {
   if (Array.isArray(given)) return given;
-  return isCollection(given) || given instanceof Set ? [...given.values()] : throwTypeMismatch(given, expected);
+  return isCollection(given) || isNativeSet(given) ? [...given.values()] : throwTypeMismatch(given, expected);
 }
 
 function entriesOf(key: Type, given: unknown): readonly (readonly [unknown, unknown])[] {
-  if (isCollection(given) || given instanceof Map) return [...given.entries()] as (readonly [unknown, unknown])[];
+  if (isCollection(given) || isNativeMap(given)) return [...given.entries()] as (readonly [unknown, unknown])[];
   if (!hasFields(given)) return throwTypeMismatch(given, "an object");
   const pairs = given["#map"];
   if (pairs === undefined) return Object.entries(given).map(([name, item]) => [keyOf(key, name), item]);
@@ -188,10 +188,10 @@ export function throwTypeMismatch(given: unknown, expected: string): never {
 export function dataText(given: unknown): string {
   if (given === undefined) return "nothing";
   if (typeof given === "number") return String(given);
-  if (given instanceof Promise) return "a promise";
+  if (isPromise(given)) return "a promise";
   if (typeof given === "function") return "a function";
   try {
-    return shorten(showJson(given instanceof Set || given instanceof Map ? [...given] : given), 60);
+    return shorten(showJson(isNativeSet(given) || isNativeMap(given) ? [...given] : given), 60);
   } catch {
     return "an object that is not plain data";
   }

@@ -1,7 +1,9 @@
 /**
  * Serializes a protocol's data for the network and the disk: as JSON by default, or with the protocol's own `encoding`.
  */
+
 import type { Json } from "../../../base/log/index.ts";
+import { isPlainObject } from "../../../base/support/index.ts";
 import { canonicalText, ImplementationError, traceValue } from "../../protocol/runtime/index.ts";
 
 export interface Encoding {
@@ -64,8 +66,7 @@ function findUnstorable(value: unknown): { readonly value: unknown; readonly pat
     return undefined;
   if (typeof value === "number" && Number.isFinite(value)) return undefined;
   const isArray = Array.isArray(value);
-  const kind = typeof value === "object" ? Object.getPrototypeOf(value) : undefined;
-  if (!isArray && kind !== Object.prototype && kind !== null) return { value, path: "" };
+  if (!isArray && !isPlainObject(value)) return { value, path: "" };
   for (const name of isArray ? value.keys() : Object.keys(value)) {
     const found = findUnstorable((value as Record<string | number, unknown>)[name]);
     if (found) return { value: found.value, path: `${isArray ? `[${name}]` : `.${name}`}${found.path}` };

@@ -2,7 +2,9 @@
  * Runs one node in an operating system process. Network messages, timers and client requests become inputs to its code,
  * one at a time. Whatever a step stores is durable, and recorded in the trace, before any message leaves the node.
  */
+
 import type { VectorClock } from "../../../base/log/index.ts";
+import { isError } from "../../../base/support/index.ts";
 import {
   ImplementationError,
   LiveNode,
@@ -340,7 +342,7 @@ export class ProcessNode implements NodeBackend {
   #failureOf(problem: unknown): Failure {
     if (problem instanceof ImplementationError)
       return { about: "protocol", failure: problem.message, hint: problem.details.join("; ") || undefined };
-    if (problem instanceof Error && "syscall" in problem)
+    if (isError(problem) && "syscall" in problem)
       return failureOf("data", `${this.#name} cannot write its data`, problem);
     throw problem;
   }

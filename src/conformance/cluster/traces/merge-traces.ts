@@ -3,7 +3,9 @@
  * size does not matter. Events are written in causal order, by vector clock or timestamp. The header says what that
  * order guarantees (see `joined-header.ts`).
  */
+
 import type { EndLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
+import { isError } from "../../../base/support/index.ts";
 import { codeOf, replaceFile } from "../../../files/index.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
@@ -42,7 +44,7 @@ export function mergeTraces(from: readonly TraceSource[], to: string): Merged | 
   } catch (error) {
     if (error instanceof Unmergeable) return { about: "trace", failure: error.message };
     if (codeOf(error) === "") throw error;
-    const path = error instanceof Error && "path" in error ? String(error.path) : to;
+    const path = isError(error) && "path" in error ? String(error.path) : to;
     return failureOf("trace", `\`${path}\``, error);
   }
 }

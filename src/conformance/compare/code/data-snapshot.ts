@@ -2,7 +2,8 @@
  * A snapshot of plain data, for checking quickly that the data is unchanged without serializing it again. The arguments
  * and results of calls are checked many times and almost never change.
  */
-import { canonicalText, isPlain } from "../../protocol/runtime/index.ts";
+import { isPlainObject } from "../../../base/support/index.ts";
+import { canonicalText } from "../../protocol/runtime/index.ts";
 import { exactText } from "../purity/exact-text.ts";
 
 const [opens, closes, list, instance, hole] = [Symbol(), Symbol(), Symbol(), Symbol(), Symbol()];
@@ -49,7 +50,7 @@ export class DataSnapshot {
       for (let item = 0; item < data.length && at >= 0; item++) at = this.#match(itemOf(data, item), at);
       return at;
     }
-    if (!isPlain(data)) return marks[from] === instance && marks[at] === instanceText(data) ? at + 1 : -1;
+    if (!isPlainObject(data)) return marks[from] === instance && marks[at] === instanceText(data) ? at + 1 : -1;
     if (marks[from] !== opens) return -1;
     for (const name in data) {
       at = marks[at] === name ? this.#match(data[name as keyof object], at + 1) : -1;
@@ -69,7 +70,7 @@ function record(data: unknown, marks: unknown[], depth: number, onUnusual: () =>
   else if (Array.isArray(data)) {
     marks.push(list, data.length);
     for (let item = 0; item < data.length; item++) record(itemOf(data, item), marks, depth + 1, onUnusual);
-  } else if (!isPlain(data)) {
+  } else if (!isPlainObject(data)) {
     onUnusual();
     marks.push(instance, instanceText(data));
   } else {

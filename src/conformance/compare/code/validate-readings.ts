@@ -1,7 +1,7 @@
 /** Validates the `readings` of an implementation against their syntax and against the model. */
 
 import { closest } from "../../../base/source/index.ts";
-import { errorMessage } from "../../../base/support/index.ts";
+import { errorMessage, isPromise } from "../../../base/support/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { NodeContext, Processes } from "../../protocol/definition/index.ts";
 import { canonicalText, everyInput, isRecord, resolveReadings } from "../../protocol/runtime/index.ts";
@@ -31,7 +31,7 @@ export function validateReadings(model: Model, processes: Processes): string | u
 
 function problemOfNode(readings: unknown, me: NodeContext, model: Model): string | undefined {
   const example = "such as `{ Request: { now: { clock: [0, 1000] } } }`";
-  if (!isRecord(readings) || readings instanceof Promise) return `expected an object by input type, ${example}`;
+  if (!isRecord(readings) || isPromise(readings)) return `expected an object by input type, ${example}`;
   for (const [type, fields] of Object.entries(readings)) {
     if (!isRecord(fields)) return `expected an object of fields for \`${type}\`, ${example}`;
     for (const [field, reading] of Object.entries(fields)) {

@@ -2,9 +2,10 @@
  * Finds the names in a definition that refer to nothing, without running its code. They are not errors, because an
  * object may have helpers of its own, and one implementation may serve several models.
  */
+import { isPlainObject } from "../../../base/support/index.ts";
 import { type Model, symmetricTypesIn } from "../../../language/ir/index.ts";
 import { byzantineCodeOf, type Processes, type Protocol, processProperties } from "../../protocol/definition/index.ts";
-import { isPlain, isRecord, type TypedData } from "../../protocol/runtime/index.ts";
+import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
 import { comparedVariables } from "../code/compared-fields.ts";
 import { nodesOf } from "../code/membership.ts";
 import { codeReplacedBy } from "../program/program.ts";
@@ -71,8 +72,8 @@ function replacementWarnings(model: Model, name: string, processes: Processes): 
 /** Checks are read from an object's own properties. A `Map`, a promise or a class with only methods has none. */
 const emptyCheckWarnings = (protocol: Definition): readonly NameWarning[] =>
   (["contract", "output"] as const).flatMap((name) => {
-    const checks = protocol[name];
-    if (!checks || isPlain(checks) || Object.keys(checks).length > 0) return [];
+    const checks: object | undefined = protocol[name];
+    if (!checks || isPlainObject(checks) || Object.keys(checks).length > 0) return [];
     const message = `\`${name}\` checks nothing, because it is an instance of ${checks.constructor.name}`;
     return ignoredName(name, message, [], "use a plain object with one function per check");
   });

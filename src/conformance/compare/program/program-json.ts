@@ -3,6 +3,7 @@
  * `1`, all of which another language can notice. An affected object or list is therefore sent back to the program
  * exactly as the program wrote it.
  */
+import { isNativeMap, isNativeSet } from "../../../base/support/index.ts";
 import { isRecord, UncheckableError } from "../../protocol/runtime/index.ts";
 import { sourceTexts } from "../purity/exact-text.ts";
 
@@ -63,7 +64,7 @@ function rejectNonJson(name: string, data: unknown): void {
   const isOther =
     ["bigint", "function", "symbol"].includes(typeof data) ||
     (typeof data === "number" && !Number.isFinite(data)) ||
-    data instanceof Map ||
-    data instanceof Set;
+    isNativeMap(data) ||
+    isNativeSet(data);
   if (isOther) throw new UncheckableError(`\`${name}\` is ${String(data)}, which cannot be sent to a program as JSON`);
 }

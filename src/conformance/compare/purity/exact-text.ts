@@ -2,7 +2,8 @@
  * Serializes data with everything that code can observe but `canonicalText` omits: the order of keys and members,
  * `undefined` fields, holes, -0, prototypes, symbol keys, and aliasing.
  */
-import { isPersistentMap, isPlain } from "../../protocol/runtime/index.ts";
+import { isNativeMap, isNativeSet, isPlainObject } from "../../../base/support/index.ts";
+import { isPersistentMap } from "../../protocol/runtime/index.ts";
 
 interface ExactOptions {
   /** Whether to record aliasing (default true). */
@@ -43,11 +44,12 @@ export function exactText(data: unknown, { aliases = true, constants }: ExactOpt
 
   function objectText(value: object): string {
     if (Array.isArray(value)) return arrayText(value);
-    if (isPlain(value)) return `${Object.getPrototypeOf(value) === null ? "<no prototype> " : ""}${plainText(value)}`;
+    if (isPlainObject(value))
+      return `${Object.getPrototypeOf(value) === null ? "<no prototype> " : ""}${plainText(value)}`;
     const name = value.constructor?.name;
     if (isPersistentMap(value)) return `Immutable.${name} {${entriesText(value)}}`;
-    if (value instanceof Map) return `${name} {${entriesText(value)}}${extrasText(value, Reflect.ownKeys(value))}`;
-    if (value instanceof Set) return `${name} {${itemsText(value)}}${extrasText(value, Reflect.ownKeys(value))}`;
+    if (isNativeMap(value)) return `${name} {${entriesText(value)}}${extrasText(value, Reflect.ownKeys(value))}`;
+    if (isNativeSet(value)) return `${name} {${itemsText(value)}}${extrasText(value, Reflect.ownKeys(value))}`;
     if (ArrayBuffer.isView(value)) return `${name} [${itemsText(Array.from(value as Uint8Array))}]`;
     const { toJSON } = value as { readonly toJSON?: unknown };
     return typeof toJSON === "function" ? `${name} ${textOf(toJSON.call(value))}` : `<${name}>`;

@@ -6,7 +6,7 @@
  * then with counters far ahead; a different answer is the error. Afterwards the state is put back as the search left it.
  */
 
-import { cached, errorMessage } from "../../../base/support/index.ts";
+import { cached, errorMessage, isNativeMap } from "../../../base/support/index.ts";
 import {
   type AnyFunction,
   type Inspector,
@@ -261,7 +261,7 @@ export class HiddenState {
         get: () => Reflect.get(object, key),
         set: (value: unknown) => void Reflect.set(object, key, value),
       })),
-      ...(object instanceof Map ? [...object.keys()] : []).map((key) => ({
+      ...(isNativeMap(object) ? [...object.keys()] : []).map((key) => ({
         name,
         get: () => (object as Map<unknown, unknown>).get(key),
         set: (value: unknown) => void (object as Map<unknown, unknown>).set(key, value),

@@ -2,6 +2,7 @@
  * The `rules` helper: builds a `step` function from one handler per input type. A handler records its effects on a
  * `Turn`, so it reads like imperative pseudocode while `step` stays pure.
  */
+import { tagOf } from "../../../base/support/index.ts";
 import type {
   DiskOf,
   Extensions,
@@ -106,8 +107,6 @@ const isDeferred = (result: unknown): result is object =>
   typeof result === "object" &&
   result !== null &&
   (typeof (result as PromiseLike<unknown>).then === "function" || /Generator/.test(tagOf(result)));
-
-const tagOf = (value: object): string => Object.prototype.toString.call(value);
 
 /** `deferred` is the rule itself or its result. */
 function notSynchronous(rule: string, deferred: object): TypeError {

@@ -2,6 +2,7 @@
 
 import { aliasConflict } from "../../../base/options/index.ts";
 import { closest } from "../../../base/source/index.ts";
+import { isUrl } from "../../../base/support/index.ts";
 import { isRecord } from "../runtime/index.ts";
 import { builtInCommands, type Command } from "./commands.ts";
 import type { Capacity, Protocol, Search } from "./protocol.ts";
@@ -9,7 +10,6 @@ import { allSearches } from "./searches.ts";
 import { type System, sharedProperties } from "./system.ts";
 
 const isText = (value: unknown) => typeof value === "string";
-const isUrl = (value: unknown) => value instanceof URL;
 const isFunction = (value: unknown) => typeof value === "function";
 const isCount = (value: unknown) => Number.isSafeInteger(value) && Number(value) > 0;
 const functions = (value: unknown) => isRecord(value) && Object.values(value).every(isFunction);

@@ -2,7 +2,9 @@
  * Estimates the length of a value's JSON. States are immutable and share most of their structure, so the size of the next
  * state can be derived from the parts that differ.
  */
+
 import { isMap } from "immutable";
+import { isPlainObject } from "../../../base/support/index.ts";
 import { traceValue } from "./trace-values.ts";
 
 /** Counts a comma after every item, so that sizes add up. An entry of a map counts as `"key":value,`. */
@@ -12,7 +14,7 @@ export function dataSize(value: unknown): number {
   if (typeof value !== "object" || value === null) return String(value).length + 1;
   let size = 3;
   if (Array.isArray(value)) for (const item of value) size += dataSize(item);
-  else if (isPlain(value)) for (const name in value) size += entrySize(name, value[name]);
+  else if (isPlainObject(value)) for (const name in value) size += entrySize(name, value[name]);
   else if (isMap(value)) for (const [key, item] of value) size += entrySize(key, item);
   else return dataSize(traceValue(value));
   return size;
@@ -23,7 +25,7 @@ export function sizeChange(before: unknown, after: unknown): number {
   if (before === after) return 0;
   if (Array.isArray(before) && Array.isArray(after)) return listChange(before, after);
   if (isTrie(before) && isTrie(after)) return trieChange(before._root, after._root);
-  if (!isPlain(before) || !isPlain(after)) return dataSize(after) - dataSize(before);
+  if (!isPlainObject(before) || !isPlainObject(after)) return dataSize(after) - dataSize(before);
   let change = 0;
   for (const name in before) if (!Object.hasOwn(after, name)) change -= entrySize(name, before[name]);
   for (const name in after)
@@ -32,9 +34,6 @@ export function sizeChange(before: unknown, after: unknown): number {
 }
 
 const entrySize = (key: unknown, item: unknown): number => dataSize(String(key)) + dataSize(item);
-
-const isPlain = (value: unknown): value is Record<string, unknown> =>
-  typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
 function listChange(before: readonly unknown[], after: readonly unknown[]): number {
   // A queue loses its first items.

@@ -1,5 +1,6 @@
 /** Summarizes a node's state as a flat list of fields, from which a search can tell which of them keep growing. */
-import { isPersistentMap, isPlain } from "./plain-data.ts";
+import { isDate, isNativeMap, isNativeSet, isPlainObject } from "../../../base/support/index.ts";
+import { isPersistentMap } from "./plain-data.ts";
 
 /** A path, such as `jobs[…].tries` or `jobs.length`, and a value there. The items of a collection share one path. */
 export type FieldValue = readonly [path: string, value: number | string];
@@ -25,8 +26,7 @@ export function fieldValuesOf(
         path,
         value.length > maxTextLength ? `…${value.slice(-maxTextLength)} (${value.length} characters)` : value,
       ]);
-    else if (Number.isFinite(value) || typeof value === "bigint" || value instanceof Date)
-      values.push([path, Number(value)]);
+    else if (Number.isFinite(value) || typeof value === "bigint" || isDate(value)) values.push([path, Number(value)]);
     else if (Object(value) === value && !paths.has(value as object) && paths.size < maxObjects)
       paths.set(value as object, path);
   };
@@ -35,12 +35,12 @@ export function fieldValuesOf(
     if (values.length >= maxValues) break;
     const members = membersOf(object);
     if (!members) continue;
-    if (Array.isArray(object) || object instanceof Map || object instanceof Set || isPersistentMap(object)) {
+    if (Array.isArray(object) || isNativeMap(object) || isNativeSet(object) || isPersistentMap(object)) {
       const items = [...object.values()];
       add(joined(path, Array.isArray(object) ? "length" : "size"), items.length);
       for (const item of items.slice(-maxItems)) add(`${path}[…]`, item);
     } else {
-      if (isPlain(object)) add(`Object.keys(${path || "state"}).length`, Object.keys(object).length);
+      if (isPlainObject(object)) add(`Object.keys(${path || "state"}).length`, Object.keys(object).length);
       for (const [name, value] of members.slice(0, maxValues)) add(joined(path, name), value);
     }
   }

@@ -2,7 +2,9 @@
  * Serializes plain data (states, inputs, disk contents) to canonical text. The text does not depend on field order or
  * on fields that are `undefined`, so code that loops revisits the same states.
  */
+
 import type { Map as ImmutableMap } from "immutable";
+import { isNativeMap, isNativeSet, isPlainObject, tagOf } from "../../../base/support/index.ts";
 
 /**
  * An error in the code under test that is detected without the model. Each entry of `details` is one line of context.
@@ -123,9 +125,9 @@ function objectText(data: object, location: DataPath, depth: number): string {
   const text = (item: unknown, at: unknown) => textOf(item, { within: location, at }, depth);
   const listed = (texts: readonly string[]) => texts.toSorted().join(", ");
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
-  if (isPlain(data)) return fieldsText(data, location, depth);
-  if (data instanceof Set) return `Set {${listed([...data].map(text))}}`;
-  if (data instanceof Map || isPersistentMap(data))
+  if (isPlainObject(data)) return fieldsText(data, location, depth);
+  if (isNativeSet(data)) return `Set {${listed([...data].map(text))}}`;
+  if (isNativeMap(data) || isPersistentMap(data))
     return `Map {${listed([...data].map(([key, item]) => `${text(key, "key")}: ${text(item, key)}`))}}`;
   if ("then" in data || "next" in data) assertSynchronous(data, formatPath(location));
   return instanceText(data, location, depth);
@@ -154,12 +156,6 @@ function sorted(names: string[]): readonly string[] {
   return names;
 }
 
-/** Whether `data` is a plain object from any realm. Test runners use several realms. */
-export function isPlain(data: object): boolean {
-  const prototype = Object.getPrototypeOf(data) as object | null;
-  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
-}
-
 /** Recognizes maps from any copy of `immutable`. Their `toJSON` is lossy: it turns keys into strings and drops some. */
 export const isPersistentMap = (data: object): data is ImmutableMap<unknown, unknown> =>
   "@@__IMMUTABLE_MAP__@@" in data;
@@ -170,7 +166,7 @@ export const isPersistentMap = (data: object): data is ImmutableMap<unknown, unk
  */
 function instanceText(data: object, location: DataPath, depth: number): string {
   const { name } = data.constructor;
-  if (ArrayBuffer.isView(data) && !(data instanceof DataView)) return `${name} [${(data as Uint8Array).join(", ")}]`;
+  if (ArrayBuffer.isView(data) && tagOf(data) !== "DataView") return `${name} [${(data as Uint8Array).join(", ")}]`;
   const { toJSON } = data as { readonly toJSON?: unknown };
   if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), location, depth)}`;
   throw new UncheckableError(`${formatPath(location)} is an instance of ${name}, which is not plain data`, [

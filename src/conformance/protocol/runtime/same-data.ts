@@ -1,5 +1,6 @@
 /** Deep equality of states and messages, for contracts and invariants. */
-import { canonicalText, isPlain } from "./plain-data.ts";
+import { isPlainObject } from "../../../base/support/index.ts";
+import { canonicalText } from "./plain-data.ts";
 
 /**
  * Whether two values are deeply equal. Field order is ignored, and so are fields that are `undefined`. Sets and maps
@@ -13,7 +14,7 @@ export function isSame(one: unknown, other: unknown): boolean {
   if (typeof one !== "object" || typeof other !== "object" || !one || !other) return Object.is(one, other);
   if (Array.isArray(one) && Array.isArray(other))
     return one.length === other.length && one.every((item, at) => isSame(item, other[at]));
-  if (!isPlain(one) || !isPlain(other))
+  if (!isPlainObject(one) || !isPlainObject(other))
     return canonicalText(one, "an argument of `isSame`") === canonicalText(other, "an argument of `isSame`");
   // Every object inherits a `__proto__` that looks like `{}`.
   if (Object.hasOwn(one, "__proto__") !== Object.hasOwn(other, "__proto__")) return false;

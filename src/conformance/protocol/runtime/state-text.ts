@@ -2,7 +2,9 @@
  * Serializes a node's in-memory state, so that another process can evaluate the definition's functions on it. Unlike plain
  * JSON, it keeps sets, maps, persistent maps, `undefined` and all numbers. An instance of a class keeps only its fields.
  */
+
 import { Map as ImmutableMap, Set as ImmutableSet, isList, isMap, isSet, List } from "immutable";
+import { isNativeMap, isNativeSet } from "../../../base/support/index.ts";
 
 /** A JSON primitive stands for itself. Everything else is a list that starts with a tag. */
 type Encoded = string | number | boolean | null | readonly [tag: keyof typeof builders, ...items: Encoded[]];
@@ -29,8 +31,8 @@ function encode(value: unknown): Encoded {
   if (typeof value === "bigint") return ["bigint", String(value)];
   if (typeof value !== "object") return ["undefined"];
   if (Array.isArray(value)) return tagged("array", value);
-  if (value instanceof Set) return tagged("set", value);
-  if (value instanceof Map) return tagged("map", value);
+  if (isNativeSet(value)) return tagged("set", value);
+  if (isNativeMap(value)) return tagged("map", value);
   if (isList(value)) return tagged("persistentList", value);
   if (isSet(value)) return tagged("persistentSet", value);
   return isMap(value) ? tagged("persistentMap", value) : tagged("object", Object.entries(value));

@@ -2,8 +2,10 @@
  * Encodes values of the code for traces. The encoding has no type tags, because the model's types determine the
  * meaning.
  */
+
 import { isCollection, isKeyed, isList, isMap, isSet, List } from "immutable";
 import type { Json } from "../../../base/log/index.ts";
+import { isNativeMap, isNativeSet, isPlainObject } from "../../../base/support/index.ts";
 import { UncheckableError } from "./plain-data.ts";
 
 /** An option is its value or `null`, a set is a sorted array, and a map is an object. */
@@ -11,7 +13,7 @@ export function traceValue(value: unknown): Json {
   if (value === undefined || value === null) return null;
   if (typeof value === "number" || typeof value === "string" || typeof value === "boolean") return value;
   if (Array.isArray(value)) return value.map(traceValue);
-  if (Object.getPrototypeOf(value) === Object.prototype) {
+  if (isPlainObject(value)) {
     // A cluster encodes every message this way, so plain objects come first. Copying keeps a field named `__proto__`.
     const fields: { [name: string]: unknown } = { ...value };
     for (const name of Object.keys(fields)) fields[name] = traceValue(fields[name]);
@@ -23,8 +25,8 @@ export function traceValue(value: unknown): Json {
     const items = [...value.values()].map(traceValue);
     return isSet(value) ? [...List(items).sort()] : items;
   }
-  if (value instanceof Set) return [...value].map(traceValue);
-  if (value instanceof Map) return { "#map": [...value].map(([key, item]) => [traceValue(key), traceValue(item)]) };
+  if (isNativeSet(value)) return [...value].map(traceValue);
+  if (isNativeMap(value)) return { "#map": [...value].map(([key, item]) => [traceValue(key), traceValue(item)]) };
   if (typeof value === "object")
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, traceValue(item)]));
   throw new UncheckableError(`a ${typeof value} cannot be written to a trace`);

@@ -1,10 +1,12 @@
 /** Substitutes for the public functions of `fs` that cannot be handled in its binding. */
+
 import { EventEmitter, on } from "node:events";
 import fs, { type Dirent, type PathLike } from "node:fs";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseEnv } from "node:util";
 import v8 from "node:v8";
+import { isUrl } from "../../../base/support/index.ts";
 import { packageOf } from "../../../instrumentation/interception/index.ts";
 import { currentFrames } from "../errors/source-lines.ts";
 import type { Patches, Substitute } from "../globals/patches.ts";
@@ -93,7 +95,7 @@ function watcherOf(disk: DiskSnapshot, path: PathLike, options: unknown): EventE
   const activity = currentActivity()!;
   outsideActivity(() => {
     const call = new FileCall(disk, activity, currentFrames());
-    const file = call.resolve(path instanceof URL ? fileURLToPath(path) : path);
+    const file = call.resolve(isUrl(path) ? fileURLToPath(path) : path);
     for (const watched of [file, listingOf(file, Object(options).recursive)]) call.noteRead(watched, "a watcher");
   });
   const watcher = new EventEmitter();

@@ -4,7 +4,7 @@
  */
 import { KeyObject } from "node:crypto";
 import { types } from "node:util";
-import { cached } from "../../../base/support/index.ts";
+import { cached, tagOf } from "../../../base/support/index.ts";
 import { type Activity, type Attempt, attempt, outsideActivity } from "../step/activity.ts";
 import { encode } from "../values/encode.ts";
 import { userRealm } from "../values/realm.ts";
@@ -73,6 +73,6 @@ function withoutKeys(value: unknown): unknown {
       ? value.export()
       : value.export({ format: "der", type: value.type === "public" ? "spki" : "pkcs8" });
   if (Array.isArray(value)) return value.map(withoutKeys);
-  if (Object.prototype.toString.call(value) !== "[object Object]") return value;
+  if (tagOf(value) !== "Object") return value;
   return Object.entries(value as object).map(withoutKeys);
 }

@@ -4,9 +4,11 @@
  * Nothing declares which functions of an add-on are asynchronous. So a function runs as usual until one call starts native
  * work or returns a promise. The result of that call is discarded, and the function runs in `AddonThread` from then on.
  */
+
 import { createRequire } from "node:module";
 import { basename } from "node:path";
 import { types } from "node:util";
+import { isUint8Array } from "../../../base/support/index.ts";
 import { packageOf } from "../../../instrumentation/interception/index.ts";
 import { type Attempt, attempt, outsideActivity } from "../step/activity.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
@@ -47,7 +49,7 @@ function callSynchronous({ activity, original }: Invocation, given: readonly unk
 }
 
 function restored({ value, code }: AddonResult["values"][number]): unknown {
-  if (value instanceof Uint8Array) return Buffer.from(value);
+  if (isUint8Array(value)) return Buffer.from(value);
   return code === undefined ? value : Object.assign(value as Error, { code });
 }
 

@@ -2,6 +2,7 @@
  * Runs the computations that Node hands to its thread pool: `zlib` and `crypto`. Each becomes a task of the node,
  * and the search decides when it completes.
  */
+import { isUint8Array } from "../../../base/support/index.ts";
 import { bindingOf, methodsOf } from "../../../instrumentation/interception/index.ts";
 import type { Activity, Attempt } from "../step/activity.ts";
 import { userRealm } from "../values/realm.ts";
@@ -27,7 +28,7 @@ const pooledCryptoSubstitute =
     if (typeof callback !== "function") return original();
     const result = thread.call(activity, key, given);
     if (!result.ok) throw result.error;
-    const values = (result.value as unknown[]).map((one) => (one instanceof Uint8Array ? Buffer.from(one) : one));
+    const values = (result.value as unknown[]).map((one) => (isUint8Array(one) ? Buffer.from(one) : one));
     return startTask(activity, `crypto.${key}`, () => callback(...values));
   };
 

@@ -1,11 +1,11 @@
 /** Encodes and decodes bodies as `fetch` does, within the running step. */
+import { tagOf } from "../../../base/support/index.ts";
 import { outsideActivity } from "../step/activity.ts";
 import { bytesOf, type HeaderFields } from "./messages.ts";
 
 /** Node's own boundary is random. */
 const boundary = "----formdata-lockstep-7d1c59e04b";
 
-const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice(8, -1);
 const isBlob = (value: unknown): value is Blob => /^(?:Blob|File)$/.test(tagOf(value));
 const isForm = (value: unknown): value is FormData => tagOf(value) === "FormData";
 

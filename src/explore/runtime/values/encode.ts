@@ -2,7 +2,9 @@
  * Encodes the values that pass between nodes and stores as text, which copies them and makes them comparable. JSON data is its
  * own JSON text. Anything else is an object with a `$` tag; `decode.ts` has the list.
  */
+
 import { types } from "node:util";
+import { tagOf } from "../../../base/support/index.ts";
 import { NodeError } from "../errors/node-error.ts";
 import { classKey, errorClasses, isPlainPrototype } from "./classes.ts";
 import { IteratorContents } from "./iterators.ts";
@@ -24,7 +26,6 @@ const opaqueTags =
   /^(?:Promise|Weak\w+|(?:Async)?Generator|.* Iterator|Iterator Helper|Response|Request|Blob|File|FormData|\w+Stream|CryptoKey|KeyObject)$/;
 
 const tagged = (tag: string, value: string): string => `{"$":"${tag}","value":${value}}`;
-const tagOf = (value: object): string => Object.prototype.toString.call(value).slice(8, -1);
 
 /** Throws a `NodeError` for what cannot be copied, such as a function, a promise or a cycle. */
 export const encode = (value: unknown): Encoded => new Encoder().text(value);

@@ -1,7 +1,7 @@
 /** Validates the events that a mapping's `read` returns, and converts them to the compact form in which they are kept. */
 
 import type { EventLine } from "../../../base/log/index.ts";
-import { cached, isRecord } from "../../../base/support/index.ts";
+import { cached, isDate, isPromise, isRecord, tagOf } from "../../../base/support/index.ts";
 import type { Action, Message, Model, Type } from "../../../language/ir/index.ts";
 import { isBigInteger, parseTimestamp, showJson } from "../../input/index.ts";
 import { actionName } from "../action-text.ts";
@@ -75,7 +75,7 @@ export class EventReader {
 
   /** Returns undefined for an event that the mapping ignores. Throws `MappingError` for an invalid one. */
   read(event: unknown): ValidEvent | undefined {
-    if (event instanceof Promise) {
+    if (isPromise(event)) {
       event.catch(() => {});
       throw new MappingError("`read` returned a promise", "remove `async`: it must return the event itself");
     }
@@ -151,7 +151,7 @@ export class EventReader {
     const time = isIso ? millisecondsOf(parseTimestamp(value)) : numberOf(value);
     if (time === undefined || !Number.isFinite(time))
       throw invalid("`time`", value, "a number, a Date or an ISO 8601 time", value == null ? renamedHint : undefined);
-    this.timeUnits.add(time, isIso || value instanceof Date);
+    this.timeUnits.add(time, isIso || isDate(value));
     return time;
   }
 
@@ -206,7 +206,7 @@ const typesNamed = (all: readonly { readonly name: string; readonly type: Type }
   all.filter(({ name }) => name === wanted).map(({ type }) => type);
 
 function invalid(subject: string, value: unknown, expected: string, hint?: string): MappingError {
-  const isData = typeof value === "string" || (typeof value === "object" && !(value instanceof Date));
+  const isData = typeof value === "string" || (typeof value === "object" && !isDate(value));
   const shown = isData ? contentOf(value) : String(value);
   return new MappingError(`${subject} is ${shown.slice(0, 80)}; expected ${expected}`, hint);
 }
@@ -215,8 +215,6 @@ function requireDefined(event: Named, field: string): void {
   if (field in event && event[field] == null)
     throw invalid(`\`${field}\``, event[field], "a value", `${renamedHint}, or leave \`${field}\` out of this event`);
 }
-
-const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice("[object ".length, -1);
 
 /** Validates `args` or `set`, which is an object or a Map, and returns it as JSON data. */
 function namedValues(field: string, given: unknown, known: Declared, problem: string): Named | undefined {
@@ -267,7 +265,7 @@ function versionOf(value: unknown): number {
 
 function numberOf(value: unknown): number | undefined {
   if (isBigInteger(value)) return Number(value["#bigint"]);
-  return value instanceof Date || ["number", "bigint", "string"].includes(typeof value) ? Number(value) : undefined;
+  return isDate(value) || ["number", "bigint", "string"].includes(typeof value) ? Number(value) : undefined;
 }
 
 /** Microseconds since 1970 are exact in a number, so a whole number of milliseconds stays whole. */
