@@ -256,7 +256,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 
 /** The module that contains a file: the longest key of `allowedImports` that is a prefix of its path. */
 function moduleOf(file: string): string {
-  if (file === "index.ts") return "api";
+  if (file === "index.ts" || file === "library.ts") return "api";
   if (file === "cli.ts") return "apps/cli";
   let folder = path.dirname(file);
   while (folder !== "." && !(folder in allowedImports)) folder = path.dirname(folder);
@@ -444,5 +444,41 @@ describe("files in src", () => {
       /\bprocess\.(env|argv|exit|std|cwd|on|cpu|memory|hr|pid|kill)|\bDate\.now|\bperformance\.now|\bconsole\.log/;
     // Doc comments may show such calls in examples.
     expect(namesOf(({ name, text }) => !mayDoIo(name) && io.test(text.replace(/^ *\* .*/gm, "")))).toEqual([]);
+  });
+});
+
+describe("the library under Jest, whose tests run in another realm", () => {
+  /** The code that tests only objects that it has made itself, or that runs only as a program of its own. */
+  const singleRealm = [
+    ...["language/", "checker/", "lemmas/", "apps/"],
+    ...["conformance/system/calls.ts", "host/disk/checked-json.ts", "traces/input/parse-json.ts"],
+    ...["explore/operations/trees.ts", "explore/runtime/node-table.ts"],
+    // These tests are in the text of other programs.
+    ...["explore/runtime/globals/addon-thread.ts", "host/typescript/class-lowering.ts"],
+  ];
+  const knowsRealms = ["base/support/built-in-values.ts", "explore/runtime/values/realm.ts"];
+  const builtIn = String.raw`(?:Object|Function|Array|(?:Weak)?(?:Map|Set)|Date|RegExp|Promise|URL|(?:Type|Range|Syntax|Reference|Aggregate)?Error|(?:Big)?(?:Int|Uint|Float)\w+Array|(?:Shared)?ArrayBuffer|DataView)`;
+  const ownTest = new RegExp(
+    String.raw`(?:instanceof |[!=]== )${builtIn}\b(?![.(<])|[!=]== ${builtIn}\.prototype|\[${builtIn}\.prototype\b|Object\.prototype\.toString`,
+  );
+
+  it("recognizes built-in objects only with the predicates of `built-in-values.ts`", () => {
+    const found = namesOf(
+      ({ name, text }) => !isProtocol(name) && ownTest.test(text.replace(/^ *(?:\/?\*|\/\/).*/gm, "")),
+    );
+    const exempt = [...singleRealm, ...knowsRealms, "library.ts"];
+    expect(found.filter((name) => !exempt.some((start) => name.startsWith(start)))).toEqual([]);
+    expect(exempt.filter((start) => !found.some((name) => name.startsWith(start)))).toEqual([]);
+  });
+
+  it("takes every function of `api` from the main realm", () => {
+    const textOf = (file: string): string => files.find(({ name }) => name === file)!.text;
+    const lists = [...textOf("index.ts").matchAll(/^export \{([^}]*)\} from "\.\/api\//gm)].map(([, list]) => list);
+    const functions = lists.join().match(/(?<!type )\b(?!type\b)\w+/g)!;
+    expect(
+      textOf("library.ts")
+        .match(/(?<=inMainRealm\(")\w+/g)!
+        .toSorted(),
+    ).toEqual(functions.toSorted());
   });
 });
