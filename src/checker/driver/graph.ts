@@ -11,6 +11,7 @@ import {
   type CapacityOverflow,
   type GraphImage,
   graphTableBytes,
+  pageBytes,
   type RecordingOptions,
   withSufficientCapacity,
 } from "../engine/index.ts";
@@ -69,25 +70,52 @@ export async function writeGraph(
   const sorts = symmetry?.types.length ? (request.renaming?.sorts ?? []) : [];
   let followed = sorts.length > 0 ? new TrackedMembers(model, sorts, statistics.cut > 0) : undefined;
   // Some members keep their names in the graph, so each orbit of the safety search splits into several.
-  let statesPerOrbit = Math.min(
+  const statesPerOrbit = Math.min(
     orbitSizeEstimate.first,
     Math.round(renamingsAmong(sorts) / renamingsAmong(followed?.sorts ?? [])) || orbitSizeEstimate.first,
   );
+  const sizeFor = (states: number): GraphSize => ({
+    states,
+    steps: states > known.states ? Math.ceil((known.steps * states) / known.states) : known.steps,
+    hasMore: known.hasMore || sorts.length > 0,
+  });
+  let states = known.states * statesPerOrbit;
+  /** The graph has at least this many states. */
+  let least = statistics.states;
+  let isLargestFit = false;
   for (;;) {
-    const size = {
-      states: known.states * statesPerOrbit,
-      steps: known.steps * statesPerOrbit,
-      hasMore: known.hasMore || sorts.length > 0,
-    };
-    const result = await attempt(machine, classes, size, followed, request, watch);
+    const result = await attempt(machine, classes, sizeFor(states), followed, request, watch);
     if (!("kind" in result)) return result;
-    if (result.kind === "memory") return "memory";
     if (result.kind === "stopped") return undefined;
-    assert(sorts.length > 0, "the graph has more states than the safety search found");
-    if (result.kind === "larger") statesPerOrbit *= orbitSizeEstimate.growth;
-    else followed = undefined;
+    if (result.kind === "memory") {
+      // The estimate may be far too high, so try the largest size that fits. Nothing has been expanded yet.
+      states = largestBelow(states, (fewer) => result.fits(sizeFor(fewer)));
+      isLargestFit = true;
+      if (states < Math.max(1, least)) return "memory";
+    } else if (result.kind === "larger") {
+      if (isLargestFit) return "memory";
+      assert(sorts.length > 0, "the graph has more states than the safety search found");
+      least = states + 1;
+      states *= orbitSizeEstimate.growth;
+    } else followed = undefined;
   }
 }
+
+/** Returns the largest number below `end` that satisfies `isSmall`, or else 0. */
+function largestBelow(end: number, isSmall: (value: number) => boolean): number {
+  let [low, high] = [0, end];
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2);
+    if (isSmall(middle)) low = middle;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Why there is no graph. `fits` tells which other sizes the memory allows. */
+type NoGraph =
+  | { readonly kind: "stopped" | "larger" | "names matter" }
+  | { readonly kind: "memory"; readonly fits: (size: GraphSize) => boolean };
 
 async function attempt(
   machine: Machine,
@@ -96,7 +124,7 @@ async function attempt(
   followed: TrackedMembers | undefined,
   request: SearchRequest,
   watch: CheckerSupervisor,
-): Promise<ImagedGraph | { readonly kind: "memory" | "stopped" | "larger" | "names matter" }> {
+): Promise<ImagedGraph | NoGraph> {
   const { model } = machine;
   const refinements = fairRefinements(model);
   const atoms = atomsOf(model);
@@ -105,8 +133,8 @@ async function attempt(
   const shift = shiftFor(states, labels.length);
   const initial = watch.cancellable(() => machine.initialStates().states);
   return withSufficientCapacity(model, async (layout) => {
-    const kept = request.exact ? states * layout.wordCount * 4 : 0;
-    if (graphTableBytes(states) + kept > maxTableBytes) return { kind: "memory" } as const;
+    const tableBytes = (states: number) =>
+      graphTableBytes(states) + (request.exact ? states * layout.wordCount * 4 : 0);
     const assemble = (states: number) =>
       assembleGraph(model, layout, {
         states,
@@ -117,9 +145,17 @@ async function attempt(
         shift,
         exact: request.exact,
       });
-    const assembly = watch.cancellable(() => assemble(states));
-    const bytesLeft = memoryFor(request, watch.environment) - graphBuildBytes(assembly, size, shift === undefined);
-    if (bytesLeft < 0) return { kind: "memory" } as const;
+    const assembled = tableBytes(states) > maxTableBytes ? 0 : states;
+    const assembly = watch.cancellable(() => assemble(assembled));
+    const memory = memoryFor(request, watch.environment);
+    const bytesLeftBy = (other: GraphSize): number => {
+      if (tableBytes(other.states) > maxTableBytes) return -1;
+      const isWide = shiftFor(other.states, labels.length) === undefined;
+      return memory - graphBuildBytes(assembly, other, isWide) - tableBytes(other.states) + tableBytes(assembled);
+    };
+    const bytesLeft = bytesLeftBy(size);
+    // Another assembly may round its memory up to one more page.
+    if (bytesLeft < 0) return { kind: "memory", fits: (other: GraphSize) => bytesLeftBy(other) >= pageBytes } as const;
     const { computer } = watch.environment;
     const workers = workerCount({ ...request, cores: computer?.cores }, bytesLeft, workerSettings.bytes);
     const from = request.spreadFrom ?? workerSettings.from;
