@@ -62,8 +62,8 @@ export const check = {
     },
     watch: { flag: "--watch", help: "check again whenever an input file changes" },
   }),
-  maxStates: { ...shared.maxStates, library: types.lenientNumber(types.limit) },
-  maxDepth: { ...shared.maxDepth, library: types.lenientNumber(types.limit) },
+  maxStates: { ...shared.maxStates, library: types.lenientNumber(types.limit), again: true },
+  maxDepth: { ...shared.maxDepth, library: types.lenientNumber(types.limit), again: true },
   maxTime: { ...shared.maxTime, type: types.positiveSeconds, library: types.lenient(types.seconds, types.asNumber) },
   maxMemory: shared.maxMemory,
   ...group("Search", {
@@ -84,6 +84,7 @@ export const check = {
       type: types.oneOf("compiled", "interpreter"),
       default: "compiled",
       help: "`compiled` (default), or `interpreter` for the slow reference interpreter",
+      again: true,
     },
     symmetry: {
       flag: "--symmetry <use>",
@@ -91,6 +92,7 @@ export const check = {
       type: symmetry,
       library: { ...symmetry, fallback: () => ({ value: "auto" }) },
       help: "`auto` merges states that differ only by a permutation of members, where that is sound; large models get this by default, and `off` disables it",
+      again: true,
     },
     reduce: {
       flag: "--reduce <use>",

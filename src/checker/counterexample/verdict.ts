@@ -154,6 +154,15 @@ export interface Verdict {
   };
   /** True if the findings of an exhaustive check may have shorter traces. */
   readonly mayHaveShorterTrace?: boolean;
+  /**
+   * Present if temporal properties were checked on a part of the state graph, after a limit or random walks. If that
+   * found a violation, `again` has the options with which a run finds it again.
+   */
+  readonly partialGraph?: {
+    /** The number of states in the largest part that was searched. */
+    readonly states: number;
+    readonly again?: { readonly maxStates?: number; readonly walks?: number; readonly engine?: "interpreter" };
+  };
   /** Empty if no violation was found. The first finding determines the verdict. */
   readonly findings: readonly Finding[];
   /** Present if only cut steps of actions that are not urgent could end a timelock: the error that it would be. */

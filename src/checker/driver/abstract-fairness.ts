@@ -47,14 +47,16 @@ interface RefinementContext {
   readonly numbering: Numbering;
   readonly watch: Supervisor;
   readonly followed: TrackedMembers | undefined;
-  readonly workersOn: (graph: StateGraph) => Promise<ParallelCaseSearch | undefined>;
+  readonly workersOn?: (graph: StateGraph) => Promise<ParallelCaseSearch | undefined>;
+  /** Set if only a finding matters, because the graph is partial. */
+  readonly onlyRefutes?: boolean;
 }
 
 export async function decideAbstractFairness(
   machine: Machine,
   refinement: Property,
   abstract: AbstractBehaviour,
-  { graph, core, numbering, watch, followed, workersOn }: RefinementContext,
+  { graph, core, numbering, watch, followed, workersOn, onlyRefutes }: RefinementContext,
 ): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding; readonly open?: "formula" }> {
   const { name } = refinement;
   const conditions = conditionsOf(refinement);
@@ -71,7 +73,7 @@ export async function decideAbstractFairness(
   }
   if (open.length === 0) return { verdict: { name, verdict: "holds" } };
   const refined = watch.cancellable(() => refinedGraph(graph, abstract, conditions.length));
-  const shared = { sideBySide: await workersOn(refined.graph) };
+  const shared = { sideBySide: await workersOn?.(refined.graph) };
   planSearches(
     refined.graph,
     open.map(({ formula }) => [formula, true]),
@@ -87,7 +89,7 @@ export async function decideAbstractFairness(
     const search = { graph: refined.graph, formula, conditions: fairness, watch, shared };
     if (found.kind === "none") {
       for (const one of found.heldUp) heldUp.add(one);
-      if (found.heldUp.length > 0) stuckRun ??= await findStuckRun(search, traceOf);
+      if (found.heldUp.length > 0 && !onlyRefutes) stuckRun ??= await findStuckRun(search, traceOf);
       continue;
     }
     const shown = await clearestCounterexample(found.lasso, search, (lasso) => {

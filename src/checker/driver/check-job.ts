@@ -31,6 +31,7 @@ import {
 } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
+import { withLivenessAtLimit } from "./liveness-at-limit.ts";
 import { profile } from "./profile.ts";
 import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
 import { withReleasedTexts } from "./released-checks.ts";
@@ -135,9 +136,11 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
   const asked = planSearch(job, request, watch);
   const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
-    Partial<Pick<JobResult, "machine">> = request.simulate
-    ? await simulateModel(machine, { ...asked, sampleAbove, job }, watch)
-    : await searchExhaustively(job, machine, asked, watch);
+    Partial<Pick<JobResult, "machine">> = await withLivenessAtLimit(machine, asked, watch, (own) =>
+    request.simulate
+      ? simulateModel(machine, { ...asked, sampleAbove, job }, own)
+      : searchExhaustively(job, machine, asked, own),
+  );
   const { verdict, simulation, disk, guidedWalks } = searched;
   const unfinished: UnfinishedTask[] = [];
   /** Runs a task that follows the search. If a limit ends it, the search's verdict stands and the task is listed as unfinished. */

@@ -13,6 +13,12 @@ const maxInterpretedStates = { before: 10_000, instead: 100_000 };
  */
 const ampleAddressSpace = 2 ** 38;
 
+const isAddressSpaceLimited = ({ environment }: CheckerSupervisor): boolean =>
+  (environment.computer?.addressSpaceLimit?.() ?? ampleAddressSpace) < ampleAddressSpace;
+
+/** Whether the system lets the compiled engine run without risk. */
+export const canCompile = (watch: CheckerSupervisor): boolean => hasWebAssembly() && !isAddressSpaceLimited(watch);
+
 /** Calls `check` with the request, or with one for the interpreter. */
 export async function withInterpreterFallback(
   request: SearchRequest,
@@ -35,7 +41,7 @@ export async function withInterpreterFallback(
   };
   const { before, instead } = maxInterpretedStates;
   if (!hasWebAssembly()) return interpret("no-webassembly", instead);
-  const isLimited = (watch.environment.computer?.addressSpaceLimit?.() ?? ampleAddressSpace) < ampleAddressSpace;
+  const isLimited = isAddressSpaceLimited(watch);
   const first = isLimited && !request.storage ? await interpret("address-space", before) : undefined;
   if (first && !first.isAllocationRefused) return first;
   const verdict = await check(request);

@@ -4,10 +4,18 @@
  */
 
 import { assert } from "../../base/support/index.ts";
-import { type Expr, type Model, type Property, type StepClasses, TrackedMembers } from "../../language/ir/index.ts";
+import {
+  type Expr,
+  type Model,
+  type Property,
+  type Sort,
+  type StepClasses,
+  TrackedMembers,
+} from "../../language/ir/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import {
   assembleGraph,
+  assembleProbe,
   type CapacityOverflow,
   type GraphImage,
   graphTableBytes,
@@ -15,7 +23,7 @@ import {
   type RecordingOptions,
   withSufficientCapacity,
 } from "../engine/index.ts";
-import type { Machine, State } from "../interpreter/index.ts";
+import { asSearchable, type Machine, type State } from "../interpreter/index.ts";
 import {
   type AbstractBehaviour,
   AbstractEngine,
@@ -24,7 +32,9 @@ import {
   buildCompiledGraph,
   type GraphSize,
   graphBuildBytes,
+  type PartWalks,
   shiftFor,
+  walkedWords,
 } from "../search/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
 import type { CheckerSupervisor } from "./environment.ts";
@@ -101,6 +111,30 @@ export async function writeGraph(
   }
 }
 
+/** A part of the state graph. Every step that leaves it counts as cut off, and so as enabled. */
+export interface GraphPart {
+  readonly size: GraphSize & { readonly isPartial: true };
+  /** If present, the part starts with the states of these walks. Otherwise it has the states of least depth. */
+  readonly walks?: PartWalks;
+  /** The sorts for symmetry reduction. */
+  readonly sorts: readonly Sort[];
+}
+
+/** Builds a part of the graph. Returns undefined if it would exceed the memory limit, or if the caller stopped it. */
+export async function writePartialGraph(
+  machine: Machine,
+  classes: StepClasses,
+  { size, walks, sorts }: GraphPart,
+  request: SearchRequest,
+  watch: CheckerSupervisor,
+): Promise<ImagedGraph | undefined> {
+  const build = (followed?: TrackedMembers) =>
+    attempt(machine, classes, size, followed, { ...request, workers: 1 }, watch, walks);
+  const reduced = await build(sorts.length > 0 ? new TrackedMembers(machine.model, sorts, true) : undefined);
+  const result = "kind" in reduced && reduced.kind === "names matter" ? await build() : reduced;
+  return "kind" in result ? undefined : result;
+}
+
 /** Returns the largest number below `end` that satisfies `isSmall`, or else 0. */
 function largestBelow(end: number, isSmall: (value: number) => boolean): number {
   let [low, high] = [0, end];
@@ -124,12 +158,13 @@ async function attempt(
   followed: TrackedMembers | undefined,
   request: SearchRequest,
   watch: CheckerSupervisor,
+  walks?: PartWalks,
 ): Promise<ImagedGraph | NoGraph> {
   const { model } = machine;
   const refinements = fairRefinements(model);
   const atoms = atomsOf(model);
-  const labels = labelsOf(model, classes);
-  const { states } = size;
+  const labels = labelsOf(model, classes, size.isPartial);
+  const { states, isPartial } = size;
   const shift = shiftFor(states, labels.length);
   const initial = watch.cancellable(() => machine.initialStates().states);
   return withSufficientCapacity(model, async (layout) => {
@@ -138,6 +173,7 @@ async function attempt(
     const assemble = (states: number) =>
       assembleGraph(model, layout, {
         states,
+        isPartial,
         sorts: followed?.sorts,
         classes: { ...classes, labels },
         atoms,
@@ -170,6 +206,10 @@ async function attempt(
           }
         : undefined;
     const encode = (state: State) => layout.encode(toPlain(layout, state));
+    const start = walks
+      ? watch.cancellable(() => walkedWords(asSearchable(machine), assembleProbe(layout, []), encode, walks))
+      : { initial };
+    if ("crowded" in start) return start;
     const seed = request.seed ?? 0;
     const atomCount = 32 * assembly.atomWords;
     const places = assembly.addresses.annotations;
@@ -184,7 +224,7 @@ async function attempt(
       });
     const written = await buildCompiledGraph(
       { assembly, encode, annotations, help },
-      initial,
+      start,
       size,
       labels,
       seed,
@@ -211,11 +251,16 @@ export function atomsOf({ behaviours: { atoms }, constraints }: Model): readonly
 }
 
 /**
- * The step labels. If the model has constraints, an extra label stands for unknown steps from states outside them, and
- * counts as enabling every fairness condition.
+ * The step labels. An extra label stands for unknown steps: those that fail in a state outside the constraints, or in a
+ * partial graph. It counts as enabling every fairness condition, so such a state is never taken for the end of a run.
  */
-export function labelsOf({ behaviours, constraints }: Model, { labels }: StepClasses): StepClasses["labels"] {
-  return constraints.length === 0 ? labels : [...labels, { fair: [...behaviours.fairness.keys()], events: [] }];
+export function labelsOf(
+  { behaviours, constraints }: Model,
+  { labels }: StepClasses,
+  isPartial = false,
+): StepClasses["labels"] {
+  if (constraints.length === 0 && !isPartial) return labels;
+  return [...labels, { fair: [...behaviours.fairness.keys()], events: [] }];
 }
 
 /**

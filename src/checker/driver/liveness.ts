@@ -4,9 +4,8 @@
  */
 
 import { InternalError } from "../../base/support/index.ts";
-import type { Model, StepClasses } from "../../language/ir/index.ts";
+import type { StepClasses } from "../../language/ir/index.ts";
 import {
-  AbstractMachine,
   countsRepresentatives,
   type Finding,
   lastState,
@@ -14,19 +13,13 @@ import {
   type PropertyResult,
   type Verdict,
 } from "../counterexample/index.ts";
-import type { Label, Machine, State } from "../interpreter/index.ts";
-import {
-  type AbstractBehaviour,
-  type BuiltGraph,
-  buildGraph,
-  type CaseWorkers,
-  ParallelCaseSearch,
-  type StateGraph,
-} from "../search/index.ts";
+import type { Machine, State } from "../interpreter/index.ts";
+import { type BuiltGraph, type CaseWorkers, ParallelCaseSearch, type StateGraph } from "../search/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
 import type { AuditedRequest } from "./auditor.ts";
 import type { CheckerSupervisor } from "./environment.ts";
-import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
+import { graphSize, type ImagedGraph, writeGraph } from "./graph.ts";
+import { interpretedGraph } from "./interpreted-graph.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import { limitOf } from "./stopped.ts";
@@ -104,7 +97,12 @@ class LivenessChecker {
     const built =
       recorded ??
       (this.#request.engine === "interpreter"
-        ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch)
+        ? await interpretedGraph(
+            this.#machine,
+            this.#classes,
+            graphSize(this.#machine.model, this.#verdict.statistics),
+            this.#watch,
+          )
         : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#watch));
     if (built === undefined) return this.#ended();
     if (built === "memory") return this.#ended("memory");
@@ -141,7 +139,7 @@ class LivenessChecker {
     const workers = await this.#workersOn(graph);
     if (await pause()) return this.#ended();
     const checker = cancellable(
-      () => new TemporalChecker(this.#machine, graph, numbering, this.#watch, isCut, workers),
+      () => new TemporalChecker(this.#machine, graph, numbering, this.#watch, { isCut, sideBySide: workers }),
     );
     const narrowed = behaviours.properties.map((property) => naming?.followed.narrowed(property) ?? property);
     const stopped = cancellable(() => {
@@ -248,65 +246,6 @@ function caseWorkersFor(graph: StateGraph, request: SearchRequest, watch: Checke
   const ofEach = workerBytes.ofWorker + workerBytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
   const count = workerCount({ ...request, cores: computer.cores }, left, ofEach);
   return count > 1 ? { count, start: computer.startWorker, sleep: computer.sleep } : undefined;
-}
-
-async function interpretedGraph(
-  machine: Machine,
-  classes: StepClasses,
-  labelOf: (label: Label) => number,
-  { statistics }: Verdict,
-  watch: CheckerSupervisor,
-): Promise<ImagedGraph | undefined> {
-  const { model } = machine;
-  const atoms = atomsOf(model);
-  // Each abstract image of a state is stored as a 32-bit number after the state's predicate bits.
-  const first = 32 * Math.ceil(atoms.length / 32);
-  const images = fairRefinements(machine.model).map((refinement) => new AbstractMachine(machine, refinement));
-  const isTrue = (state: State) => (formula: Model["constraints"][number]) => {
-    const result = machine.evaluate(formula, state);
-    return "value" in result && result.value;
-  };
-  const inside = (state: State) => model.constraints.every(isTrue(state));
-  const all = labelsOf(model, classes);
-  const built = await buildGraph(
-    {
-      initial: () => machine.initialStates().states,
-      expand: (state) => {
-        const { steps, cuts, failures } = machine.expand(state);
-        const isUnknown = failures.length > 0 && !inside(state);
-        return {
-          steps: steps.map(({ target, label }) => ({ target, label: labelOf(label) })),
-          cuts: [...cuts.map((label) => labelOf(label)), ...(isUnknown ? [all.length - 1] : [])],
-        };
-      },
-      key: (state) => machine.key(state),
-      inside,
-      atom: (position, state) => {
-        if (position >= first) {
-          const number = images[(position - first) >>> 5]?.numberOf(state);
-          return number === undefined ? undefined : ((number >>> (position & 31)) & 1) === 1;
-        }
-        if (position >= atoms.length) return false;
-        const result = machine.evaluate(atoms[position]!, state);
-        return "value" in result ? result.value : undefined;
-      },
-    },
-    graphSize(model, statistics),
-    all,
-    images.length === 0 ? atoms.length : first + 32 * images.length,
-    watch,
-  );
-  if (!built) return undefined;
-  const abstract = fairRefinements(machine.model).map((refinement, at) => {
-    const image = images[at]!;
-    const behaviour: AbstractBehaviour = {
-      imageOf: (valuation) => built.graph.valuations[valuation]?.[first / 32 + at] ?? 0,
-      enabled: (number) => image.enabled(number),
-      taken: (before, after) => image.taken(before, after),
-    };
-    return [refinement, behaviour] as const;
-  });
-  return { ...built, abstract: new Map(abstract) };
 }
 
 /**

@@ -86,6 +86,11 @@ export interface JobRequest
   readonly compares: boolean;
   /** Whether to report an overflow even if only unlimited duplication causes it. */
   readonly reportsEveryOverflow?: boolean;
+  /**
+   * Set if the search serves another command, which has its own budget. It then does nothing beyond its state limit or
+   * before its time limit, such as looking for lassos.
+   */
+  readonly isAuxiliary?: boolean;
   /** Present for a disk-backed search. */
   readonly storageFolder?: StorageFolder;
 }

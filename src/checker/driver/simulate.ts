@@ -115,7 +115,7 @@ export async function simulateModel(
   request: SimulationRequest,
   watch: CheckerSupervisor,
 ): Promise<SimulatedModel> {
-  const { walks, depth, seed } = { ...(request.guided ? guidedDefaults : defaults), ...defined(request) };
+  const { walks, depth, seed } = walkSettings(request);
   const model = request.sampleAbove === undefined ? whole.model : withSampling(whole.model, request.sampleAbove);
   const walked = model.sampling ? createMachine(model) : whole;
   const result = await takeWalks(walked, { ...request, walks, depth, seed }, watch);
@@ -162,6 +162,12 @@ export async function simulateModel(
     },
   };
 }
+
+/** Returns the number, depth and seed of the walks, with their defaults. */
+export const walkSettings = (request: SimulationRequest): typeof defaults => ({
+  ...(request.guided ? guidedDefaults : defaults),
+  ...defined(request),
+});
 
 const defined = (request: SimulationRequest): Partial<typeof defaults> =>
   Object.fromEntries(

@@ -63,6 +63,14 @@ type Evidence =
 /** The maximum number of states that the interpreter explores to validate a reachability result. */
 const maxValidationStates = 500;
 
+interface GraphFacts {
+  /** Whether any step leads out of the graph, because a bound or a limit cut it. */
+  readonly isCut: boolean;
+  /** Set if the graph has only some states within the bounds: those of least depth, or those of walks. */
+  readonly part?: "first states" | "walks";
+  readonly sideBySide?: ParallelCaseSearch;
+}
+
 export class TemporalChecker {
   readonly reach: Reachability;
   /** Also valid for the graph that `reach.graph` was derived from, which has the same states and steps. */
@@ -70,8 +78,8 @@ export class TemporalChecker {
   readonly #machine: Machine;
   readonly #numbering: Numbering;
   readonly #watch: Supervisor;
-  /** Whether any step leads out of the graph, because a bound cut it. */
   readonly #isCut: boolean;
+  readonly #isPartial: boolean;
   readonly #shared: NonNullable<Parameters<typeof findBehaviour>[5]>;
   /** The index of the predicate that is true in states that satisfy the constraints. */
   readonly #inside: number | undefined;
@@ -85,8 +93,7 @@ export class TemporalChecker {
     graph: StateGraph,
     numbering: Numbering,
     watch: Supervisor,
-    isCut: boolean,
-    sideBySide?: ParallelCaseSearch,
+    { isCut, part, sideBySide }: GraphFacts,
   ) {
     const { goals, atoms, fairness } = machine.model.behaviours;
     this.reach = new Reachability(graph, goals, atomsOf(machine.model).length);
@@ -96,9 +103,10 @@ export class TemporalChecker {
     this.#numbering = numbering;
     this.#watch = watch;
     this.#isCut = isCut;
+    this.#isPartial = part !== undefined;
     // Reachability of goals is computed per state, without regard to which members are interchangeable, so exchanges
-    // cannot be used with it.
-    const alike = goals.length === 0 ? symmetricSwaps(machine.model) : [];
+    // cannot be used with it. Nor do walks treat members alike.
+    const alike = goals.length === 0 && part !== "walks" ? symmetricSwaps(machine.model) : [];
     this.core = new FairCore(this.reach.graph, fairness);
     const abstractConditions = fairRefinements(machine.model).flatMap(conditionsOf);
     const formulas = machine.model.behaviours.properties.length + abstractConditions.length;
@@ -123,6 +131,14 @@ export class TemporalChecker {
       ...((await this.#needsCrossing(property)) && { needsCrossing: true }),
     };
     return { ...decided, verdict };
+  }
+
+  /** Looks only for a counterexample, which is all that a partial graph can give. */
+  async refute(property: TemporalProperty): Promise<Decided["finding"]> {
+    if (property.kind === "possible") return undefined;
+    if (property.kind === "invariant") return this.#watch.cancellable(() => this.#decideInvariant(property)).finding;
+    const found = await this.#find(property, true, true);
+    return "lasso" in found || "beginning" in found ? this.#counterexample(found, property) : undefined;
   }
 
   #decide(property: TemporalProperty): Promise<Decided> | Decided {
@@ -167,15 +183,11 @@ export class TemporalChecker {
     const found = await this.#find(property, true, true);
     if (found.kind === "stopped") return { verdict: unknown(property) };
     if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
-    if (found.kind === "violated") {
-      const traceOf = (lasso: Lasso): Trace => this.#lassoTrace(lasso, property);
-      const shown = await clearestCounterexample(found.lasso, this.#lassoSearch(property, true), traceOf);
-      return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, ...shown } };
-    }
-    if (found.kind === "begun") {
-      const trace = this.#watch.cancellable(() => this.#traceOf(found, property));
-      if (!trace) return { verdict: unknown(property), open: "bounds" };
-      return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
+    if (found.kind !== "none") {
+      const finding = await this.#counterexample(found, property);
+      return finding
+        ? { verdict: { name, verdict: "violated" }, finding }
+        : { verdict: unknown(property), open: "bounds" };
     }
     let { heldUp } = found;
     if (this.#isDoubtful) {
@@ -192,6 +204,17 @@ export class TemporalChecker {
     const search = this.#lassoSearch(property, found.heldUp.length > 0);
     const stuckRun = await findStuckRun(search, (lasso) => traceOfLasso(lasso, this.#machine, this.#numbering));
     return { verdict: { name, verdict: "holds", heldUp, stuckRun } };
+  }
+
+  /** Undefined if the interpreter cannot confirm that a finite prefix decides the property. */
+  async #counterexample(found: Evidence, property: TemporalProperty): Promise<Decided["finding"]> {
+    if (found.kind === "begun") {
+      const trace = this.#watch.cancellable(() => this.#traceOf(found, property));
+      return trace && { kind: "liveness", property, trace };
+    }
+    const traceOf = (lasso: Lasso): Trace => this.#lassoTrace(lasso, property);
+    const shown = await clearestCounterexample(found.lasso, this.#lassoSearch(property, true), traceOf);
+    return { kind: "liveness", property, ...shown };
   }
 
   #lassoSearch({ formula }: TemporalProperty, doubt: boolean): LassoSearch {
@@ -376,6 +399,8 @@ export class TemporalChecker {
       const number = orbitOf(state);
       if (number === undefined) return undefined;
       const fromGraph = this.reach.canReach(number, goal);
+      // The interpreter may search beyond a partial graph.
+      if (fromGraph === undefined && this.#isPartial) return undefined;
       const found = bySearch(goal, state);
       if (found !== undefined && found !== fromGraph)
         throw new InternalError("the graph and the interpreter disagree about reachability");
@@ -398,7 +423,7 @@ export function pathToLast(graph: StateGraph, machine: Machine, numbering: Numbe
   return { model, initial, steps };
 }
 
-/** States are numbered breadth-first, so the first step that leads to a state is on a shortest path. */
+/** If states are numbered breadth-first, the first step that leads to a state is on a shortest path. */
 function shortestPath(
   graph: StateGraph,
   goal: number,

@@ -38,6 +38,7 @@ export {
   firstPermanentState,
   GraphDraft,
   type GraphSize,
+  type GraphStart,
   type GraphStep,
   graphBuildBytes,
   holdsByCore,
@@ -72,4 +73,5 @@ export {
   walksPerBlock,
 } from "./walks/simulate.ts";
 export type { WalkSource } from "./walks/walk-runner.ts";
+export { type PartWalks, walkedStates, walkedWords } from "./walks/walked-states.ts";
 export type { WalkReport } from "./walks/walker.ts";

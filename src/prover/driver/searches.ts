@@ -87,7 +87,7 @@ export async function searchSize(
     const isCompiled = packed !== undefined && unsupportedFeaturesOfJobs([checked]).length === 0;
     const run = (request: Partial<JobRequest>) => {
       // A proof does not rest on a search that finds nothing, so that needs no audit.
-      const common = { ...defaultRequest, audit: "off", seed, workers: 1, maxMemory } as const;
+      const common = { ...defaultRequest, audit: "off", seed, workers: 1, maxMemory, isAuxiliary: true } as const;
       return checkJob(checked, { ...common, ...request, reportsEveryOverflow: true }, watch);
     };
     const result = await run(

@@ -1,7 +1,13 @@
 /** Formats the result of one configuration as text or JSON. */
 
 import { againLine } from "../../../base/options/index.ts";
-import { asRun, explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
+import {
+  asRun,
+  explainFinding,
+  type Finding,
+  type Verdict,
+  verdictKind,
+} from "../../../checker/counterexample/index.ts";
 import {
   type Family,
   hasShortestTraces,
@@ -191,7 +197,7 @@ function formatFinding(
 
 /** Returns the command that reproduces a result. It replays the trace file if this counterexample was saved. */
 export function reproduceCommand(
-  { job, guidedWalks }: JobResult,
+  { job, verdict, guidedWalks }: JobResult,
   request: CheckRequest,
   command: string,
   saved: boolean,
@@ -205,6 +211,7 @@ export function reproduceCommand(
     set: [...job.member, ...request.set],
     seed: request.simulate ? request.seed : undefined,
     replay: undefined,
+    ...optionsOfPartialGraph(verdict, request),
     ...(guidedWalks?.found && optionsOfWalks(job, guidedWalks, request)),
   });
 }
@@ -230,6 +237,12 @@ function smallerCommand(result: JobResult, request: CheckRequest, command: strin
     fault: [...request.fault.filter(isKept), ...fault],
     only: smaller.only,
   });
+}
+
+/** The options that decide which part of the graph is searched. They matter only to a violation that was found there. */
+function optionsOfPartialGraph({ partialGraph }: Verdict, { maxDepth, symmetry, seed }: CheckRequest) {
+  const none = { maxStates: undefined, maxDepth: undefined, symmetry: undefined, engine: undefined };
+  return partialGraph?.again ? { ...none, maxDepth, symmetry, seed, ...partialGraph.again } : none;
 }
 
 /** The options that repeat the guided walks of an exhaustive check. */

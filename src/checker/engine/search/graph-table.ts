@@ -30,6 +30,8 @@ export interface GraphTable {
   readonly stored: number | undefined;
   /** An i32 global: the number of states numbered so far. */
   readonly count: number;
+  /** If present, no state is entered once this many have a number. */
+  readonly maxCount: number | undefined;
 }
 
 const entryBytes = 16;
@@ -46,9 +48,9 @@ export function homeIn({ table, capacity }: GraphTable, fingerprint: Code): Code
   return i32.add(i32.shl(i32.wrap(index), i32.const(4)), i32.const(table));
 }
 
-/** Generates (fingerprint, words, enter) → the state's number, or 0 if it is absent and `enter` is 0. */
+/** Generates (fingerprint, words, enter) → the state's number, or 0 if it is absent and is not entered. */
 export function defineGraphProbe(probe: FunctionBuilder, graphTable: GraphTable): void {
-  const { table, capacity, stride, stored, count } = graphTable;
+  const { table, capacity, stride, stored, count, maxCount } = graphTable;
   const address = probe.local("i32");
   const seen = probe.local("i64");
   const word = probe.local("i32");
@@ -79,6 +81,7 @@ export function defineGraphProbe(probe: FunctionBuilder, graphTable: GraphTable)
       local.set(seen, i64.load(local.get(address))),
       when(i64.eqz(local.get(seen)), [
         when(i32.eqz(enter), ret(i32.const(0))),
+        maxCount === undefined ? nothing : when(i32.geU(global.get(count), i32.const(maxCount)), ret(i32.const(0))),
         global.set(count, i32.add(global.get(count), i32.const(1))),
         i64.store(local.get(address), fingerprint),
         i32.store(local.get(address), global.get(count), 8),

@@ -43,7 +43,9 @@ export interface GraphOptions {
   readonly sorts?: readonly Sort[];
   /** The number of states. If this is an estimate, the caller must check the count after each drain. */
   readonly states: number;
-  /** If the model has constraints, the last label is for steps whose class is unknown. */
+  /** Whether to write only the first `states` states. Steps to other states, and steps that fail, count as cut off. */
+  readonly isPartial?: boolean;
+  /** In a partial graph, or if the model has constraints, the last label is for steps whose class is unknown. */
   readonly classes: StepClasses;
   readonly atoms: readonly Expr[];
   /** The refinements whose images are written after each state's atoms. */
@@ -145,7 +147,7 @@ export class GraphWriter {
     cutStep: FunctionBuilder,
     fail: FunctionBuilder,
   ): GraphAddresses {
-    const { states, exact, shift, classes } = this.#options;
+    const { states, exact, shift, classes, isPartial } = this.#options;
     const { wordCount } = compiled.layout;
     const stride = wordCount * 4;
     assert(stride > 0, "a state has at least one word");
@@ -172,6 +174,7 @@ export class GraphWriter {
       stride,
       stored: exact ? this.#take((maxStates + 1) * stride) : undefined,
       count: this.#globals.count,
+      maxCount: isPartial ? states : undefined,
     };
     const hashed = {
       tail: this.#runtime.tail,
@@ -185,7 +188,8 @@ export class GraphWriter {
     defineGraphProbe(this.#functions.probe, table);
     this.#defineEmit(emit, compiled, hashed, records, stride, recent);
     cutStep.body = this.#cut(records);
-    fail.body = this.#fringe.fail([global.set(this.#label, i32.const(classes.labels.length - 1)), call(cutStep.index)]);
+    const unknownStep = [global.set(this.#label, i32.const(classes.labels.length - 1)), call(cutStep.index)];
+    fail.body = isPartial ? unknownStep : this.#fringe.fail(unknownStep);
     this.#defineFlush(records, recent, table, stride, outputEnd, stepsEnd);
     this.#defineFind(hashed);
     this.#defineEnter(stride);

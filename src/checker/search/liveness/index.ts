@@ -12,7 +12,15 @@ export { Reachability, stateWhere } from "./formulas/reach.ts";
 export { Annotations, type Permutation } from "./graph/annotations.ts";
 export { type BuiltGraph, buildGraph } from "./graph/build.ts";
 export { buildCompiledGraph, graphBuildBytes } from "./graph/compiled-graph.ts";
-export { GraphDraft, type GraphSize, type GraphStep, outside, StateGraph, shiftFor } from "./graph/graph.ts";
+export {
+  GraphDraft,
+  type GraphSize,
+  type GraphStart,
+  type GraphStep,
+  outside,
+  StateGraph,
+  shiftFor,
+} from "./graph/graph.ts";
 export { createGraphHandler, type GraphTask } from "./graph/graph-worker.ts";
 export { type RecordedPiece, Recording } from "./graph/recording.ts";
 export { subgraphWhere } from "./graph/subgraph.ts";

@@ -15,7 +15,7 @@ interface Entry {
 }
 
 export const walksPerRound = 128;
-const actionWeights = [1, 6, 36];
+export const actionWeights = [1, 6, 36];
 /** A walk inherits from the least visited of this many random entries. */
 const tournamentSize = 32;
 /** One walk in this many inherits nothing, and one inherited weight in this many is drawn anew. */

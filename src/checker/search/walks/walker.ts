@@ -429,7 +429,7 @@ export class Walker {
 }
 
 /** Draws an index with a probability proportional to its weight. Returns undefined if all weights are 0. */
-function drawWeighted(weights: readonly number[], draw: Generator): number | undefined {
+export function drawWeighted(weights: readonly number[], draw: Generator): number | undefined {
   let total = 0;
   for (let at = 0; at < weights.length; at++) total += weights[at]!;
   if (total === 0) return undefined;

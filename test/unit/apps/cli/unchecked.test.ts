@@ -7,7 +7,8 @@ import { createFakeHost } from "./fake-host.ts";
 const model = `model Sim
 state q: 0..2 = 0
 action flip { q := 1 - q }
-property Busy: always eventually q = 2
+fair weak flip
+property Busy: always eventually q = 1
 reachable One: q = 1
 reachable Two: q = 2
 `;

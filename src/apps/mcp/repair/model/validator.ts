@@ -65,7 +65,7 @@ export async function checkCandidate(
     // An edit is a fix only if it works with the text of the bundled models that has the failure.
     return await checkJob(
       { ...job, releasedTexts: () => [] },
-      { ...defaultRequest, maxStates, compares: isOther, workers: 1 },
+      { ...defaultRequest, maxStates, compares: isOther, workers: 1, isAuxiliary: true },
       supervisor.child({ maxTime: supervisor.secondsLeft! / 2 }),
     );
   } catch (error) {

@@ -4,14 +4,14 @@
  */
 import { assert, type SlicedWork, type Supervisor } from "../../../../base/support/index.ts";
 import type { Permutation } from "./annotations.ts";
-import { GraphDraft, type GraphSize, outside, type StateGraph, type StepLabel } from "./graph.ts";
+import { GraphDraft, type GraphSize, type GraphStart, outside, type StateGraph, type StepLabel } from "./graph.ts";
 
 /** A transition system whose steps carry label numbers. */
 export interface LabelledSystem<State> {
-  initial(): readonly State[];
+  start(): GraphStart<State>;
   expand(state: State): {
     readonly steps: readonly { readonly target: State; readonly label: number }[];
-    /** The labels of steps that a bound cut off. For a state outside the constraints, also those of steps that fail. */
+    /** The labels of steps that a bound cut off. It may also have one for steps that fail. */
     readonly cuts: readonly number[];
   };
   key(state: State): string;
@@ -41,12 +41,14 @@ export function buildGraph<State>(
   atomCount: number,
   watch: Supervisor,
 ): Promise<BuiltGraph<State> | undefined> {
-  return watch.runInSlices(fillDraft(source, new GraphDraft(size, labels, atomCount), atomCount, watch));
+  const maxStates = size.isPartial ? size.states : Infinity;
+  return watch.runInSlices(fillDraft(source, new GraphDraft(size, labels, atomCount), maxStates, atomCount, watch));
 }
 
 function* fillDraft<State>(
   source: LabelledSystem<State>,
   draft: GraphDraft,
+  maxStates: number,
   atomCount: number,
   watch: Supervisor,
 ): SlicedWork<BuiltGraph<State> | undefined> {
@@ -56,11 +58,14 @@ function* fillDraft<State>(
     const key = source.key(state);
     const known = numbers.get(key);
     if (known !== undefined) return known;
+    if (waiting.length >= maxStates) return outside;
     waiting.push(state);
     numbers.set(key, waiting.length);
     return waiting.length;
   };
-  for (const number of new Set(source.initial().map(enter))) draft.initial.push(number);
+  const { initial, visited = [] } = source.start();
+  for (const number of new Set(initial.map(enter))) if (number !== outside) draft.initial.push(number);
+  for (const state of visited) enter(state);
   let failed = false;
   for (let at = 0; at < waiting.length && !failed; at++) {
     if (at % 256 === 255 && (yield watch.pause)) return undefined;

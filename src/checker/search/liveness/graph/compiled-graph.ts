@@ -8,7 +8,7 @@ import type { StartWorkerFor } from "../../generic/worker.ts";
 import { WorkerPool } from "../../generic/worker-pool.ts";
 import type { Annotations, Permutation } from "./annotations.ts";
 import type { BuiltGraph } from "./build.ts";
-import { GraphDraft, type GraphSize, type StepLabel } from "./graph.ts";
+import { GraphDraft, type GraphSize, type GraphStart, type StepLabel } from "./graph.ts";
 import { GraphInstance, type GraphPiece, TooManyStates } from "./graph-instance.ts";
 import type { ExpandedChunk, GraphTask } from "./graph-worker.ts";
 
@@ -47,7 +47,7 @@ const minStatesToDispatch = 64;
 
 export async function buildCompiledGraph<State>(
   engine: GraphEngine<State>,
-  initial: readonly State[],
+  start: GraphStart<State, Uint32Array>,
   size: GraphSize,
   labels: readonly StepLabel[],
   seed: number,
@@ -56,7 +56,7 @@ export async function buildCompiledGraph<State>(
 ): Promise<CompiledGraph<State>> {
   const builder = new GraphBuilder(engine, new GraphDraft(size, labels, atomCount, engine.annotations), seed);
   try {
-    return await builder.run(initial, watch);
+    return await builder.run(start, watch);
   } catch (error) {
     if (error instanceof TooManyStates) return { kind: "larger" };
     throw error;
@@ -93,7 +93,10 @@ class GraphBuilder<State> {
     });
   }
 
-  async run(initial: readonly State[], watch: Supervisor): Promise<CompiledGraph<State>> {
+  async run(
+    { initial, visited = [] }: GraphStart<State, Uint32Array>,
+    watch: Supervisor,
+  ): Promise<CompiledGraph<State>> {
     const instance = this.#instance;
     for (const state of initial) {
       const words = this.#engine.encode(state);
@@ -101,6 +104,7 @@ class GraphBuilder<State> {
       const number = instance.enter(instance.representative(words))[0] as number;
       if (number > this.#draft.initial.length) this.#draft.initial.push(number);
     }
+    for (const words of visited) instance.enter(words);
     for (let count = 1; this.#queuedWords + this.#dispatched.length > 0; count++) {
       this.#dispatch();
       if (!(await this.#expandNext(watch))) return { kind: "stopped" };

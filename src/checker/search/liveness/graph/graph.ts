@@ -7,9 +7,9 @@
  *     valuation  | 0 | index for state 1 | ...                             uint8, uint16 or uint32 per state
  *     valuations   the distinct bit vectors of atom values
  *
- * States are numbered from 1 in breadth-first order. Number 0 (`outside`) stands for all unexplored states: a step to
- * it is enabled, but a bound cut it off. A state that fails the constraints is in the graph, but every step that
- * changes it leads to 0.
+ * States are numbered from 1 in breadth-first order, or in the order in which walks visited them. Number 0 (`outside`)
+ * stands for all unexplored states: a step to it is enabled, but a bound or a limit cut it off. A state that fails the
+ * constraints is in the graph, but every step that changes it leads to 0.
  *
  * A label lists the fairness conditions and events that a step counts as. The graph does not distinguish steps with the
  * same label.
@@ -49,6 +49,15 @@ export interface GraphSize {
   readonly steps: number;
   /** Whether `steps` may be exceeded, because of states outside the constraints or because the size is an estimate. */
   readonly hasMore: boolean;
+  /** Whether the model may have more states. The graph then has the first `states`, and steps to others are cut off. */
+  readonly isPartial?: boolean;
+}
+
+/** The states that a graph numbers first. */
+export interface GraphStart<State, Visited = State> {
+  readonly initial: readonly State[];
+  /** In a partial graph: further states, each of which is an initial state or a successor of an earlier one. */
+  readonly visited?: readonly Visited[];
 }
 
 /**
