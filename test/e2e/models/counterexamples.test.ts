@@ -2,10 +2,11 @@
  * Tests the saved counterexamples in `counterexamples/`. Each must still reproduce on its model. For the models in
  * `models/as-written`, it must not reproduce on the corrected configuration, `twin`.
  */
-import { readdirSync, readFileSync } from "node:fs";
-import { basename, join, normalize } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join, normalize } from "node:path";
 import { describe, expect, it } from "vitest";
 import { readDocument, replay } from "../../../src/checker/counterexample/index.ts";
+import { createSession } from "../docs/session.ts";
 import { configurationsOf, machineOf, root, savedTraces } from "./model.ts";
 
 const saved = readdirSync(join(root, "counterexamples")).filter((name) => name.endsWith(".itf.json"));
@@ -41,6 +42,31 @@ describe.each(saved)("counterexamples/%s", (name) => {
     it("does not reproduce on the corrected configuration", () => {
       expect(replay(document, origin, machineOf(path, { config: "twin" })).kind).toBe("stale");
     });
+});
+
+describe("counterexamples/README.md", () => {
+  const index = readFileSync(join(root, "counterexamples/README.md"), "utf8");
+
+  it("links only to files that exist", () => {
+    const targets = index.match(/(?<=\]\()[^)#]+/g)!;
+    expect(targets.filter((target) => !existsSync(join(root, "counterexamples", target)))).toEqual([]);
+  });
+
+  it("lists each folder of models that has traces, with an example from it", () => {
+    const folderOf = (name: string) => dirname(open(name).origin.source);
+    const rows = [...index.matchAll(/^\| \[.*?\]\((.*?)\).*\((.*)\) \|$/gm)];
+    expect(new Set(rows.map(([, folder]) => folder))).toEqual(new Set(saved.map(folderOf)));
+    for (const [, folder, example] of rows) expect(folderOf(example!)).toBe(folder);
+  });
+
+  it("has commands that replay a trace, and write it again", async () => {
+    const [replaying = [], writing = []] = index.match(/(?<=^npx check ).*/gm)!.map((line) => line.split(" "));
+    const session = createSession();
+    expect(await session.run(replaying)).toMatchObject({ code: 0 });
+    expect(await session.run(writing)).toMatchObject({ code: 12 });
+    expect([...session.files.keys()]).toEqual([replaying.at(-1)]);
+    expect(await session.run(replaying)).toMatchObject({ code: 0 });
+  });
 });
 
 const sketches = readdirSync(join(root, "models/as-written")).filter((name) => name.endsWith(".spec"));
