@@ -16,6 +16,8 @@ interface Command {
   readonly fields?: readonly string[];
   /** The part of `--json` whose values must stay the same too. */
   readonly values?: object;
+  /** Only in `seeds`: a file with the lines with which the command must begin `run.jsonl`. */
+  readonly run?: string;
 }
 
 /** The recorded commands of a folder in `test/compat/fixtures`. */

@@ -1,7 +1,7 @@
 /**
  * The proofs of releases are still proved without a search, and `prove` keeps its exit codes and JSON fields. Each
  * release wrote its `NAME-proof.spec` with `prove NAME.spec --save`: `votes` with `--fault crash.total=any`, and `commit`
- * with `--only Logged`.
+ * with `--only Logged`. It wrote `feed-partial.spec` in the same way, and `feed-finished.spec` adds two lemmas to that.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
@@ -32,9 +32,10 @@ afterAll(() => {
 });
 
 describe.each(proving)("the proofs of %s", (release) => {
-  it.each(commandsIn(`${release}/proofs`))("$line", slowIf(release !== newestRelease), (command) =>
-    expectAsRecorded(program, join(project, release), command),
-  );
+  for (const command of commandsIn(`${release}/proofs`))
+    it(command.line, slowIf(release !== newestRelease || /finished|journal/.test(command.line)), () =>
+      expectAsRecorded(program, join(project, release), command),
+    );
 });
 
 it("the library proves a proof that fca27e01 saved", { tags: "slow" }, () => {
