@@ -137,6 +137,16 @@ export interface CheckResult extends WithAcceptedWarnings {
     readonly parameters: readonly string[];
     readonly steps: number;
   }[];
+  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did, or after a violation or random walks. */
+  readonly fullNetworks?: readonly {
+    /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
+    readonly bound: string;
+    /** The names of the parameters that set the capacity. */
+    readonly parameters: readonly string[];
+    readonly overflow: "drop" | "block";
+    /** The position among the model's networks, from 1. */
+    readonly network: number;
+  }[];
   /** The names of the model's other configurations, which this call did not check. Absent if there are none. */
   readonly otherConfigurations?: readonly string[];
   /** The names of the model's proofs, which only `prove` runs. Absent if there are none. */
@@ -762,7 +772,7 @@ export interface ModelText {
  */
 export declare function program(command: string): Process;
 /** Options of {@link prove}. They mirror the command line. */
-export interface ProveOptions extends ModelOptions {
+export interface ProveOptions extends Omit<ModelOptions, "set"> {
   /** The name of a `proof` or `check` declaration (default: the default `proof`, or else the default `check`). */
   readonly config?: string;
   /** Fixes parameters and overrides fault budgets, such as `{ Clients: 3, "crash.total": "any" }`. */
@@ -1074,7 +1084,7 @@ export interface Extensions {
     readonly to: OneOrMany<string>;
   };
   /** The types of the fields that `readings` adds, by input type or `"*"`: `{ retry: { jitter: number } }`. */
-  readonly readings?: object;
+  readonly readings?: object | undefined;
 }
 /**
  * Returns the messages, disk writes and timers of a call, for use in the rules of a `contract`.

@@ -28,7 +28,7 @@ import { type ModelTrace, traceData } from "./state-data.ts";
 import { acceptedProperty, rejectWarnings, type WithAcceptedWarnings, warningData } from "./warnings.ts";
 
 /** Options of {@link prove}. They mirror the command line. */
-export interface ProveOptions extends ModelOptions {
+export interface ProveOptions extends Omit<ModelOptions, "set"> {
   /** The name of a `proof` or `check` declaration (default: the default `proof`, or else the default `check`). */
   readonly config?: string;
   /** Fixes parameters and overrides fault budgets, such as `{ Clients: 3, "crash.total": "any" }`. */

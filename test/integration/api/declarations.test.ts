@@ -21,7 +21,7 @@ it("match the committed file", () => {
 });
 
 /** Type-checks one source text, which may import "lockstep", and returns the compiler's error messages. */
-function compileErrors(name: string, text: string): readonly string[] {
+function compileErrors(name: string, text: string, others: ts.CompilerOptions = {}): readonly string[] {
   const options: ts.CompilerOptions = {
     strict: true,
     noEmit: true,
@@ -31,6 +31,7 @@ function compileErrors(name: string, text: string): readonly string[] {
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     paths: { lockstep: [path.resolve(file)] },
+    ...others,
   };
   const host = ts.createCompilerHost(options);
   const { readFile } = host;
@@ -43,6 +44,10 @@ function compileErrors(name: string, text: string): readonly string[] {
 
 it("compile, and declare every type that they mention", () => {
   expect(compileErrors(file, readFileSync(file, "utf8"))).toEqual([]);
+});
+
+it("compile with `exactOptionalPropertyTypes`", () => {
+  expect(compileErrors(file, readFileSync(file, "utf8"), { exactOptionalPropertyTypes: true })).toEqual([]);
 });
 
 it("keep `Mistake`, `Me`, `Own` and `Some` as aliases of the renamed types", { tags: "slow" }, () => {

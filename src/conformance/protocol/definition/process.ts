@@ -263,7 +263,7 @@ export interface Extensions {
   readonly inputs?: Typed;
   readonly sends?: Typed & { readonly to: OneOrMany<string> };
   /** The types of the fields that `readings` adds, by input type or `"*"`: `{ retry: { jitter: number } }`. */
-  readonly readings?: object;
+  readonly readings?: object | undefined;
 }
 
 /** A single value, or an ordered list of values. */
