@@ -100,3 +100,20 @@ it("fails a test whose system exits the process", async () => {
   const { status, stderr } = (await shelf("() => process.exit(0)")).node("call.mjs", "1");
   expect([status, stderr]).toEqual([1, expect.stringMatching(/stopped.*process\.exit\(0\)/s)]);
 });
+
+it("does not call an action never enabled because no walk took it", async () => {
+  const { cwd, node } = await shelf();
+  const actions = ["pay", "cancel"].map((name) => `action ${name} when ¬done { done := True }`);
+  writeFileSync(
+    join(cwd, "once.spec"),
+    `model Once\nstate done: Bool = False\n${actions.join("\n")}\nterminal when done\n`,
+  );
+  writeFileSync(
+    join(cwd, "once.mjs"),
+    `const end = (order) => (order.done = true);
+    const system = { start: () => ({ done: false }), actions: { pay: end, cancel: end }, shows: (order) => order };
+    export default { model: "once.spec", system };`,
+  );
+  const { status, stdout } = node(`${cli} simulate once.mjs --seeds 1`);
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/never taken: (?:pay|cancel)\n/)]);
+});

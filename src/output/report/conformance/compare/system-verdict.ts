@@ -102,7 +102,7 @@ export function systemNotes(
       : []),
     ...(stopError ? [`${stopError}; the system may still be running`] : []),
     ...cutNotes(extent),
-    ...(isAlone && never.length > 0 ? [`never enabled: ${never.join(", ")}`] : []),
+    ...(isAlone && never.length > 0 ? [`never taken: ${never.join(", ")}`] : []),
     ...(isAlone ? claimNotes(extent, tours !== undefined) : []),
   ];
 }
