@@ -5,7 +5,7 @@
 import { isAbsolute, relative, resolve } from "node:path";
 import type { Jiti, JitiOptions } from "jiti";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
-import { type Cancellable, Cancelled, isError } from "../base/support/index.ts";
+import { type Cancellable, Cancelled, errorText, isError } from "../base/support/index.ts";
 import type { TextCache } from "../files/text-cache.ts";
 import { loadingWithHooks, packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
 import { cacheWithCommonJsImports } from "./cjs-imports.ts";
@@ -90,8 +90,8 @@ export async function loadModule(
 }
 
 function messageOf(problem: unknown): string {
-  if (!isError(problem)) return `it throws ${String(problem)}`;
-  const [first = ""] = problem.message.split("\n");
+  if (!isError(problem)) return `it throws ${errorText(problem)}`;
+  const [first = ""] = errorText(problem.message).split("\n");
   return first.replace(/^ParseError: /, "").trim() || problem.name;
 }
 

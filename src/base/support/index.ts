@@ -38,5 +38,5 @@ export {
   Supervisor,
   type TimeLimit,
 } from "./supervisor.ts";
-export { errorMessage, isRecord } from "./unknown-values.ts";
+export { abridged, errorMessage, errorText, isRecord, maxErrorLength } from "./unknown-values.ts";
 export { distinct, groupBy, pairsOf, without } from "./unordered-lists.ts";

@@ -2,6 +2,7 @@
  * Checks every step of a run against the protocol's contract, timing rules and properties, and records the first
  * violation.
  */
+import { errorText } from "../../base/support/index.ts";
 import type { Call, NodeContext, Protocol } from "../protocol/definition/index.ts";
 import { ImplementationError, type Self, type StepCall } from "../protocol/runtime/index.ts";
 
@@ -102,6 +103,6 @@ export function evaluateRule<About, Answer>(rule: string, check: (about: About) 
     return check(about);
   } catch (problem) {
     if (problem instanceof ImplementationError) throw problem;
-    throw new ImplementationError(`the protocol's rule \`${rule}\` threw ${String(problem)}`);
+    throw new ImplementationError(`the protocol's rule \`${rule}\` threw ${errorText(problem)}`);
   }
 }

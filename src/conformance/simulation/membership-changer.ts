@@ -4,6 +4,7 @@
  */
 
 import type { OperationLine } from "../../base/log/index.ts";
+import { errorText } from "../../base/support/index.ts";
 import type { CommandClient, CommandRun, Membership } from "../protocol/definition/index.ts";
 import {
   type ClientAction,
@@ -157,7 +158,7 @@ export class MembershipChanger {
     } catch (problem) {
       if (problem instanceof ImplementationError) throw problem;
       if (!(problem instanceof CommandEnd))
-        throw new ImplementationError(`\`membership.${verb}\` throws ${String(problem)}`);
+        throw new ImplementationError(`\`membership.${verb}\` throws ${errorText(problem)}`);
       if (!hasBegun) return "invalid";
     }
     record(result === undefined ? { operation: "info" } : { operation: "ok", result: String(result) });

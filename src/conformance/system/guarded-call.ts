@@ -1,5 +1,5 @@
 /** A call into a real system: how it can end, and the words for that. The host implements the guard. */
-import { errorMessage, isError } from "../../base/support/index.ts";
+import { abridged, errorText, isError, maxErrorLength } from "../../base/support/index.ts";
 import type { System } from "../protocol/definition/index.ts";
 
 /** `place` is where the error was created, such as `pool.js:12`. */
@@ -36,7 +36,8 @@ export function callErrorText(subject: string, result: CallError, { timeout = de
 
 function thrownText(error: unknown): string {
   try {
-    return isError(error) ? `${error.name}: ${error.message}` : (JSON.stringify(error) ?? errorMessage(error));
+    if (isError(error)) return errorText(`${error.name}: ${error.message}`);
+    return errorText(JSON.stringify(abridged(error, maxErrorLength)) ?? error);
   } catch {
     return "a value that cannot be shown";
   }

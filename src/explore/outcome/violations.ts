@@ -1,5 +1,7 @@
 /** Describes what went wrong in a run. */
+
 import { Interner } from "../../base/row-search/index.ts";
+import { errorText } from "../../base/support/index.ts";
 import { type CallSite, errorSite, type NodeEffect } from "../runtime/index.ts";
 import type { SourceLine, Violation, ViolationKind } from "./outcome.ts";
 
@@ -39,7 +41,7 @@ export function resemblesAssertion(error: unknown): boolean {
 
 export const failureFrom = (kind: ViolationKind, thrown: unknown): Failure => ({
   kind,
-  message: messageOf(thrown),
+  message: errorText(messageOf(thrown)),
   thrown,
   ...sourceOf(errorSite(thrown)),
 });

@@ -2,7 +2,7 @@
 
 import { AsyncResource } from "node:async_hooks";
 import { inspect } from "node:util";
-import { cached } from "../../base/support/index.ts";
+import { cached, errorText } from "../../base/support/index.ts";
 import type { CallSite } from "../../instrumentation/interception/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { callerSite, errorSite, timerSite } from "./errors/source-lines.ts";
@@ -465,7 +465,10 @@ export class NodeInstance {
   }
 
   #threw(origin: ThrowOrigin, error: unknown): void {
-    const { message, site } = outsideActivity(() => ({ message: messageOf(error), site: this.#siteOf(error) }));
+    const { message, site } = outsideActivity(() => ({
+      message: errorText(messageOf(error)),
+      site: this.#siteOf(error),
+    }));
     this.#emit({ kind: "throw", origin, error, message, site });
   }
 
@@ -484,7 +487,7 @@ export class NodeInstance {
     if (!shown.ok) {
       const { error } = shown;
       if (error instanceof NodeError) throw new NodeError("value", `${who} must return data: ${error.message}`);
-      throw new NodeError("usage", `${who} throws ${messageOf(error)}`, errorSite(error));
+      throw new NodeError("usage", `${who} throws ${errorText(messageOf(error))}`, errorSite(error));
     }
     this.#shown = shown.value;
     return shown.readsClock;

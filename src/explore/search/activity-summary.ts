@@ -1,5 +1,6 @@
 /** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
 
+import { errorText } from "../../base/support/index.ts";
 import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
 import { type Assumption, asStandard, type Warning } from "../outcome/remarks.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
@@ -229,7 +230,12 @@ export class ActivitySummary {
     ];
     for (const [kind, subject] of doubts) sites.push({ kind, owner: "the nodes", subject });
     for (const [owner, error] of this.#caughtAssertions)
-      sites.push({ kind: "caughtAssertion", owner, subject: messageOf(error), ...sourceOf(errorSite(error)) });
+      sites.push({
+        kind: "caughtAssertion",
+        owner,
+        subject: errorText(messageOf(error)),
+        ...sourceOf(errorSite(error)),
+      });
     for (const { who, signal, site } of runtime.signalListeners.values())
       sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
     for (const { node, site } of runtime.clockTests.repeated.values())
@@ -329,7 +335,7 @@ export class ActivitySummary {
     const { faults, stalls } = this.#settings;
     const warnings: Warning[] = Array.from(
       this.#suspectErrors,
-      ([method, error]) => `${method} throws ${messageOf(error)}`,
+      ([method, error]) => `${method} throws ${errorText(messageOf(error))}`,
     );
     for (const miss of verdict === "inconclusive" ? [] : [this.#absence(), this.#invalidUrl()])
       if (miss) warnings.push(`${miss.reason}; ${miss.advice}`);

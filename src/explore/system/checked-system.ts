@@ -1,5 +1,6 @@
 /** A system together with what is checked of it. The exhaustive search, random runs and replays all step through this. */
 
+import { errorText } from "../../base/support/index.ts";
 import type { ModelFollower } from "../model/follower.ts";
 import type { Observation } from "../model/projections.ts";
 import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
@@ -63,7 +64,7 @@ export class CheckedSystem {
       follower &&
       new Observer("as", settings.as!, system, options, (settled) => {
         if (settled.ok) return follower.observationOf(settled.value);
-        throw new UnexplorableError(`\`as\` throws ${messageOf(settled.error)}`, errorSite(settled.error));
+        throw new UnexplorableError(`\`as\` throws ${errorText(messageOf(settled.error))}`, errorSite(settled.error));
       });
     this.observers = [this.#always, this.#atEnd, this.#atUntil, this.#projection].filter(
       (observer) => observer !== undefined,

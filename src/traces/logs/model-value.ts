@@ -5,7 +5,15 @@
  */
 
 import { closest } from "../../base/source/index.ts";
-import { isNativeMap, isNativeSet, isPromise, isRecord, shorten, unreachable } from "../../base/support/index.ts";
+import {
+  abridged,
+  isNativeMap,
+  isNativeSet,
+  isPromise,
+  isRecord,
+  shorten,
+  unreachable,
+} from "../../base/support/index.ts";
 import {
   bagValue,
   ImmutableMap,
@@ -19,7 +27,7 @@ import {
   type Value,
   variant,
 } from "../../checker/interpreter/index.ts";
-import type { SymmetricType, Type } from "../../language/ir/index.ts";
+import { cardinality, type SymmetricType, type Type } from "../../language/ir/index.ts";
 import { showJson } from "../input/index.ts";
 import { defaultEntries } from "./model/default-entries.ts";
 
@@ -37,9 +45,12 @@ export interface NameResolver {
   readonly absentIsNone: boolean;
   /** Whether the list for a set must have each item only once. */
   readonly refusesRepeats?: boolean;
+  /** Whether a collection that is far too large for its type is an error, because no size of the model can grow. */
+  readonly refusesHugeCollections?: boolean;
 }
 
 export function toModelValue(type: Type, given: unknown, resolver: NameResolver): Value {
+  if (resolver.refusesHugeCollections) requireModestSize(type, given);
   switch (type.kind) {
     case "bool":
       return typeof given === "boolean" ? given : throwTypeMismatch(given, "true or false");
@@ -85,6 +96,27 @@ export function toModelValue(type: Type, given: unknown, resolver: NameResolver)
     default:
       return unreachable(type);
   }
+}
+
+/** A collection up to this size is converted even if its type is smaller, so that a report can show the items that differ. */
+const modestSize = 1000;
+
+/** Refuses a huge collection before it is read. For example, the keys of a `Buffer` of 50 MB take gigabytes. */
+function requireModestSize(type: Type, given: unknown): void {
+  if (typeof given !== "object" || given === null) return;
+  const isList = Array.isArray(given) || ArrayBuffer.isView(given);
+  const size = isList ? (given as unknown[]).length : isNativeSet(given) || isNativeMap(given) ? given.size : 0;
+  // A `Map` may have any number of further keys with `None`: see `withEntries`.
+  if (!(size > modestSize) || (!isList && type.kind === "map" && type.value.kind === "option")) return;
+  const limit = maxItemsOf(type);
+  if (limit !== undefined && size > limit)
+    throw new ConversionError(`${size} items where the model expects at most ${limit}`);
+}
+
+function maxItemsOf(type: Type): number | undefined {
+  if (type.kind === "map") return cardinality(type.key);
+  if (type.kind === "set") return type.max ?? cardinality(type.item);
+  return type.kind === "seq" || type.kind === "bag" ? type.max : undefined;
 }
 
 /** Returns the map with these entries changed. `None` for a key beyond the model's range means the same as no entry. */
@@ -160,7 +192,7 @@ function itemsOf(given: unknown, expected: string): readonly unknown[] {
 
 function entriesOf(key: Type, given: unknown): readonly (readonly [unknown, unknown])[] {
   if (isCollection(given) || isNativeMap(given)) return [...given.entries()] as (readonly [unknown, unknown])[];
-  if (!hasFields(given)) return throwTypeMismatch(given, "an object");
+  if (!isRecord(given)) return throwTypeMismatch(given, "an object");
   const pairs = given["#map"];
   if (pairs === undefined) return Object.entries(given).map(([name, item]) => [keyOf(key, name), item]);
   if (!Array.isArray(pairs)) return throwTypeMismatch(given, "a list of pairs");
@@ -178,11 +210,13 @@ function keyOf(type: Type, key: string): unknown {
 }
 
 const hasFields = (given: unknown): given is { readonly [name: string]: unknown } =>
-  isRecord(given) && !isCollection(given);
+  isRecord(given) && !isCollection(given) && !ArrayBuffer.isView(given);
 
 export function throwTypeMismatch(given: unknown, expected: string): never {
   throw new ConversionError(`${dataText(given)} where the model expects ${expected}`);
 }
+
+const maxQuoteLength = 60;
 
 /** Quotes any data briefly. */
 export function dataText(given: unknown): string {
@@ -191,7 +225,7 @@ export function dataText(given: unknown): string {
   if (isPromise(given)) return "a promise";
   if (typeof given === "function") return "a function";
   try {
-    return shorten(showJson(isNativeSet(given) || isNativeMap(given) ? [...given] : given), 60);
+    return shorten(showJson(abridged(given, maxQuoteLength + 1)), maxQuoteLength);
   } catch {
     return "an object that is not plain data";
   }

@@ -3,7 +3,7 @@
  */
 
 import type { Json } from "../../../base/log/index.ts";
-import { isPlainObject } from "../../../base/support/index.ts";
+import { errorText, isPlainObject } from "../../../base/support/index.ts";
 import { canonicalText, ImplementationError, traceValue } from "../../protocol/runtime/index.ts";
 
 export interface Encoding {
@@ -41,7 +41,7 @@ function bytesCodec({ encode, decode }: Encoding): Codec {
     try {
       return Buffer.from(encode(value)).toString("base64");
     } catch (problem) {
-      throw new ImplementationError(`the protocol's \`encode\` throws ${String(problem)}`, [
+      throw new ImplementationError(`the protocol's \`encode\` throws ${errorText(problem)}`, [
         `value  ${canonicalText(value, "data")}`,
       ]);
     }

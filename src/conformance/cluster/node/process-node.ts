@@ -4,7 +4,7 @@
  */
 
 import type { VectorClock } from "../../../base/log/index.ts";
-import { isError } from "../../../base/support/index.ts";
+import { errorText, isError } from "../../../base/support/index.ts";
 import {
   ImplementationError,
   LiveNode,
@@ -291,7 +291,7 @@ export class ProcessNode implements NodeBackend {
     try {
       report = this.#resources.own.code.detector?.(peer);
     } catch (problem) {
-      this.#reportLostInput(`\`detector\` throws ${String(problem)}`);
+      this.#reportLostInput(`\`detector\` throws ${errorText(problem)}`);
     }
     if (report) this.#take({ input: { ...report, from: this.#name } }, false);
   }

@@ -4,7 +4,7 @@
  * timer that is never started.
  */
 
-import { cached } from "../../../base/support/index.ts";
+import { cached, errorText } from "../../../base/support/index.ts";
 import type { Call, Protocol } from "../../protocol/definition/index.ts";
 import {
   canonicalText,
@@ -125,7 +125,9 @@ function checked(rule: string, check: () => unknown): string | undefined {
     why = check();
   } catch (problem) {
     if (problem instanceof ImplementationError) throw problem;
-    throw new ImplementationError(`cannot check this step against the contract: \`${rule}\` threw ${String(problem)}`);
+    throw new ImplementationError(
+      `cannot check this step against the contract: \`${rule}\` threw ${errorText(problem)}`,
+    );
   }
   if (why === undefined || typeof why === "string") return why;
   throw new UncheckableError(

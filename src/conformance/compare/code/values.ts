@@ -60,9 +60,9 @@ export class Values {
     return toModelValue(type, data, this.#resolver);
   }
 
-  /** Like `read`, but a list with a repeated item is no set. */
+  /** Like `read`, but a list with a repeated item is no set, and a huge collection is not read. */
   readExactly(type: Type, data: unknown): Value {
-    return toModelValue(type, data, { ...this.#resolver, refusesRepeats: true });
+    return toModelValue(type, data, { ...this.#resolver, refusesRepeats: true, refusesHugeCollections: true });
   }
 
   readFields(fields: readonly Field[], data: object): List<Value> {

@@ -4,7 +4,7 @@
  */
 
 import type { Map as ImmutableMap } from "immutable";
-import { isNativeMap, isNativeSet, isPlainObject, tagOf } from "../../../base/support/index.ts";
+import { errorText, isNativeMap, isNativeSet, isPlainObject, tagOf } from "../../../base/support/index.ts";
 
 /**
  * An error in the code under test that is detected without the model. Each entry of `details` is one line of context.
@@ -53,7 +53,7 @@ export const wrapThrown = (node: string, thrown: unknown, call: string): Impleme
         thrown.isUncheckable,
       )
     : new ImplementationError(
-        `${node} throws ${String(thrown)}`,
+        `${node} throws ${errorText(thrown)}`,
         [`call   ${call}`],
         Object(thrown).isUncheckable === true,
       );

@@ -4,7 +4,7 @@
  */
 
 import type { OperationLine } from "../../../base/log/index.ts";
-import { isRecord } from "../../../base/support/index.ts";
+import { errorText, isRecord } from "../../../base/support/index.ts";
 import { type ClientObject, type ObjectOperation, OperationGenerator } from "./operations.ts";
 import { canonicalText, ImplementationError, UncheckableError } from "./plain-data.ts";
 import type { TypedData } from "./step-parts.ts";
@@ -239,7 +239,7 @@ export class WorkloadClient {
     } catch (problem) {
       throw problem instanceof ImplementationError
         ? problem
-        : new ImplementationError(`${this.subject} throws ${String(problem)}`);
+        : new ImplementationError(`${this.subject} throws ${errorText(problem)}`);
     }
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { assert, cached, isError } from "../../../base/support/index.ts";
+import { assert, cached, errorMessage, errorText } from "../../../base/support/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
   braceBalance,
@@ -264,7 +264,7 @@ export class KeyedLog {
     } catch (error) {
       const kind = typeof value === "string" ? "a string, because it is not a JSON object" : "a parsed JSON object";
       throw new MappingError(
-        `\`read\` failed on this line: ${isError(error) ? error.message : String(error)}`,
+        `\`read\` failed on this line: ${errorText(errorMessage(error))}`,
         `it received the line as ${kind}; return undefined for a line that is not an event`,
       );
     }
