@@ -3,11 +3,15 @@
  * is a `failure`. An input error or an undecided check is an `error`, so that neither appears as a success. The
  * elements follow the schema of the Ant JUnit task, which Jenkins, GitLab and GitHub reporters read.
  */
+
 import { type Checked, fileOf, lineOf } from "./checks/checked.ts";
 import { isProblem, ruleOfProblem } from "./checks/conclusion.ts";
+import { distinctNames } from "./checks/distinct-names.ts";
 import { escapeXml } from "./text/escape.ts";
 
-export function junitText(checks: readonly Checked[]): string {
+export function junitText(given: readonly Checked[]): string {
+  const names = distinctNames(given);
+  const checks = given.map((check) => ({ ...check, name: names.get(check)! }));
   const suites = new Map<string, Checked[]>();
   for (const check of checks) {
     const key = JSON.stringify([check.suite, check.file]);

@@ -1,7 +1,8 @@
 /**
  * Formats failed and undecided checks as SARIF 2.1.0 (OASIS, 2020), which code hosts display next to the offending
- * lines. Passing checks are omitted, because hosts show every result as an alert. Errors without a location become tool
- * execution notifications, because some hosts reject a result that has no location.
+ * lines. Passing checks and accepted warnings are not results, because hosts show every result as an alert, and GitHub
+ * does so even with `suppressions`. Errors without a location become tool execution notifications, because some hosts
+ * reject a result that has no location.
  */
 
 import { commandLinePath, positionAt } from "../../base/source/index.ts";
@@ -13,8 +14,9 @@ import {
   isProblem,
   ruleOfProblem as ruleOf,
 } from "./checks/conclusion.ts";
+import { distinctNames } from "./checks/distinct-names.ts";
 import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
-import { acceptedWarnings, checkOfWarning, openWarnings, type Warning } from "./checks/warnings.ts";
+import { checkOfWarning, openWarnings } from "./checks/warnings.ts";
 import { jsonText } from "./text/escape.ts";
 
 /** Metadata about the run. */
@@ -37,12 +39,13 @@ const withoutVerdict: readonly ExitCode[] = [
 
 export function sarifText({ checks, exit, warnings: all = [], failing = [] }: Conclusion, run: SarifRun): string {
   // A warning that fails the run is among the checks.
-  const passing = [...openWarnings(all).filter((one) => !failing.includes(one)), ...acceptedWarnings(all)];
-  const warnings = new Map<Checked, Warning>(passing.map((one) => [checkOfWarning(one), one]));
-  const problems = [...checks, ...warnings.keys()].filter(isProblem);
+  const warnings = new Set<Checked>(
+    openWarnings(all).flatMap((one) => (failing.includes(one) ? [] : checkOfWarning(one))),
+  );
+  const problems = [...checks, ...warnings].filter(isProblem);
   const levelOf = (check: Checked) => (check.verdict === "undecided" || warnings.has(check) ? "warning" : "error");
   const located = problems.filter(hasLocation);
-  const hasSuppressions = passing.some(({ acceptance }) => acceptance);
+  const names = distinctNames(problems);
   const ids = [...new Set(problems.map(ruleOf))].sort();
   const omitted = checks.flatMap((check) => (isOmitted(check) ? `${check.suite}: ${check.name}: ${check.reason}` : []));
   // GitHub discards the alerts of an unsuccessful run, so an error at a line of the input counts as a result.
@@ -80,22 +83,13 @@ export function sarifText({ checks, exit, warnings: all = [], failing = [] }: Co
               logicalLocations: [{ fullyQualifiedName: `${check.suite}: ${check.name}` }],
             },
           ],
-          // Either all results have this property, or none (§3.27.23).
-          ...(hasSuppressions && { suppressions: suppressionsOf(warnings.get(check)?.acceptance) }),
           // Identifies the same finding in later runs, even if lines have moved.
-          partialFingerprints: { "checkName/v1": `${ruleOf(check)} ${check.file} ${check.suite} ${check.name}` },
+          partialFingerprints: { "checkName/v1": `${ruleOf(check)} ${check.file} ${check.suite} ${names.get(check)}` },
         })),
       },
     ],
   };
   return `${jsonText(document, 2)}\n`;
-}
-
-function suppressionsOf(acceptance: Warning["acceptance"]): readonly object[] {
-  if (!acceptance) return [];
-  const { reason, span } = acceptance;
-  const location = { physicalLocation: physical({ file: span.source.path, place: span }) };
-  return [{ kind: "inSource", status: "accepted", justification: reason, location }];
 }
 
 const hasLocation = ({ file }: Checked): boolean => file !== "" && file !== commandLinePath;
