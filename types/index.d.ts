@@ -100,7 +100,7 @@ export interface CheckOptions extends ModelOptions {
   readonly signal?: AbortSignal;
 }
 /** The result of checking one configuration of a model. Field names match those of `check --json`. */
-export interface CheckResult extends WithAcceptedWarnings {
+export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   readonly model: string;
   readonly config: string;
   /**
@@ -217,8 +217,6 @@ export interface CheckResult extends WithAcceptedWarnings {
   };
   /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
   readonly mutation?: MutationResult;
-  /** Every requested check, with its verdict. */
-  readonly checks: readonly CheckItem[];
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */
@@ -267,7 +265,7 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly signal?: AbortSignal;
 }
 /** The result of {@link conform}. Field names match those of `conform --json`. */
-export interface ConformResult extends WithAcceptedWarnings {
+export interface ConformResult extends WithAcceptedWarnings, WithCheckLists {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
@@ -307,10 +305,6 @@ export interface ConformResult extends WithAcceptedWarnings {
   readonly guessedGrow?: readonly string[];
   /** The warnings, each of which fails a `strict` check. Absent if there are none. */
   readonly warnings?: readonly LogWarningItem[];
-  /** Every requested check, with its verdict. */
-  readonly checks: readonly CheckItem[];
-  /** What a pass does not include, although it was not excluded. Absent if there is nothing. */
-  readonly notChecked?: readonly UncheckedItem[];
   /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
   readonly report: string;
 }
@@ -807,7 +801,7 @@ export interface ProveOptions extends Omit<ModelOptions, "set"> {
   readonly signal?: AbortSignal;
 }
 /** The result of one proof. Field names match those of `prove --json`. */
-export interface ProveResult extends ProofSummary, WithAcceptedWarnings {
+export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithCheckLists {
   /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
   readonly warnings?: readonly Diagnostic[];
   /** With `save`: the path of the complete proof. */
@@ -816,8 +810,6 @@ export interface ProveResult extends ProofSummary, WithAcceptedWarnings {
   readonly savedPartial?: string;
   /** For `violated` and `error`: a run from an initial state. */
   readonly trace?: ModelTrace;
-  /** Every claim, and every property that was not requested, with its verdict. */
-  readonly checks: readonly CheckItem[];
   /** The failure report as the command line prints it. It is empty if and only if the verdict is `proved`. */
   readonly report: string;
 }
@@ -2033,7 +2025,7 @@ export interface InferredQuorum {
   /** The call with that second argument, or with `…` if the whole is not made of ranges. */
   readonly explicitCall: string;
 }
-/** Something that a pass does not include, because it is outside the scope of the command. */
+/** Something that a verdict does not include, because the user or the command left it out. */
 export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
   readonly reason: string;
 }
@@ -2325,6 +2317,13 @@ interface WithAcceptedWarnings {
   readonly acceptedWarnings?: readonly (Diagnostic & {
     readonly reason: string;
   })[];
+}
+/** The lists of what a call decided, and of what it left out. */
+interface WithCheckLists {
+  /** Every requested check, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** What the verdict does not include, such as a property that a variant removes. Absent if there is nothing. */
+  readonly notChecked?: readonly UncheckedItem[];
 }
 /** The number of keys with each verdict. The last four add up to `total`. */
 interface KeyTotals {

@@ -19,8 +19,7 @@ import { mutate, subjectOf, TrialRunner } from "../checker/mutation/index.ts";
 import {
   allHold,
   type Checked,
-  type CheckItem,
-  checkItems,
+  checkFields,
   checksOfResult,
   compactBoundsText,
   diagnosticText,
@@ -36,8 +35,10 @@ import {
   quorumFields,
   smallerViolationOf,
   smallerViolationText,
+  unselectedConfigurations,
   verdictLine,
   WarningCollector,
+  type WithCheckLists,
 } from "../output/report/index.ts";
 import {
   checksOfMutation,
@@ -124,7 +125,7 @@ export interface CheckOptions extends ModelOptions {
 }
 
 /** The result of checking one configuration of a model. Field names match those of `check --json`. */
-export interface CheckResult extends WithAcceptedWarnings {
+export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   readonly model: string;
   readonly config: string;
   /**
@@ -228,8 +229,6 @@ export interface CheckResult extends WithAcceptedWarnings {
   };
   /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
   readonly mutation?: MutationResult;
-  /** Every requested check, with its verdict. */
-  readonly checks: readonly CheckItem[];
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */
@@ -393,7 +392,7 @@ function resultData(
       smaller: { ...(smaller.property && { property: smaller.property }), set: smaller.set, only: smaller.only },
     }),
     ...(mutation && { mutation }),
-    checks: checkItems(checks),
+    ...checkFields([...checks, ...unselectedConfigurations(job)]),
     report,
     card: report,
   };

@@ -6,15 +6,13 @@ import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import {
   allHold,
   applyStrictness,
-  type CheckItem,
   checkedDiagnostic,
-  checkItems,
+  checkFields,
   diagnosticText,
   type JudgedWarnings,
   printableLines,
-  type UncheckedItem,
-  uncheckedItems,
   WarningCollector,
+  type WithCheckLists,
 } from "../output/report/index.ts";
 import {
   type AssumedFaultItem,
@@ -77,7 +75,7 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
 }
 
 /** The result of {@link conform}. Field names match those of `conform --json`. */
-export interface ConformResult extends WithAcceptedWarnings {
+export interface ConformResult extends WithAcceptedWarnings, WithCheckLists {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
@@ -111,10 +109,6 @@ export interface ConformResult extends WithAcceptedWarnings {
   readonly guessedGrow?: readonly string[];
   /** The warnings, each of which fails a `strict` check. Absent if there are none. */
   readonly warnings?: readonly LogWarningItem[];
-  /** Every requested check, with its verdict. */
-  readonly checks: readonly CheckItem[];
-  /** What a pass does not include, although it was not excluded. Absent if there is nothing. */
-  readonly notChecked?: readonly UncheckedItem[];
   /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
   readonly report: string;
 }
@@ -200,7 +194,6 @@ function resultOf(summary: LogSummary, judged: JudgedWarnings, ofModel: readonly
   const { unfinished = [], assumedCopies = [], sharedVersions = [], neverTaken = [] } = json;
   const { assumedFaults = [], reorderedKeys = [], omittedArguments, guessedGrow } = json;
   const warnings = [...(json.warnings ?? []), ...ofModel];
-  const notChecked = uncheckedItems(checks);
   return {
     model,
     verdict: verdict === "accepted" && failing.length > 0 ? "unknown" : verdict,
@@ -218,8 +211,7 @@ function resultOf(summary: LogSummary, judged: JudgedWarnings, ofModel: readonly
     ...(omittedArguments && { omittedArguments }),
     ...(guessedGrow && { guessedGrow }),
     ...(warnings.length > 0 && { warnings }),
-    checks: checkItems(checks),
-    ...(notChecked.length > 0 && { notChecked }),
+    ...checkFields(checks),
     report: allHold(checks) ? "" : printableLines(text().join("\n")),
   };
 }

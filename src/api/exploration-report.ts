@@ -35,6 +35,7 @@ export interface ReportOptions {
   readonly inputs?: InputFiles;
   /** What the user's code threw. */
   readonly thrown?: unknown;
+  readonly followedModel?: Exploration["model"];
   /** It has the warnings about the model. */
   readonly warnings?: WarningCollector;
 }
@@ -77,14 +78,22 @@ export function inputsOfCall(options: ReportOptions | undefined, caller: Caller)
 /** Returns the outcome if every check holds, and otherwise throws an error whose message is the report. */
 export function concludeExploration<Outcome extends ExploreOutcome>(
   outcome: Outcome,
-  { name = "the code", html, traceOut, inputs, thrown, warnings = new WarningCollector() }: ReportOptions,
+  {
+    name = "the code",
+    html,
+    traceOut,
+    inputs,
+    thrown,
+    followedModel: model,
+    warnings = new WarningCollector(),
+  }: ReportOptions,
   caller: Caller,
 ): Outcome & { readonly verdict: "holds" } & WithChecks {
   const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
   const file = caller.file === undefined ? "" : showPath(caller.file);
   const againOf = ({ operations }: OperationCase) =>
     `explore({ …, case: [${operations.map((one) => jsonText(one)).join(", ")}] })`;
-  const exploration = { name, file, outcome, showPath, again: replayAdvice(outcome, traceOut), againOf };
+  const exploration = { name, file, outcome, model, showPath, again: replayAdvice(outcome, traceOut), againOf };
   const ofModel = reportModelWarnings(warnings.all).map(
     ({ file, line, rule, message }) => `${file}:${line}: ${message} [${rule}]`,
   );

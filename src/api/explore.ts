@@ -330,8 +330,8 @@ export async function explore<
   );
   if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
   if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
-  const { outcome, thrown } = explored;
+  const { outcome, thrown, model } = explored;
   if (outcome.verdict === "inconclusive") signal?.throwIfAborted();
   const { name, html, traceOut } = options;
-  return concludeExploration(outcome, { name, html, traceOut, inputs, thrown, warnings }, caller);
+  return concludeExploration(outcome, { name, html, traceOut, inputs, thrown, followedModel: model, warnings }, caller);
 }

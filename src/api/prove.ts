@@ -7,7 +7,7 @@ import { parseSettings, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, writeTexts } from "../host/files.ts";
 import { disk } from "../host/host.ts";
 import { configOf } from "../host/model-path.ts";
-import { allHold, type CheckItem, checkItems, printableLines, WarningCollector } from "../output/report/index.ts";
+import { allHold, checkFields, printableLines, WarningCollector, type WithCheckLists } from "../output/report/index.ts";
 import { checksOfProof, type ProofSummary, proofText, savingLines, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
 import { type Caller, callerOf } from "./caller.ts";
@@ -64,7 +64,7 @@ export interface ProveOptions extends Omit<ModelOptions, "set"> {
 }
 
 /** The result of one proof. Field names match those of `prove --json`. */
-export interface ProveResult extends ProofSummary, WithAcceptedWarnings {
+export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithCheckLists {
   /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
   readonly warnings?: readonly Diagnostic[];
   /** With `save`: the path of the complete proof. */
@@ -73,8 +73,6 @@ export interface ProveResult extends ProofSummary, WithAcceptedWarnings {
   readonly savedPartial?: string;
   /** For `violated` and `error`: a run from an initial state. */
   readonly trace?: ModelTrace;
-  /** Every claim, and every property that was not requested, with its verdict. */
-  readonly checks: readonly CheckItem[];
   /** The failure report as the command line prints it. It is empty if and only if the verdict is `proved`. */
   readonly report: string;
 }
@@ -137,7 +135,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
     ...(own.length > 0 && { warnings: own }),
     ...acceptedProperty(warnings),
     ...(finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) }),
-    checks: checkItems(checks),
+    ...checkFields(checks),
     report: allHold(checks) ? "" : printableLines(reportLines().join("\n")),
   };
 }

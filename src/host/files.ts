@@ -6,7 +6,6 @@
 
 import { dirname, isAbsolute, join, normalize, resolve } from "node:path";
 import { closestPath, type Diagnostic, isPartialProof, partialProofSuffix, type Source } from "../base/source/index.ts";
-import { notCheckedText } from "../base/support/index.ts";
 import type { WriteKind } from "../files/index.ts";
 import type { Library } from "../language/ir/index.ts";
 import { type File, parse } from "../language/syntax/index.ts";
@@ -98,7 +97,8 @@ export function expandPaths(
 ): {
   readonly files: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
-  readonly notes: readonly string[];
+  /** The partial proofs in the folders, which are not among `files`. */
+  readonly skipped: readonly string[];
 } {
   const [files, found] = [new Set<string>(), new Set<string>()];
   const diagnostics: Diagnostic[] = [];
@@ -121,9 +121,7 @@ export function expandPaths(
         diagnostics.push({ rule: "no-specs", message: `there is no .spec file in or below the folder \`${path}\`` });
     }
   }
-  const skipped = [...found].filter((file) => !files.has(file));
-  const notes = skipped.map((file) => notCheckedText(file, "it is a partial proof. To include it, name the file"));
-  return { files: [...files], diagnostics, notes };
+  return { files: [...files], diagnostics, skipped: [...found].filter((file) => !files.has(file)) };
 }
 
 function hasPartialProof(host: Folders, path: string): boolean {

@@ -33,11 +33,11 @@ const statesPerProductState = 4;
 const maxTinyProduct = 500;
 
 /** Returns an error message if `unchecked` names no property. A list inherited from a bundled protocol may do so. */
-export function validateUnchecked({ model, excluded }: Job, protocol: Protocol): string | undefined {
+export function validateUnchecked({ model }: Job, protocol: Protocol): string | undefined {
   const { unchecked = [] } = protocol;
   if (unchecked === "all" || bundledOriginalOf(protocol)) return undefined;
   if (!Array.isArray(unchecked)) return '`unchecked` must be a list of names of properties, or "all"';
-  const names = [...declaredProperties(model).map(({ name }) => name), ...excluded];
+  const names = [...declaredProperties(model).map(({ name }) => name), ...(model.excluded?.names ?? [])];
   const unknown = unchecked.find((one) => !names.some((name) => isListed(name, [one])));
   if (unknown === undefined) return undefined;
   return `\`unchecked\`: ${model.name} has no property ${unknown}; it has ${names.join(", ") || "none"}`;
@@ -88,7 +88,7 @@ const noBehaviours: Model["behaviours"] = { properties: [], atoms: [], events: [
 
 /** Returns the model with only the properties to evaluate, and accounts for the others. */
 export function selectProperties(
-  { model: whole, configuration, excluded }: Job,
+  { model: whole, configuration }: Job,
   unchecked: NonNullable<Protocol["unchecked"]>,
 ): Omit<DesignResult, "mayBeUnfinished"> & { readonly model: Model } {
   const names = declaredProperties(whole).map(({ name }) => name);
@@ -107,7 +107,6 @@ export function selectProperties(
     hasAssertions: unchecked !== "all" && hasAssertions(model),
     temporal: [...parts.filter(({ rest }) => rest), ...fairRefinements(model)].map(({ name }) => name),
     expected,
-    excluded,
     unchecked: unchecked === "all" ? ["the design"] : listed,
   };
 }

@@ -19,7 +19,8 @@ import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from ".
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { pathOfModel } from "../../host/model-path.ts";
-import { quorumNotes, roughDuration, type WarningOrigin } from "../../output/report/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+import { quorumOmissions, roughDuration, type WarningOrigin } from "../../output/report/index.ts";
 import { FittedMachine, growProblem } from "../../traces/logs/index.ts";
 import { sequencesProblem } from "../../traces/matching/index.ts";
 import { codeSupervisor } from "./code-supervisor.ts";
@@ -37,6 +38,7 @@ export interface ExploredSystem {
   readonly outcome: SystemOutcome;
   /** What the user's code threw, if that is the violation. */
   readonly thrown?: unknown;
+  readonly model?: Model;
 }
 
 export interface ExplorationHost {
@@ -93,17 +95,19 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   };
   const source = { file, scenario, loadTools };
   const input = { settings, source, realTime, saved, machine, createRunner };
-  const withQuorums = (explored: ExploredSystem): ExploredSystem => {
+  const withModel = (explored: ExploredSystem): ExploredSystem => {
     if (!machine || explored.outcome.verdict !== "holds") return explored;
-    const assumptions = [...new Set([...explored.outcome.assumptions, ...quorumNotes(machine.machine.model)])];
-    return { ...explored, outcome: { ...explored.outcome, assumptions } };
+    const { model } = machine.machine;
+    const quorums = quorumOmissions(model).map(([, note]) => note);
+    const assumptions = [...new Set([...explored.outcome.assumptions, ...quorums])];
+    return { ...explored, model, outcome: { ...explored.outcome, assumptions } };
   };
   if (!settings.operations) {
     if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
-    return exploreAsyncCode(input).then(withQuorums).finally(end);
+    return exploreAsyncCode(input).then(withModel).finally(end);
   }
   const suite = (await import("../../explore/operations/index.ts")).operationSuiteOf(input);
-  return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).then(withQuorums).finally(end);
+  return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).then(withModel).finally(end);
 }
 
 /** Goes on after a failure, up to an interrupt or the time limit. */

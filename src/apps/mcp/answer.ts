@@ -24,6 +24,8 @@ export interface ToolAnswer {
   readonly results?: readonly object[];
   /** The checks that are violated or undecided, with the reasons. */
   readonly checks?: readonly object[];
+  /** What the verdict does not include, with the reasons. Absent after a violation. */
+  readonly notChecked?: readonly object[];
   readonly diagnostics?: readonly object[];
   readonly warnings?: readonly object[];
   /** The command's human-readable output. */
@@ -55,6 +57,7 @@ const maxTextLength = 500;
 const shares = {
   results: 2,
   checks: 1,
+  notChecked: 1,
   report: 6,
   diagnostics: 6,
   suggestions: 4,

@@ -24,6 +24,7 @@ import {
   jsonDiagnostic,
   plural,
   quorumFields,
+  uncheckedItems,
   warningsField,
 } from "../../output/report/index.ts";
 import type { MutationResult } from "../../output/report/mutation/index.ts";
@@ -127,6 +128,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     case "conclusion":
       return {
         checks: checkItems(event.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
+        notChecked: event.conclusion.verdict === "violated" ? [] : uncheckedItems(event.conclusion.checks),
         ...warningsField(event.conclusion.warnings ?? []),
       };
     case "family":

@@ -59,8 +59,6 @@ export interface Job {
   readonly member: FamilyMember;
   /** The properties to check, which may include `deadlock`. If absent, all are checked. */
   readonly wanted?: readonly string[];
-  /** The properties that `wanted` leaves out, except `reachable` claims. */
-  readonly excluded: readonly string[];
   /** Whether `wanted` is the user's choice (`--only`), to which the file's expectation does not apply. */
   readonly isNarrowedByUser: boolean;
   /**
@@ -358,17 +356,15 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     ),
     ...(context.isFirst && choice.only.length === 0 ? unclaimedProperties(program, unit, model, isOmitted) : []),
   ];
+  const by = choice.only.length > 0 ? "only" : configuration.checks ? "checks" : "expect";
   const job = {
     path,
     configuration,
     member,
-    model: restrict(model, wanted && choice.needsClaims ? withClaims(wanted, model) : wanted),
+    model: restrict(model, wanted && choice.needsClaims ? withClaims(wanted, model) : wanted, by),
     sources: sourcesOf(program),
     settings: override(settings, choice.settings),
     wanted,
-    excluded: [...model.properties, ...model.behaviours.properties].flatMap(({ name, kind }) =>
-      wanted && kind !== "reachable" && !isListed(name, wanted) ? name : [],
-    ),
     isNarrowedByUser: choice.only.length > 0,
     withAllProperties:
       wanted && choice.only.length === 0 && !configuration.checks
@@ -376,13 +372,13 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
         : undefined,
     modelWith: (more: readonly Setting[]) => {
       const phase = lowered([...choice.settings, ...more]);
-      return { ...phase, value: phase.value && restrict(phase.value, wanted) };
+      return { ...phase, value: phase.value && restrict(phase.value, wanted, by) };
     },
     allSettings: () => override(settings, choice.settings),
     resized: (more: readonly Setting[], resizing?: Resizing) => {
       const all = override(settings, [...choice.settings, ...more]);
       const phase = lower(program, unit, all, { ...options, largeSets: true, resizing });
-      return { ...phase, value: phase.value && restrict(phase.value, wanted) };
+      return { ...phase, value: phase.value && restrict(phase.value, wanted, by) };
     },
     program: () => program,
     modelWithRefusals: () => lowered(choice.settings, true).value,
@@ -472,11 +468,17 @@ function withClaims(wanted: readonly string[], model: Model): readonly string[] 
   return [...wanted, ...usable.map(({ name }) => name)];
 }
 
-/** Returns the model with only the wanted properties. */
-export function restrict(model: Model, wanted: readonly string[] | undefined): Model {
+/** Returns the model with only the wanted properties. With `by`, it records the others. */
+export function restrict(
+  model: Model,
+  wanted: readonly string[] | undefined,
+  by?: NonNullable<Model["excluded"]>["by"],
+): Model {
   if (!wanted) return model;
+  const names = [...model.properties, ...model.behaviours.properties].map(({ name }) => name);
   return {
     ...model,
+    excluded: by && { names: names.filter((name) => !isListed(name, wanted)), by },
     properties: model.properties.filter((item) => isListed(item.name, wanted)),
     behaviours: {
       ...model.behaviours,

@@ -4,31 +4,21 @@
  */
 
 import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "../../base/source/index.ts";
-import { notCheckedText } from "../../base/support/index.ts";
 import { countsRepresentatives, verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import type { Checked } from "./checks/checked.ts";
+import { omissionNotes, outcomeCell } from "./checks/conclusion.ts";
 import { openWarnings, type Warning } from "./checks/warnings.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
-import {
-  auditNotes,
-  type Footnote,
-  footnoteLines,
-  listNote,
-  modelNotes,
-  partialOrderNotes,
-  proofNotes,
-  selectedPropertiesNotes,
-  untestedNotes,
-} from "./notes.ts";
+import { type Footnote, footnoteLines, listNote, partialOrderNotes, untestedNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { collisionRiskTexts, cutText, statesText } from "./text/statistics.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
-import { quorumNotes } from "./verdict/inferred-quorums.ts";
 import { jsonWarning } from "./verdict/json.ts";
 import { heldProperties } from "./verdict/pass-scope.ts";
+import { omissionsOfResult } from "./verdict/search-omissions.ts";
 import { boundTexts, limitTexts } from "./verdict/verdict-line.ts";
 
 /**
@@ -65,6 +55,8 @@ export class FamilySummary {
   /** The properties that hold in every member so far. */
   #held: readonly string[] = [];
   readonly #notes = new Set<string>();
+  /** What any member leaves out, by name and reason. */
+  readonly #omissions = new Map<string, Checked>();
   #withoutCheckpoint = 0;
   #hasRepresentatives = false;
   #first: JobResult | undefined;
@@ -97,9 +89,8 @@ export class FamilySummary {
     this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));
     this.#total.audited += verdict.audit?.states ?? 0;
     if (verdict.isRetraced) this.#total.retraced += 1;
-    for (const note of [...fallbackNotes(result), ...auditNotes(verdict), ...partialOrderNotes(verdict)])
-      this.#notes.add(note);
-    for (const note of quorumNotes(job.model)) this.#notes.add(note);
+    for (const note of [...fallbackNotes(result), ...partialOrderNotes(verdict)]) this.#notes.add(note);
+    for (const item of omissionsOfResult(result)) this.#omissions.set(`${item.name} ${outcomeCell(item)}`, item);
     if (verdict.partialOrder) this.#notes.add("large family members were checked with partial-order reduction");
     if (result.disk?.isRestarted)
       this.#notes.add(`some family members started again: the checkpoint of each ${restartReason}`);
@@ -133,7 +124,7 @@ export class FamilySummary {
   }
 
   get #leftText(): string {
-    return `${plural(this.#left, "family member")} not checked${this.limit ? `: ${limitTexts[this.limit]}` : ""}`;
+    return `${plural(this.#left, "family member")} not checked: ${this.limit ? limitTexts[this.limit] : "the run ended early"}`;
   }
 
   get #groups(): readonly (readonly [Row, ...Row[]])[] {
@@ -185,22 +176,13 @@ export class FamilySummary {
       duration(seconds),
       ...(allViolated ? [] : collisionRiskTexts(this.#total, isVerbose)),
     ].join(" · ");
-    const job = this.#first?.job;
-    const notes: readonly Footnote[] = job
-      ? [
-          ...(allViolated ? [] : [...selectedPropertiesNotes(job), ...this.#scopeNotes]),
-          ...this.#searchNotes,
-          ...modelNotes(job.model),
-          ...proofNotes(job),
-        ]
-      : [];
-    const left =
-      this.#left > 0
-        ? notCheckedText(
-            plural(this.#left, "family member"),
-            this.limit ? limitTexts[this.limit] : "the run ended early",
-          )
-        : undefined;
+    const omitted = omissionNotes([...this.#omissions.values()], isVerbose ? "full" : "reasons");
+    const notes: readonly Footnote[] = [
+      ...(allViolated ? [] : this.#scopeNotes),
+      ...this.#searchNotes,
+      ...omitted.map((text): Footnote => ({ text, style: "warning" })),
+    ];
+    const left = this.#left > 0 ? this.#leftText : undefined;
     return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
   }
 
@@ -258,9 +240,13 @@ export class FamilySummary {
   /** The checks that belong to the family as a whole. */
   checks(): readonly Checked[] {
     const { name: suite, path: file, configuration } = this.#family;
-    if (this.#left === 0) return [];
+    const omitted = [...this.#omissions.values()];
+    if (this.#left === 0) return omitted;
     const cause = this.limit === "interrupted" ? "interrupt" : undefined;
     const place = configuration.span;
-    return [{ suite, file, name: "remaining members", place, verdict: "undecided", reason: this.#leftText, cause }];
+    return [
+      { suite, file, name: "remaining members", place, verdict: "undecided", reason: this.#leftText, cause },
+      ...omitted,
+    ];
   }
 }

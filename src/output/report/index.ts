@@ -1,13 +1,22 @@
 /** Formats results: diagnostics, verdicts and counterexamples as text, and JSON, JUnit, SARIF and lcov for tools. */
 
-export { type Checked, type CheckOutcome, checkedDiagnostic, exitCodeOf } from "./checks/checked.ts";
+export {
+  type Checked,
+  type CheckOutcome,
+  checkedDiagnostic,
+  exitCodeOf,
+  type Omission,
+  omissions,
+} from "./checks/checked.ts";
 export {
   allHold,
   type CheckItem,
   type Conclusion,
+  checkFields,
   checkItems,
   conclusionOf,
   isProblem,
+  omissionNotes,
   outcomeCell,
   strictFailureLine,
   type UncheckedItem,
@@ -15,6 +24,7 @@ export {
   undecidedCheckLines,
   verdictMark,
   verdictTone,
+  type WithCheckLists,
 } from "./checks/conclusion.ts";
 export { type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "./checks/exit-codes.ts";
 export {
@@ -33,13 +43,11 @@ export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
 export {
-  auditOffNote,
   type Footnote,
   footnoteLines,
   footnotesOf,
   type NoteOptions,
   partialOrderNotes,
-  selectionReason,
 } from "./notes.ts";
 export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine, statesSoFar } from "./progress.ts";
@@ -52,7 +60,7 @@ export type { Output } from "./text/output.ts";
 export { createPaint, eraseLine, guardedEraseLine, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
 export { againLines } from "./text/table.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";
-export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
+export { type Claim, type Example, omissionsOfTheory, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";
 export { briefExplanation } from "./verdict/brief.ts";
 export {
@@ -65,7 +73,7 @@ export {
 export { formatCounterexample } from "./verdict/counterexample.ts";
 export { expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
-export { type InferredQuorum, quorumFields, quorumNotes } from "./verdict/inferred-quorums.ts";
+export { type InferredQuorum, quorumFields, quorumOmissions } from "./verdict/inferred-quorums.ts";
 export {
   acceptedField,
   type JsonResult,
@@ -78,9 +86,11 @@ export {
   runWarningFields,
   warningsField,
 } from "./verdict/json.ts";
+export { exclusionReasons, modelOmissions } from "./verdict/model-omissions.ts";
 export { causeJson } from "./verdict/origins.ts";
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
+export { auditOff, unselectedConfigurations } from "./verdict/search-omissions.ts";
 export {
   boundsPhrase,
   boundsText,

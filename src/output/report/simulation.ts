@@ -3,7 +3,6 @@
  * taken.
  */
 
-import { notCheckedText } from "../../base/support/index.ts";
 import type { Verdict } from "../../checker/counterexample/index.ts";
 import type { JobResult, Simulation } from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
@@ -42,21 +41,11 @@ export function smallerViolationText({ property, set }: NonNullable<Simulation["
   return `${property ? `${property} is violated` : "an assertion fails"} in a smaller configuration (${values.join(", ")}), which may be too small for the model to be correct`;
 }
 
-/** Names the properties about which walks without a violation say nothing. */
-export function undecidedByWalks(model: Model, { properties, findings }: Verdict): readonly string[] {
-  if (findings.length > 0) return [];
+/** Names the `reachable` claims that walks without a violation have not met. */
+export function unreachedByWalks(model: Model, { properties, findings }: Verdict): readonly string[] {
   const decided = new Set(properties.filter(({ verdict }) => verdict !== "unknown").map(({ name }) => name));
-  const note = (text: (names: string) => string, list: readonly { readonly name: string }[]) => {
-    const names = list.map(({ name }) => name).filter((name) => !decided.has(name));
-    return names.length === 0 ? [] : [text(names.join(", "))];
-  };
-  return [
-    ...note((names) => notCheckedText(names, "walks cannot decide temporal properties"), model.behaviours.properties),
-    ...note(
-      (names) => `not reached in any walk: ${names}`,
-      model.properties.filter(({ kind }) => kind === "reachable"),
-    ),
-  ];
+  const names = model.properties.flatMap(({ kind, name }) => (kind === "reachable" && !decided.has(name) ? name : []));
+  return findings.length > 0 || names.length === 0 ? [] : [`not reached in any walk: ${names.join(", ")}`];
 }
 
 /** `again` is the command that finds the violation of `simulation.smaller`. */

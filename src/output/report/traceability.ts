@@ -4,9 +4,10 @@
  * `traceability-formats.ts` has Markdown, HTML and JSON.
  */
 
-import { notCheckedText } from "../../base/support/index.ts";
 import type { AxiomVerdict } from "../../checker/driver/index.ts";
 import type { Citation } from "../../language/ir/index.ts";
+import { type Checked, type Omission, omissions } from "./checks/checked.ts";
+import { omissionNotes, outcomeCell } from "./checks/conclusion.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
@@ -53,14 +54,28 @@ export interface TracedTheory {
 const nameOf = ({ model, config }: Pick<Claim, "model" | "config">): string =>
   config === "default" ? model : `${model} (${config})`;
 
+/** Returns an item for each model and configuration that the theory's row leaves out. */
+export function omissionsOfTheory({
+  name: suite,
+  path: file,
+  skipped,
+  unchecked = [],
+}: TracedTheory): readonly Checked[] {
+  const item = (label: string, reason: string): Omission => [`the axioms in ${label}`, reason, { label }];
+  return omissions({ suite, file }, [
+    ...skipped.map((model) => item(model, "needs --all")),
+    ...unchecked.flatMap(({ model, configs }) =>
+      configs.map((config) => item(`${model} (${config})`, "needs --all on the models")),
+    ),
+  ]);
+}
+
 /** Returns the lines that describe the theory as a whole. */
-export function exampleLines({ satisfiedBy, violatedBy, skipped, unchecked }: TracedTheory): readonly string[] {
+export function exampleLines(theory: TracedTheory): readonly string[] {
   const text = (example: Example | undefined) =>
     !example ? "no model yet" : "because" in example ? `no model: ${example.because}` : nameOf(example);
-  const others = skipped.length > 0 ? [notCheckedText(skipped.join(", "), "needs --all")] : [];
-  const left = unchecked?.map(({ model, configs }) => `${model} (${configs.join(", ")})`);
-  if (left) others.push(notCheckedText(left.join(", "), "needs --all on the models"));
-  return [`satisfied by ${text(satisfiedBy)}`, `violated by ${text(violatedBy)}`, ...others];
+  const others = omissionNotes(omissionsOfTheory(theory));
+  return [`satisfied by ${text(theory.satisfiedBy)}`, `violated by ${text(theory.violatedBy)}`, ...others];
 }
 
 export const citationText = ({ texts }: Citation): string => texts.join(" · ");
@@ -89,7 +104,7 @@ export function claimText({ verdict }: Claim, count = 1): string {
     case "stale":
       return "holds, but is expected to be violated";
     case "unchecked":
-      return notCheckedText(undefined, "`checks` leaves it out");
+      return outcomeCell({ verdict: "not requested", reason: "`checks` leaves it out" });
     case "violated": {
       const steps = verdict.steps === undefined ? "" : ` in ${plural(verdict.steps, "step")}`;
       if (verdict.alongWith) return `violated${steps}, where ${verdict.alongWith.join(" or ")} is expected to fail`;

@@ -9,6 +9,9 @@ $ check lockstep paxos --fault restart.total=0
 |   the design satisfies OneProposalPerNumber, P2b, PromisesAreKept, Agreement,
 |     Validity, Integrity, Voting, ValidProposer, ValidAcceptor, Safety,
 |     ChosenForEver
+|   not checked: Termination of Consensus: proposers can preempt each other
+|     indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds the
+|     rounds
 exit 0
 
 # A model whose learners never learn cannot match the last step, so the counterexample shows a complete decision: a

@@ -10,7 +10,6 @@ $ check lockstep raft-membership --search small --set MaxLog=1
 |     InFlight = 1, 5 by MaxElections = 1
 |   inferred matches: reconfigure: clientRequest · removeServer: clientRequest
 |   to require just the requested action, add `matching: "exact"` to the process
-|   not checked: some states: excluded by the definition's `within`
 |   never taken by the code: changeMembership, leaveJointConfiguration
 |   never reached by the code: ChangeCommitted, CandidateDisregarded
 |   the design satisfies ElectionSafety, LeaderAppendOnly, LogMatching,
@@ -19,4 +18,11 @@ $ check lockstep raft-membership --search small --set MaxLog=1
 |     CrashedIsSilent, CrashKeepsMemory, ByzantineForEver, ServedByTheLiving,
 |     BackBeforeServing, OneChangeAtATime, RemovedLeaderLeaves
 |   not checked: StableLeaderCommits: temporal, so check the model itself
+|   not checked: some states: excluded by the definition's `within`
+|   not checked: Termination of Consensus: elections can fail indefinitely
+|     (Fischer, Lynch & Paterson, 1985), and the model bounds their number
+|   not checked: Server.apply of Raft (removed): entries are applied in the step
+|     that commits them, which reduces the number of states
+|   not checked: refines ReplicatedLog of Raft (removed): ReplicatedLog holds
+|     only commands, whereas this log also holds configurations
 exit 0

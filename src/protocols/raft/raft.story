@@ -13,6 +13,8 @@ $ check lockstep raft --set MaxElections=1
 |     Validity, Integrity, CorrectMeansNoFault, MajorityIsCorrect,
 |     CrashedIsSilent, CrashKeepsMemory, ByzantineForEver, ServedByTheLiving,
 |     BackBeforeServing, ReplicatedLog
+|   not checked: Termination of Consensus: elections can fail indefinitely
+|     (Fischer, Lynch & Paterson, 1985), and the model bounds their number
 exit 0
 
 # A model that lacks a step yields a trace up to that step. In this model candidates never become leaders, so the

@@ -204,7 +204,6 @@ const checkerJob = ({ path, name, configuration }: ProofJob, model: Model): Job 
   settings: [],
   member: [],
   wanted: claimedIn(model),
-  excluded: [],
   isNarrowedByUser: true,
   program: () => ({
     path: model.path,

@@ -1,28 +1,12 @@
-/** Crosses each source of warnings with each entry point: it must report the warning, and apply strictness by one rule. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import { afterAll, describe, expect, it, vi } from "vitest";
-import { main } from "../../../src/apps/cli/main.ts";
-import { answerCall } from "../../../src/apps/mcp/run-call.ts";
-import { commandTools } from "../../../src/apps/mcp/tools.ts";
-import { checkTarget } from "../../../src/apps/web/checking/check-target.ts";
-import { disk } from "../../../src/host/host.ts";
-import { dataOfPage } from "../../../src/host/page-files.ts";
-import { check, conform, explore, lockstep, prove, simulate } from "../../../src/index.ts";
-import { textLibrary } from "../../../src/output/view/index.ts";
+import { describe, expect, it } from "vitest";
+import { conform } from "../../../src/index.ts";
 import { slowIf } from "../../tiers.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
-import { FakeQueue, observe, packageWithPage } from "./cli/jobs/fake-queue.ts";
+import { observe } from "./cli/jobs/fake-queue.ts";
+import { argsOf, entryPoints, hostOf, kinds, projectOf, runLibrary, useProjects } from "./entry-points.ts";
 
-const home = mkdtempSync(join(tmpdir(), "lockstep-warnings-"));
-const withPage = packageWithPage();
-afterAll(() => {
-  for (const folder of [home, withPage]) rmSync(folder, { recursive: true });
-});
+useProjects();
 
-const kinds = ["check", "prove", "compare", "simulate", "conform", "explore", "code", "history"];
 const misleading = "invariant Both: lamp.lit => True and lamp.lit => True";
 
 /** `reaches` lists the kinds of check that have the warning, and `passes` those whose strict run passes with it. */
@@ -104,162 +88,6 @@ const sources = [
   },
 ];
 
-/** Writes a project that has the warning of `source`. Each call has new files, since the library emits a warning only once. */
-function projectOf({ model = "", statement = "", logged = "", system = "", config = "default" }) {
-  const folder = mkdtempSync(join(home, "project-"));
-  const write = (name, text) => {
-    writeFileSync(join(folder, name), text);
-    return join(folder, name);
-  };
-  const text = `model Light
-process Lamp as lamp { volatile lit: Bool = False  action toggle { lit := not lit } }
-invariant Defined: lamp.lit or not lamp.lit
-${model}
-theory Objects
-object Bell { state rung: Bool = False  op ring() { rung := True } }
-`;
-  const spec = write("light.spec", text);
-  return {
-    text,
-    config,
-    spec,
-    protocol: write(
-      "protocol.mjs",
-      `const step = ({ lit }, { type }) => { ${statement}; if (type === "toggle") return { state: { lit: !lit } }; };
-      export default { model: ${JSON.stringify(spec)}, processes: { Lamp: { recover: () => ({ lit: false }), step } } };`,
-    ),
-    system: write(
-      "system.mjs",
-      `export default { model: ${JSON.stringify(spec)}, stores: { db: new Map() }, nodes: { a: ({ db }) => db.set("lit", 1) },
-        as: ({ db }) => ({ lamp: { lit: db.has("lit") } }), ${system} };`,
-    ),
-    log: write(
-      "run.jsonl",
-      `{"trace":"lockstep/1","model":"Light","constants":{},"order":[],"nodes":["lamp"],"logged":{"variables":["lit"${logged}],"args":true,"msg":false,"pre":false,"faults":true}}
-{"node":"lamp","i":1,"action":"toggle","set":{"lit":true}}
-{"end":{"lamp":1}}\n`,
-    ),
-    code: write("lamp.js", 'export function toggle() { trace("toggle"); }'),
-    history: write("run.edn", "{:process 0 :type :invoke :f :ring}\n{:process 0 :type :ok :f :ring}\n"),
-  };
-}
-
-const hostOf = (packageFolder = process.cwd()) => ({
-  ...createFakeHost(new Map(), { columns: 200 }),
-  ...{ kind: disk.kind, read: disk.read, list: disk.list, packageFolder },
-});
-
-const argsOf = (kind, { spec, config, protocol, system, log, code, history }, strict) => [
-  ...{
-    check: [spec, "--config", config],
-    prove: ["prove", spec],
-    compare: ["compare", protocol],
-    simulate: ["simulate", protocol, "--seeds", "2"],
-    conform: ["conform", spec, log],
-    explore: ["explore", system],
-    code: ["code", code, "--model", spec],
-    history: ["history", history, "--object", spec],
-  }[kind],
-  ...(strict ? ["--strict"] : []),
-];
-
-const fieldsNamed = (name, data) =>
-  Object.entries(typeof data === "object" ? (data ?? {}) : {}).flatMap(([key, value]) =>
-    key === name ? value : fieldsNamed(name, value),
-  );
-
-async function runCommand(kind, project, strict, queue) {
-  const args = [...argsOf(kind, project, strict), "--json", "--sarif", "out.sarif"];
-  const { exit, output, errors, saved } = await observe(args, hostOf(), queue);
-  expect([0, 15], output + errors).toContain(exit);
-  const json = JSON.parse(output);
-  const [warnings, accepted] = [fieldsNamed("warnings", json), json.acceptedWarnings ?? []];
-  const alerts = JSON.parse(saved["out.sarif"]).runs[0].results;
-  expect(alerts.some(({ level }) => level === "error")).toBe(exit === 15);
-  expect(alerts.some(({ suppressions }) => !suppressions)).toBe(warnings.length > 0);
-  expect(fieldsNamed("justification", alerts)).toEqual(accepted.map(({ reason }) => reason));
-  return { passes: exit === 0, warnings, isAccepted: accepted.length > 0 };
-}
-
-async function runLibrary(kind, { spec, protocol, system, log }, strict) {
-  const load = async (path) => (await import(pathToFileURL(path).href)).default;
-  const calls = {
-    check: () => check(spec, { strict }),
-    prove: () => prove(spec, { strict }),
-    compare: async () => lockstep(await load(protocol), {}, { strict }),
-    simulate: async () => simulate(await load(protocol), { strict, seeds: 2 }),
-    conform: () => conform(spec, log, { strict }),
-    explore: async () => explore({ ...(await load(system)), strict }),
-  };
-  const emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  try {
-    const { report = "", warnings = [], acceptedWarnings } = await calls[kind]();
-    return {
-      passes: report === "",
-      warnings: [...warnings, ...emit.mock.calls],
-      isAccepted: Boolean(acceptedWarnings),
-    };
-  } catch (error) {
-    expect(error.message).toContain("the check is strict");
-    return { passes: false, warnings: error.checks.filter(({ verdict }) => verdict === "violated"), isAccepted: false };
-  } finally {
-    emit.mockRestore();
-  }
-}
-
-async function runTool(kind, { spec, config, protocol, system, log, history }, strict) {
-  const tool = commandTools[kind === "compare" ? "lockstep" : kind];
-  const operands = {
-    check: { path: spec, config },
-    compare: { protocol },
-    simulate: { protocol, runs: 2 },
-    conform: { model: spec, log },
-    explore: { path: system },
-    history: { path: history, object: spec },
-  }[kind] ?? { path: spec };
-  const answers = [];
-  const call = { ...tool.use(tool.input.parse({ ...operands, strict })), suggestSeconds: 0 };
-  await answerCall(call, main, hostOf(), async ({ answer }) => void answers.push(answer));
-  const { verdict, warnings, report } = answers.at(-1);
-  expect([kind === "simulate" ? "inconclusive" : "holds", "violated"], report.join("\n")).toContain(verdict);
-  return { passes: verdict !== "violated", warnings, isAccepted: report.join().includes("1 accepted warning") };
-}
-
-const shownBy = ({ tone, warnings, notes }) => ({
-  passes: tone === "good",
-  warnings,
-  isAccepted: notes.some(({ text }) => text.startsWith("1 accepted warning")),
-});
-
-async function runReport(kind, project, strict) {
-  const { saved } = await observe([...argsOf(kind, project, strict), "--html", "out.html"], hostOf(withPage));
-  return shownBy(dataOfPage(saved["out.html"]).results[0]);
-}
-
-async function runPlayground(_kind, { text, config }) {
-  const { value } = await checkTarget(
-    { path: "light.spec" },
-    { kind: "check", model: "Light", name: config },
-    textLibrary(() => text),
-    hostOf(),
-  );
-  return shownBy(value.live.data);
-}
-
-const without = (...others) => kinds.filter((kind) => !others.includes(kind));
-const entryPoints = [
-  { name: "the command", run: runCommand, kinds },
-  { name: "the library", run: runLibrary, kinds: without("code", "history") },
-  { name: "MCP", run: runTool, kinds: without("code") },
-  { name: "the HTML report", run: runReport, kinds: without("code", "prove") },
-  { name: "the playground", run: runPlayground, kinds: ["check"], modes: [false] },
-  {
-    name: "the queue",
-    run: (...args) => runCommand(...args, new FakeQueue({ host: hostOf(), folders: [home] })),
-    kinds: ["check", "compare", "simulate"],
-  },
-];
-
 describe.each(sources)("a warning from $name", (source) => {
   const { rule, text = rule, reaches = kinds, passes = [], isAccepted = false } = source;
   for (const { name, run, kinds: supported, modes = [false, true] } of entryPoints) {
@@ -330,11 +158,16 @@ satisfies Live with { finished = main.given }`;
   expect([exit, errors]).toEqual([15, expect.stringContaining("silence-not-checked")]);
 });
 
-it.each(without("prove", "code", "history"))(
-  "%s names the whole that `isQuorum` has inferred, and passes",
-  async (kind) => {
-    const model = "invariant Most: isQuorum({ i for i in 1..3 where i < 3 or lamp.lit })";
-    const { exit, output } = await observe(argsOf(kind, projectOf({ model }), true), hostOf());
-    expect([exit, output]).toEqual([0, expect.stringContaining("took 1..3 as the whole")]);
-  },
-);
+it("two warnings with one message have different names in JUnit, and different fingerprints in SARIF", async () => {
+  const model = "state n: 0..3 = 0\ninvariant A: n = 2 => lamp.lit\ninvariant B: n = 3 => lamp.lit";
+  const args = [...argsOf("check", projectOf({ model }), true), "--junit", "out.xml", "--sarif", "out.sarif"];
+  const { saved } = await observe(args, hostOf());
+  const names = [...saved["out.xml"].matchAll(/name="warning this condition.*?\((invariant \w)/g)].map(
+    ([, name]) => name,
+  );
+  expect(names).toEqual(["invariant A", "invariant B"]);
+  const { results } = JSON.parse(saved["out.sarif"]).runs[0];
+  expect(new Set(results.map(({ partialFingerprints }) => JSON.stringify(partialFingerprints))).size).toBe(
+    results.length,
+  );
+});

@@ -6,7 +6,7 @@
 
 import { ignoredOptions } from "../../../base/options/index.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
-import { notCheckedText, Supervisor } from "../../../base/support/index.ts";
+import { Supervisor } from "../../../base/support/index.ts";
 import {
   type CheckerEnvironment,
   type CheckerSupervisor,
@@ -37,14 +37,18 @@ import {
   jsonDiagnostic,
   jsonDocument,
   limitTexts,
+  omissionNotes,
+  omissions,
   plural,
-  printable,
+  unselectedConfigurations,
 } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
+import { reportSkippedFiles } from "../invocation/skipped-files.ts";
 import type { Continuation } from "./disk.ts";
 import { checkFamily } from "./family.ts";
+import { checksAll } from "./print-result.ts";
 import { type CheckRequest, hidesProgress, jobRequest, validateOptions } from "./requests.ts";
 import { Results } from "./results.ts";
 import { runScenarios } from "./run-scenarios.ts";
@@ -80,7 +84,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   const conflict = validateOptions(request);
   if (conflict) return concludeWithErrors(request, context, [conflict], exitCodes.usage);
   const expanded = expandPaths(context.host, request.paths);
-  for (const note of expanded.notes) context.host.errors.write(`${printable(note)}\n`);
+  const skippedFiles = reportSkippedFiles(expanded.skipped, context.host);
   // The warning about a released text is part of the results.
   const library = createLibrary({ ...context.host, onFallback: undefined });
   const stored =
@@ -193,7 +197,10 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     ([job, checks]) => conclusionOf(applyStrictness(checks, results.warningsOf(job), request).checks).exit,
   );
   const hasSummary = (jobs.length > 1 || deep > 0) && !errors.some(({ rule }) => rule === "queue");
-  if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, scenarios, faulty, deep, context);
+  const deepOnes = omissions({ suite: "input", file: "" }, [
+    deep > 0 && [`${plural(deep, "configuration")} named deep`, "needs `--config deep`"],
+  ]);
+  if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, scenarios, faulty, deepOnes, context);
   if (resume && !request.json) (request.asRun ? context.host.errors : context.host.output).write(`\n${resume.note}\n`);
   const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
   return conclude(request, context, {
@@ -203,6 +210,9 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     checks: [
       ...scenarios,
       ...results.checks,
+      ...(checksAll(request) ? [] : jobs.flatMap(unselectedConfigurations)),
+      ...deepOnes,
+      ...skippedFiles,
       ...theories.map(checkOfTypes),
       ...skipped.map(
         ({ model, diagnostic, isPartial }): Checked => ({
@@ -270,13 +280,13 @@ const unchecked = (
 
 /**
  * Prints the final summary line. `verdicts` has the exit code of each checked configuration, `scenarios` ran without a
- * search, `faulty` counts the files that could not be checked, and `deep` the configurations that `--all` skipped.
+ * search, `faulty` counts the files that could not be checked, and `deep` has the configurations that `--all` skipped.
  */
 function printSummary(
   verdicts: readonly ExitCode[],
   scenarios: readonly Checked[],
   faulty: number,
-  deep: number,
+  deep: readonly Checked[],
   { print, paint }: CommandContext,
 ): void {
   const failed = verdicts.filter((code) => code !== exitCodes.holds).length;
@@ -286,6 +296,5 @@ function printSummary(
   const runs = wrong === 0 ? "" : `; ${plural(wrong, "scenario")} failed`;
   const text = `${plural(verdicts.length, "configuration")} checked, ${outcome}${runs}${others}`;
   print(`\n${failed + wrong + faulty === 0 ? paint.good(text) : paint.bad(text)}`);
-  if (deep > 0)
-    print(paint.faint(notCheckedText(`${plural(deep, "configuration")} named deep`, "needs `--config deep`")));
+  for (const note of omissionNotes(deep)) print(paint.faint(note));
 }

@@ -131,7 +131,8 @@ export function printResult(
       );
     else if (isPass) for (const line of passLines(result, checks, passOptions(request, context))) print(line);
     else print(verdictLine(job.name, job.model, verdict, checks, paint, width, request.verbose));
-    for (const line of footnoteLines(footnotesOf(result, request, isPass), paint, width)) print(line);
+    const { detail } = passOptions(request, context);
+    for (const line of footnoteLines(footnotesOf(result, request, detail, isPass), paint, width)) print(line);
     if (smallerViolationOf(result))
       for (const line of againLines(smallerCommand(result, request, context.host.command), paint)) print(line);
     for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
@@ -153,7 +154,7 @@ const measurementTexts = (
   ...(coverage ? [coverageText(coverage, paint, width)] : []),
 ];
 
-const checksAll = ({ all, config }: CheckRequest): boolean => all && config === undefined;
+export const checksAll = ({ all, config }: CheckRequest): boolean => all && config === undefined;
 
 const passOptions = (request: CheckRequest, { paint, width }: CommandContext): PassOptions => ({
   paint,
@@ -168,8 +169,7 @@ export function printOtherConfigurations(check: Job | Family, request: CheckRequ
   if (checksAll(request)) return;
   const plain = againLine(context.host.command, "check", [check.path], { model: modelOf(check, request) });
   const command = request.strict ? `${plain} --strict` : plain;
-  for (const line of otherConfigurationLines(check.otherConfigurations, command, passOptions(request, context)))
-    context.print(line);
+  for (const line of otherConfigurationLines(check, command, passOptions(request, context))) context.print(line);
 }
 
 const locationOf = (job: Job) => {

@@ -94,7 +94,7 @@ export class Results {
     );
   }
 
-  /** Adds a result. `own` is its list from `checksOfResult`. A family reports the warnings of its members. */
+  /** Adds a result. `own` is its list from `checksOfResult`. A family reports the warnings and omissions of its members. */
   add(result: JobResult, own: readonly Checked[], isShown = true): void {
     const request = this.#request;
     const check = result.job.member.length === 0 ? result.job : undefined;
@@ -104,7 +104,7 @@ export class Results {
     const shown = { ...result, warnings: this.toPrint(warnings) };
     if (request.json) this.#json.push({ check, json: jsonOfResult(result, request, this.#context.host.command) });
     else if (isShown) printResult(shown, checks, request, this.#context, this.#traceOut !== undefined);
-    this.checks.push(...own);
+    this.checks.push(...own.filter(({ verdict }) => check || verdict !== "not checked"));
     if (check && request.mutate) this.verdicts.push({ job: check, verdict: result.verdict });
     this.hasDamagedFile ||= result.disk?.isDamaged === true;
     for (const { limit } of [result.verdict, ...result.unfinished]) if (isResumable(limit)) this.limits.add(limit);

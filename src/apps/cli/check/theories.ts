@@ -8,7 +8,7 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { type CheckerSupervisor, stoppedDiagnostic, uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
 import {
-  auditOffNote,
+  auditOff,
   type Checked,
   type CheckOutcome,
   type Claim,
@@ -17,6 +17,9 @@ import {
   isProblem,
   jsonDocument,
   limitTexts,
+  omissionNotes,
+  omissions,
+  omissionsOfTheory,
   type TracedTheory,
   traceabilityHtml,
   traceabilityJson,
@@ -86,7 +89,13 @@ export async function checkTheories(
     isOutputData: (request.format ?? "text") !== "text",
     errors: diagnostics,
     errorCode: diagnostics.some(({ rule }) => rule === "usage") ? exitCodes.usage : exitCodes.input,
-    checks: [...theories.map(checkOfTypes), ...rows.flatMap(checksOfTheory), ...rows.flatMap(omissionsOf), ...rest],
+    checks: [
+      ...theories.map(checkOfTypes),
+      ...rows.flatMap(checksOfTheory),
+      ...rows.flatMap(omissionsOfTheory),
+      ...unaudited(request),
+      ...rest,
+    ],
     json: (conclusion) =>
       jsonDocument([], diagnostics, conclusion, {
         theories: traceabilityJson(rows),
@@ -104,8 +113,12 @@ function printTable(
   if (format === "md") print(traceabilityMarkdown(theories));
   else if (format === "html") host.output.write(traceabilityHtml(theories));
   else if (shown.length > 0 || !quiet) print(traceabilityText(shown, paint, width));
-  if (audit === "off" && !quiet) (format === "html" ? host.errors : host.output).write(`\n${auditOffNote}\n`);
+  for (const note of quiet ? [] : omissionNotes(unaudited({ audit })))
+    (format === "html" ? host.errors : host.output).write(`\n${note}\n`);
 }
+
+const unaudited = ({ audit }: Pick<CheckRequest, "audit">): readonly Checked[] =>
+  omissions({ suite: "models", file: "" }, [audit === "off" && auditOff]);
 
 export const checkOfTypes = ({ name, path }: WellTyped): Checked => ({
   suite: name,
@@ -125,23 +138,6 @@ const checksOfTheory = ({ name: suite, path: file, axioms }: TracedTheory): read
       ...outcomeOf(verdict),
     })),
   );
-
-/** Returns an item for each model and configuration that the theory's row names as left out. */
-function omissionsOf({ name: suite, path: file, skipped, unchecked = [] }: TracedTheory): readonly Checked[] {
-  const item = (subject: string, reason: string): Checked => ({
-    suite,
-    file,
-    name: `the axioms in ${subject}`,
-    verdict: "not checked",
-    reason,
-  });
-  return [
-    ...skipped.map((model) => item(model, "the axiom table checks this model only with `--all`")),
-    ...unchecked.flatMap(({ model, configs }) =>
-      configs.map((config) => item(`${model} (${config})`, "check the model's own file with `--all`")),
-    ),
-  ];
-}
 
 function outcomeOf(verdict: Claim["verdict"]): CheckOutcome {
   switch (verdict.kind) {

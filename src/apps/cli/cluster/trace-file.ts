@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { SourceLine, TraceSource } from "../../../conformance/cluster/index.ts";
-import { skippedLinesText } from "../../../output/report/traces/logs/skipped-lines.ts";
+import { skippedLines } from "../../../output/report/traces/logs/skipped-lines.ts";
 import { type ByteSource, InputError, Ledger, lineSpan } from "../../../traces/input/index.ts";
 import { type LogEntry, readLog } from "../../../traces/logs/log/parse-line.ts";
 import { intervalOf } from "../../../traces/logs/log/times.ts";
@@ -60,8 +60,8 @@ export class TraceFile implements TraceSource {
       throw error instanceof InputError ? new UnreadableTrace(error.diagnostic(this.path)) : error;
     }
     const cut = torn && `skipped line ${torn.line}, which is truncated`;
-    const skipped = skippedLinesText(ledger.summary(), (total, reasons) => `skipped ${total}: ${reasons}`);
-    this.#remarks = [skipped, cut].filter((remark) => remark !== undefined);
+    const skipped = skippedLines(ledger.summary());
+    this.#remarks = [skipped && `skipped ${skipped.join(": ")}`, cut].filter((remark) => remark !== undefined);
   }
 
   #toError({ line, text, problem, hint }: Problem): UnreadableTrace {

@@ -4,9 +4,11 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { positionAt, type Span } from "../../../base/source/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Checked, CheckOutcome } from "../../../output/report/index.ts";
+import { modelOmissions } from "../../../output/report/index.ts";
 
 /** `unchecked` lists the durable variables that, according to the user, the code does not have. */
 export function checksOfCode(
@@ -15,13 +17,9 @@ export function checksOfCode(
   file: string,
   unchecked: readonly string[],
 ): readonly Checked[] {
-  const { diagnostics, unseen, changed, sends } = report.durability;
-  const item = (name: string, outcome: CheckOutcome): Checked => ({
-    suite: `code of ${model.name}`,
-    file,
-    name,
-    ...outcome,
-  });
+  const { diagnostics, unseen, changed, sends, unfollowed } = report.durability;
+  const suite = { suite: `code of ${model.name}`, file };
+  const item = (name: string, outcome: CheckOutcome): Checked => ({ ...suite, name, ...outcome });
   const checksFor = (name: string, findings: readonly Diagnostic[], otherwise: CheckOutcome): readonly Checked[] =>
     findings.length === 0
       ? [item(name, otherwise)]
@@ -52,5 +50,11 @@ export function checksOfCode(
             },
       ),
     ),
+    ...unfollowed.map(({ variable, span, reason }) =>
+      item(`${variable} at ${lineOf(span)}`, { verdict: "not checked", reason }),
+    ),
+    ...(report.findings.length > 0 ? [] : modelOmissions(model, suite)),
   ];
 }
+
+export const lineOf = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;

@@ -4,8 +4,7 @@
  */
 
 import { optionNamer } from "../../../base/options/index.ts";
-import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
-import { groupBy, notCheckedText } from "../../../base/support/index.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
 import { parseSettings, selectJobs } from "../../../checker/driver/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import type { CodeFile } from "../../../conformance/static/code.ts";
@@ -31,7 +30,7 @@ import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
-import { checksOfCode } from "./code-checks.ts";
+import { checksOfCode, lineOf } from "./code-checks.ts";
 import { readCodeFiles } from "./code-files.ts";
 import { loadCodeReader } from "./code-reader.ts";
 
@@ -190,23 +189,16 @@ function unknownVariables(names: readonly string[], model: Model): readonly Diag
 
 /** Summarizes what was analyzed, so that a run that found nothing to check does not look like a pass. */
 function notes({ actions, points, durability }: CodeReport, files: number): readonly string[] {
-  const { changed, sends, persists, unfollowed } = durability;
+  const { changed, sends, persists } = durability;
   return [
     `${plural(files, "file")} · ${plural(actions, "action")} · ${plural(points, "trace point")} · ${plural(sends, "send")} · ${plural(persists, "write")}`,
     ...(actions > 0 && points === 0 ? ["pure `step` functions need no trace points: check them with `compare`"] : []),
     ...(changed.length > 0 ? [`persistence checked for: ${changed.join(", ")}`] : []),
-    ...Array.from(groupBy(unfollowed, ({ variable, reason }) => `${variable} ${reason}`).values(), (places) => {
-      const { variable, span, reason } = places[0]!;
-      const more = places.length > 1 ? ` and ${plural(places.length - 1, "more place")}` : "";
-      return notCheckedText(`${variable} at ${lineOf(span)}${more}`, reason);
-    }),
   ];
 }
 
 const suppressionLines = ({ durability }: CodeReport): readonly string[] =>
   durability.excuses.map(({ span, reason }) => `marked as not durable at ${lineOf(span)}: ${reason}`);
-
-const lineOf = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
 
 function jsonResult(
   request: CodeRequest,

@@ -206,13 +206,13 @@ class ExploreRun {
     if ("problem" in result) this.#fail({ rule: "explore-module", message: `${name}: ${result.problem}` });
     else if ("diagnostics" in result) this.#fail(...result.diagnostics);
     if (!("outcome" in result)) return undefined;
-    const { outcome } = result;
+    const { outcome, model } = result;
     const saved = this.#saveFirstFailure(outcome);
     const again =
       outcome.verdict === "violated"
         ? this.#again(system, outcome.counterexample, saved, outcome.counterexample.replay.case?.operations)
         : undefined;
-    this.#report({ ...subject, outcome, again });
+    this.#report({ ...subject, outcome, model, again });
     return outcome;
   }
 

@@ -5,7 +5,7 @@ import { findLemmas, queryWriter, solverFor } from "../../../api/internal/proofs
 import { nextRoundOptions, proofFileOf, savedFields, saveProof } from "../../../api/internal/save-proof.ts";
 import { againLine, flagsFor } from "../../../base/options/index.ts";
 import { type Diagnostic, EnvironmentError, reportableDiagnostics } from "../../../base/source/index.ts";
-import { notCheckedText, Supervisor, type TimeLimit } from "../../../base/support/index.ts";
+import { Supervisor, type TimeLimit } from "../../../base/support/index.ts";
 import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
 import {
   type CheckerSupervisor,
@@ -20,14 +20,14 @@ import { createLibrary, expandPaths, saveText, withTexts } from "../../../host/f
 import type { Solver } from "../../../host/solver/solver.ts";
 import {
   type Checked,
-  checkItems,
+  checkFields,
   type ExitCode,
   exitCodes,
   jsonDiagnostic,
   jsonText,
   limitTexts,
+  omissionNotes,
   plural,
-  printable,
   runWarningFields,
   warningsField,
 } from "../../../output/report/index.ts";
@@ -50,6 +50,7 @@ import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
+import { reportSkippedFiles } from "../invocation/skipped-files.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 
 interface ProveRequest extends TimeLimit, ProofRequest, ReportRequest {
@@ -116,12 +117,22 @@ async function proveAndReport(
   watch: CheckerSupervisor,
 ): Promise<ExitCode> {
   const { host, paint } = context;
-  const { jobs, skipped, errors } = selectAll(request, context, watch.child(request));
+  const { jobs, skipped, skippedFiles = [], errors } = selectAll(request, context, watch.child(request));
   const opened = jobs.length > 0 ? solverFor(request.z3, host.packageFolder, host.environment) : undefined;
   errors.push(...(opened?.diagnostics ?? []));
   context.printDiagnostics(errors);
   context.warn(skipped.map(skippedWarning));
   const skippedModels = new Set(skipped.flatMap(({ model, isPartial }) => (isPartial ? [] : model))).size;
+  const notRequested = skipped.map(
+    ({ model, diagnostic, isPartial }): Checked => ({
+      suite: model,
+      name: isPartial ? "the names that it lacks" : "all claims",
+      file: "",
+      verdict: "not requested",
+      reason: diagnostic.message,
+      ...(!isPartial && { summary: { label: model, reason: "a requested name is missing" } }),
+    }),
+  );
   const results: Results = { checks: [], json: [], errors, proved: 0 };
   const solver = opened?.value;
   try {
@@ -139,30 +150,21 @@ async function proveAndReport(
     const others = errors.length > 0 ? `; ${plural(errors.length, "error")}` : "";
     const style = results.proved === jobs.length && errors.length === 0 ? paint.good : paint.bad;
     context.print(`\n${style(`${results.proved} of ${plural(jobs.length, "proof")} succeeded${others}`)}`);
-    if (skippedModels > 0)
-      context.print(paint.faint(notCheckedText(plural(skippedModels, "model"), "a requested name is missing")));
+    const lacking = notRequested.filter((check) => "summary" in check);
+    for (const note of omissionNotes(lacking, "brief")) context.print(paint.faint(note));
   }
-  const notRequested = skipped.map(
-    ({ model, diagnostic, isPartial }): Checked => ({
-      suite: model,
-      name: isPartial ? "the names that it lacks" : "all claims",
-      file: "",
-      verdict: "not requested",
-      reason: diagnostic.message,
-    }),
-  );
   return conclude(request, context, {
     strict: request.strict,
     errors,
     errorCode: opened && !solver ? exitCodes.usage : undefined,
-    checks: [...results.checks, ...notRequested],
+    checks: [...results.checks, ...notRequested, ...skippedFiles],
     json: (conclusion) => {
       const { exit, checks } = conclusion;
       const document = { schema: "lockstep/prove/1", exit, solver: solver?.version, results: results.json };
       const lists = {
         diagnostics: errors.map(jsonDiagnostic),
         ...runWarningFields(conclusion),
-        checks: checkItems(checks),
+        ...checkFields(checks),
       };
       return `${jsonText({ ...document, ...lists }, 2)}\n`;
     },
@@ -175,7 +177,7 @@ function selectAll(request: ProveRequest, { host }: CommandContext, watch: Super
   const { value: settings, diagnostics } = parseSettings(request.set, request.fault);
   if (!settings) return { jobs, skipped: [], errors: [...diagnostics] };
   const expanded = expandPaths(host, request.paths);
-  for (const note of expanded.notes) host.errors.write(`${printable(note)}\n`);
+  const skippedFiles = reportSkippedFiles(expanded.skipped, host);
   const errors = new Set(expanded.diagnostics);
   const library = createLibrary({ ...host, onFallback: undefined });
 
@@ -191,7 +193,7 @@ function selectAll(request: ProveRequest, { host }: CommandContext, watch: Super
 
   const unknown = unknownNames(files, request, jobs.length > 0);
   if (unknown.length > 0) return { jobs: [], skipped: [], errors: [...errors, ...unknown] };
-  return { jobs, skipped: files.flatMap((file) => file.skipped), errors: [...errors] };
+  return { jobs, skipped: files.flatMap((file) => file.skipped), skippedFiles, errors: [...errors] };
 }
 
 async function proveEach(

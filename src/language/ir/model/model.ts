@@ -84,6 +84,8 @@ export interface Model {
   readonly exceptions: readonly Exception[];
   /** The declarations that a variant removes from its base, with the reasons. Also shown with every verdict. */
   readonly removed: readonly Removed[];
+  /** The properties that were dropped from this model, by `--only`, a `checks` clause or an expected violation. */
+  readonly excluded?: { readonly names: readonly string[]; readonly by: "only" | "checks" | "expect" };
   readonly histories: readonly ModelHistory[];
   readonly runs: readonly Run[];
   /** All warnings about the text of the model and the files that it uses, including the accepted ones. */

@@ -21,6 +21,16 @@ export interface CheckSubject {
 
 type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;
 
+/** How text for people words an omission, where that is not `not checked: NAME: REASON`. */
+interface OmissionWording {
+  /** Replaces the name: `Agreement` for `invariant Agreement`. */
+  readonly label?: string;
+  /** Replaces both in a short verdict that has too many items of this kind to give the reason for each. */
+  readonly summary?: { readonly label: string; readonly reason: string };
+  /** Set if the reason is a whole note, which needs no name before it. */
+  readonly isNote?: true;
+}
+
 /** The verdict of a checked item. Every `reason` is one sentence. */
 export type CheckOutcome =
   | { readonly verdict: "holds" }
@@ -37,12 +47,12 @@ export type CheckOutcome =
       readonly rule?: CheckRule;
     }
   /** The user left it out, with an option or in the file. It does not affect the exit code. */
-  | { readonly verdict: "not requested"; readonly reason: string }
+  | ({ readonly verdict: "not requested"; readonly reason: string } & OmissionWording)
   /**
-   * It is outside the scope of the command, which names it so that a pass is not taken to include it. With `isInChecks`,
-   * JSON and the library also list it among their `checks`, as `not requested`, where released programs look for it.
+   * The verdict names it so that a pass is not taken to include it. With `isInChecks`, JSON and the library also list it
+   * among their `checks`, as `not requested`, where released programs look for it.
    */
-  | { readonly verdict: "not checked"; readonly reason: string; readonly isInChecks?: true }
+  | ({ readonly verdict: "not checked"; readonly reason: string; readonly isInChecks?: true } & OmissionWording)
   /** The input or the command line is wrong, or an output could not be written. */
   | { readonly verdict: "error"; readonly rule: CheckRule; readonly reason: string; readonly exit: FailureCode };
 
@@ -50,6 +60,15 @@ export type Checked = CheckSubject & CheckOutcome;
 
 /** The outcome of a released check that a command leaves out, although the user has not excluded it. */
 export const notChecked = (reason: string): CheckOutcome => ({ verdict: "not checked", reason, isInChecks: true });
+
+/** The suite and the file that a verdict's items share. */
+export type Suite = Pick<CheckSubject, "suite" | "file">;
+/** What a verdict leaves out, and why. `false` and `undefined` stand for an omission that does not apply. */
+export type Omission = readonly [name: string, reason: string, wording?: OmissionWording] | false | undefined;
+
+/** Makes `not checked` items, as in `omissions(suite, [hasKeys && ["properties across keys", "…"]])`. */
+export const omissions = ({ suite, file }: Suite, items: readonly Omission[]): readonly Checked[] =>
+  items.flatMap((one) => (one ? { suite, file, name: one[0], verdict: "not checked", reason: one[1], ...one[2] } : []));
 
 /** A span of a source, or a position in a file that is not held in memory. Lines and columns count from 1. */
 export type Location =

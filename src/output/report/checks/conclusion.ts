@@ -3,11 +3,11 @@
  * UI, MCP and the library) takes them from here, so that none of them can report success while an item is undecided.
  */
 
-import { notCheckedText } from "../../../base/support/index.ts";
-import { noteLines } from "../text/lists.ts";
+import { groupBy, notCheckedText } from "../../../base/support/index.ts";
+import { firstItems, noteLines } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
-import { type Checked, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
+import { type Checked, type CheckOutcome, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "./exit-codes.ts";
 import type { JudgedWarnings } from "./warnings.ts";
 
@@ -31,7 +31,9 @@ export function conclusionOf(given: readonly Checked[]): Conclusion {
 }
 
 /** Whether the user or the command left the item out. */
-export const isOmitted = (check: Checked): check is Checked & { readonly verdict: "not requested" | "not checked" } =>
+export const isOmitted = <Check extends CheckOutcome>(
+  check: Check,
+): check is Check & { readonly verdict: "not requested" | "not checked" } =>
   check.verdict === "not requested" || check.verdict === "not checked";
 
 const nothingChecked: Checked = {
@@ -63,30 +65,52 @@ export function strictFailureLine(checks: readonly Checked[], paint: Paint): str
 export const verdictTone = (checks: readonly Checked[]): "good" | "bad" | "open" =>
   (({ holds: "good", violated: "bad", undecided: "open", error: "open" }) as const)[conclusionOf(checks).verdict];
 
-/** One note for each item that the user or the command left out. */
-export const omissionNotes = (checks: readonly Checked[]): readonly string[] =>
-  checks.filter(isOmitted).map(({ name, reason }) => notCheckedText(name, reason));
+/** The most items of one kind that get their own reason, and the most names in a note. */
+const noteLimits = {
+  brief: { reasons: 0, names: 5 },
+  normal: { reasons: 2, names: 8 },
+  reasons: { reasons: Number.POSITIVE_INFINITY, names: 8 },
+  full: { reasons: Number.POSITIVE_INFINITY, names: Number.POSITIVE_INFINITY },
+} as const;
+
+/** `brief` and `normal` refer to `--verbose`, so the default is for the commands without it. */
+export type NoteDetail = keyof typeof noteLimits;
+
+/** Words the items that were left out. Those with one reason share a note: `not checked: A, B: REASON`. */
+export function omissionNotes(checks: readonly Checked[], detail: NoteDetail = "reasons"): readonly string[] {
+  const { reasons, names } = noteLimits[detail];
+  const omitted = checks.filter(isOmitted);
+  const kinds = groupBy(omitted, ({ summary }) => summary?.reason);
+  const worded = omitted.map((one) => ({
+    ...one,
+    ...(kinds.get(one.summary?.reason)!.length > reasons && one.summary),
+  }));
+  return Array.from(
+    groupBy(worded, ({ reason }) => reason),
+    ([reason, items]) => {
+      const labels = new Set(items.map(({ name, label = name }) => label));
+      return items[0]!.isNote ? reason : notCheckedText(firstItems([...labels], names).join(" "), reason);
+    },
+  );
+}
 
 /** The verdict of an item in a table of checks. A violation has its reason in the counterexample. */
-export function outcomeCell(check: Checked): string {
+export function outcomeCell(check: CheckOutcome): string {
   if (isOmitted(check)) return notCheckedText(undefined, check.reason);
   return check.verdict === "holds" || check.verdict === "violated"
     ? check.verdict
     : `${check.verdict}: ${check.reason}`;
 }
 
-/** One indented note for each item that is undecided or omitted, to print under a verdict line. */
-export function undecidedCheckLines(checks: readonly Checked[], paint: Paint, width: number): readonly string[] {
-  return checks.flatMap((check) => {
-    if (!isOmitted(check) && (check.verdict !== "undecided" || check.cause === "violation")) return [];
-    const style = check.verdict === "undecided" ? paint.warning : paint.faint;
-    const text =
-      check.verdict === "undecided"
-        ? `undecided: ${check.name}: ${check.reason}`
-        : notCheckedText(check.name, check.reason);
-    return noteLines(text, style, width);
-  });
-}
+/** The indented notes on the items that are undecided or omitted, to print under a verdict line. */
+export const undecidedCheckLines = (checks: readonly Checked[], paint: Paint, width: number): readonly string[] => [
+  ...checks.flatMap((check) =>
+    check.verdict === "undecided" && check.cause !== "violation"
+      ? noteLines(`undecided: ${check.name}: ${check.reason}`, paint.warning, width)
+      : [],
+  ),
+  ...omissionNotes(checks).flatMap((note) => noteLines(note, paint.faint, width)),
+];
 
 /** One thing that a run was asked to decide, and its verdict. */
 export interface CheckItem {
@@ -104,17 +128,29 @@ export interface CheckItem {
   readonly line?: number;
 }
 
-/** Something that a pass does not include, because it is outside the scope of the command. */
+/** Something that a verdict does not include, because the user or the command left it out. */
 export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
   readonly reason: string;
 }
 
 export const uncheckedItems = (checks: readonly Checked[]): readonly UncheckedItem[] =>
-  checks.flatMap((check) =>
-    check.verdict === "not checked" ? { suite: check.suite, name: check.name, reason: check.reason } : [],
-  );
+  checks.filter(isOmitted).map(({ suite, name, reason }) => ({ suite, name, reason }));
 
-/** The list without its `uncheckedItems`, as plain data for JSON, MCP and the library. */
+/** The two lists of a JSON document or of a library function's result. The second is absent if it is empty. */
+export function checkFields(checks: readonly Checked[]): WithCheckLists {
+  const notChecked = uncheckedItems(checks);
+  return { checks: checkItems(checks), ...(notChecked.length > 0 && { notChecked }) };
+}
+
+/** The lists of what a call decided, and of what it left out. */
+export interface WithCheckLists {
+  /** Every requested check, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** What the verdict does not include, such as a property that a variant removes. Absent if there is nothing. */
+  readonly notChecked?: readonly UncheckedItem[];
+}
+
+/** The requested checks, as plain data for JSON, MCP and the library. */
 export const checkItems = (checks: readonly Checked[]): readonly CheckItem[] =>
   checks.flatMap((check) => {
     const { suite, name, verdict, place } = check;

@@ -14,12 +14,15 @@ import {
   raceSummary,
   type SystemOutcome,
 } from "../../../explore/operations/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
 import type { Checked, CheckOutcome, CheckRule } from "../checks/checked.ts";
+import { type Omission, omissions } from "../checks/checked.ts";
 import { isProblem } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import type { Warning } from "../checks/warnings.ts";
 import { afterViolation } from "../conformance/code/stopped-checks.ts";
 import { plural } from "../text/numbers.ts";
+import { modelOmissions } from "../verdict/model-omissions.ts";
 import { messageLines, type ShowPath, violationTitle } from "./exploration-trace.ts";
 
 export interface ExploredSystem {
@@ -29,6 +32,10 @@ export interface ExploredSystem {
   readonly file: string;
   readonly outcome: SystemOutcome;
   readonly showPath: ShowPath;
+  /** The model that the code was checked against. */
+  readonly model?: Model | undefined;
+  /** Whether to list the standard assumptions instead of counting them. */
+  readonly isVerbose?: boolean;
 }
 
 const claims: Readonly<Record<ViolationKind, { readonly name: string; readonly rule: CheckRule }>> = {
@@ -69,10 +76,42 @@ function unexploredReason({
 export function explorationChecks(system: ExploredSystem): readonly Checked[] {
   const { name: suite, file, outcome } = system;
   const checks = outcome.operations ? operationChecks(system, outcome.operations) : searchChecks(system);
-  if (outcome.mode === "exhaustive" || outcome.verdict === "violated" || outcome.verdict === "error") return checks;
+  const isFailure = outcome.verdict === "violated" || outcome.verdict === "error";
+  const ignoresBodies = outcome.operations?.bodies === false && (outcome.statuses !== undefined || !isFailure);
+  const bodies = omissions({ suite, file }, [ignoresBodies && ["response bodies", "needs `bodies: true`"]]);
+  return [...checks, ...bodies, ...(isFailure ? [] : searchOmissions(system))];
+}
+
+function searchOmissions({ name: suite, file, outcome, model, isVerbose }: ExploredSystem): readonly Checked[] {
+  const {
+    assumptions,
+    standardAssumptions = [],
+    statistics: { cut },
+  } = outcome;
+  const standard = isVerbose ? 0 : assumptions.filter((text) => standardAssumptions.includes(text)).length;
+  const followed = outcome.verdict === "holds" ? outcome.model : undefined;
+  const { temporalProperties = [], keys, seededKeys = 0 } = followed ?? {};
+  const others: Checked = {
+    suite,
+    file,
+    name: "other schedules",
+    verdict: "not requested",
+    reason: unexploredReason(outcome),
+  };
   return [
-    ...checks,
-    { suite, file, name: "other schedules", verdict: "not requested", reason: unexploredReason(outcome) },
+    ...(model ? modelOmissions(model, { suite, file }) : []),
+    ...omissions({ suite, file }, [
+      ...temporalProperties.map((name): Omission => [name, "temporal, so check the model itself"]),
+      followed && ["that a change is the action that its request asked for", "only changes of the data are matched"],
+      keys !== undefined && ["properties across keys", "each key was checked by itself"],
+      seededKeys > 0 && [`the earlier steps of ${plural(seededKeys, "key")}`, "already in the initial data"],
+      standard > 0 && [
+        plural(standard, "standard assumption"),
+        "part of every such search; see `lockstep explain standard assumptions`",
+      ],
+      cut > 0 && [`what follows ${plural(cut, "state")}`, "a timer is due after `until`"],
+    ]),
+    ...(outcome.mode === "exhaustive" ? [] : [others]),
   ];
 }
 

@@ -1,9 +1,8 @@
 /** Formats the result of exploring async code as text and JSON. */
 
-import { notCheckedText } from "../../../base/support/index.ts";
 import type { ExploreBounds, ExploreOutcome } from "../../../explore/index.ts";
 import type { OperationCase, OperationsOutcome } from "../../../explore/operations/index.ts";
-import { omissionNotes, verdictMark } from "../checks/conclusion.ts";
+import { isOmitted, omissionNotes, verdictMark } from "../checks/conclusion.ts";
 import { formatDivergence } from "../conformance/code/divergence.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import { createPaint, type Paint } from "../text/paint.ts";
@@ -19,8 +18,6 @@ export interface Exploration extends ExploredSystem {
   readonly again?: string;
   /** The same for a case of `operations`. */
   readonly againOf?: (found: OperationCase) => string;
-  /** Whether to list the standard assumptions instead of counting them. */
-  readonly isVerbose?: boolean;
 }
 
 const caseExploration = (system: Omit<Exploration, "outcome">, found: OperationCase): Exploration => ({
@@ -63,10 +60,9 @@ export function explorationContent(exploration: Exploration) {
     ...(outcome.verdict === "inconclusive" ? [outcome.advice] : []),
     ...(outcome.verdict === "holds" && outcome.model ? modelNotes(outcome.model) : []),
     ...(operations && outcome.verdict !== "error" ? comparisonNotes(operations) : []),
-    ...(operations?.bodies === false && (outcome.statuses || !isFailure)
-      ? [notCheckedText("response bodies", "needs `bodies: true`")]
-      : []),
-    ...(isFailure ? [] : limitNotes(exploration)),
+    ...(isFailure ? [] : assumptionNotes(exploration)),
+    // The note on an inferred quorum is also an assumption.
+    ...omissionNotes(explorationChecks(exploration)).filter((note) => !outcome.assumptions.includes(note)),
   ];
   const { delays } = outcome.bounds;
   const verdict = (operations && casesVerdictOf(outcome, operations, bounds)) ?? verdictOf(outcome, bounds);
@@ -145,27 +141,12 @@ const statisticsOf = ({
     duration(seconds),
   ].join(" · ");
 
-/** What the search has assumed and left out. One note stands for the assumptions that do not depend on the code. */
-function limitNotes(exploration: Exploration): readonly string[] {
-  const {
-    assumptions,
-    standardAssumptions = [],
-    statistics: { cut },
-  } = exploration.outcome;
-  const notes = assumptions
-    .filter((text) => exploration.isVerbose || !standardAssumptions.includes(text))
-    .map((text) => `assumption: ${text}`);
-  const standard = assumptions.length - notes.length;
-  if (standard > 0)
-    notes.push(
-      notCheckedText(
-        plural(standard, "standard assumption"),
-        "part of every such search; see `lockstep explain standard assumptions`",
-      ),
-    );
-  if (cut > 0) notes.push(notCheckedText(`what follows ${plural(cut, "state")}`, "a timer is due after `until`"));
-  return [...notes, ...omissionNotes(explorationChecks(exploration))];
-}
+/** One omission stands for the assumptions that do not depend on the code. */
+const assumptionNotes = ({
+  outcome: { assumptions, standardAssumptions = [] },
+  isVerbose,
+}: Exploration): readonly string[] =>
+  assumptions.filter((text) => isVerbose || !standardAssumptions.includes(text)).map((text) => `assumption: ${text}`);
 
 /** The remarks below the steps, by label. */
 export function traceRemarks({ end, reasons, source }: ExploredTrace, { showPath, again }: Exploration) {
@@ -221,7 +202,7 @@ export function verdictText(exploration: Exploration, paint: Paint, width: numbe
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
     ...(outcome.operations
       ? caseLines(
-          checks.filter(({ verdict }) => verdict !== "not requested"),
+          checks.filter((check) => !isOmitted(check)),
           paint,
           width,
         )

@@ -1,12 +1,11 @@
-/** The notes of a passing exploration about its model: what the code exercised, and what was not checked. */
+/** The notes of a passing exploration about its model: what the code exercised, and at which sizes. */
 
-import { notCheckedText } from "../../../base/support/index.ts";
 import type { ExploredModel } from "../../../explore/index.ts";
 import { plural } from "../text/numbers.ts";
 import { guessNote } from "../verdict/guessed-sizes.ts";
 
 export function modelNotes(model: ExploredModel): readonly string[] {
-  const { name, exercised, neverExercised, hidden, sequences, keys, seededKeys, lifted, widened } = model;
+  const { name, exercised, neverExercised, hidden, sequences, keys, lifted, widened } = model;
   const actions = plural(exercised.length + neverExercised.length, "action");
   const instances = keys === undefined ? "" : ` for ${plural(keys, "key")}`;
   const listed = (label: string, items: readonly string[]) =>
@@ -27,13 +26,5 @@ export function modelNotes(model: ExploredModel): readonly string[] {
     ),
     ...listed("types widened to fit the code", widened),
     ...(model.guessedGrow ? [guessNote(model.guessedGrow, widened)] : []),
-    ...(model.temporalProperties?.length
-      ? [notCheckedText(model.temporalProperties.join(", "), "temporal, so check the model itself")]
-      : []),
-    notCheckedText("that a change is the action that its request asked for", "only changes of the data are matched"),
-    ...(keys === undefined ? [] : [notCheckedText("properties across keys", "each key was checked by itself")]),
-    ...(seededKeys
-      ? [notCheckedText(`the earlier steps of ${plural(seededKeys, "key")}`, "already in the initial data")]
-      : []),
   ];
 }

@@ -1,9 +1,11 @@
 /** Builds the list of checks for one proof: an item for each claim, and for each property that it leaves out. */
+
 import { explainFinding } from "../../../checker/counterexample/index.ts";
 import type { ProofResult } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { createPaint } from "../text/paint.ts";
 import { ruleOf } from "../verdict/checks.ts";
+import { modelOmissions } from "../verdict/model-omissions.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 import { failureText } from "./failures.ts";
 import { nothingToProve, type ProofSummary } from "./summary.ts";
@@ -56,9 +58,10 @@ export function checksOfProof(result: ProofResult, summary: ProofSummary): reado
     ...job.notRequested
       .filter(({ name }) => summary.notRequested.includes(name))
       .map(({ name, span, unprovable }): Checked => {
-        const reason = unprovable ? `induction cannot prove ${unprovable}` : "the proof does not claim it";
+        const reason = unprovable ? `induction cannot prove ${unprovable}` : "not claimed by the proof";
         return { ...subject(name, span), verdict: "not requested", reason };
       }),
+    ...(violation ? [] : modelOmissions(job.model, subject(""))),
   ];
   return checks.map((check, at) => (at === 0 ? { ...check, seconds: summary.seconds } : check));
 }

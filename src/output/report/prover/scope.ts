@@ -15,7 +15,6 @@ import {
 import type { ProofJob } from "../../../prover/index.ts";
 import { faultNouns } from "../text/fault-names.ts";
 import { plural } from "../text/numbers.ts";
-import { exemptionTexts } from "../verdict/exemptions.ts";
 import { type InferredQuorum, quorumFields } from "../verdict/inferred-quorums.ts";
 
 /** What a proof covers. */
@@ -82,7 +81,10 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     bounds: boundsOf(model),
     ...(model.progress && { fairness: fairnessOf(model.progress) }),
     ...caveatOf(model),
-    exemptions: exemptionTexts(model),
+    exemptions: [
+      ...model.exceptions.map((item) => `except ${item.axiom} of ${item.theory}: ${item.because}`),
+      ...model.removed.map((item) => `without ${item.name} of ${item.model}: ${item.because}`),
+    ],
     ...quorumFields(model),
   };
 }

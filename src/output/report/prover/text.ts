@@ -1,17 +1,14 @@
 /** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
 
-import { groupBy, notCheckedText } from "../../../base/support/index.ts";
 import { allCodeIn, isAboutAllBehaviours, type Model } from "../../../language/ir/index.ts";
 import { isProgress, type ProofResult, type Search } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { verdictMark } from "../checks/conclusion.ts";
+import { omissionNotes, verdictMark } from "../checks/conclusion.ts";
 import { footnoteLines } from "../notes.ts";
 import { duration, plural } from "../text/numbers.ts";
 import { statesText } from "../text/statistics.ts";
 import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
-import { exemptionNotes } from "../verdict/exemptions.ts";
-import { quorumNotes } from "../verdict/inferred-quorums.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 import { againAtStep, failureText } from "./failures.ts";
 import { type LemmaTextOptions, lemmaEndTexts, lemmaHints, lemmaSections } from "./lemmas.ts";
@@ -56,9 +53,8 @@ export function proofText(
   const { caveat } = summary.scope;
   const notes = [
     ...(hasProgress && caveat && summary.verdict !== "proved" ? [{ text: caveat, style: "warning" as const }] : []),
-    ...(proved.length > 0 ? exemptionNotes(job.model) : []).map((text) => ({ text, style: "warning" as const })),
-    ...quorumNotes(job.model).map((text) => ({ text, style: "warning" as const })),
     ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
+    ...(violation ? [] : omissionNotes(checks)).map((text) => ({ text, style: "warning" as const })),
   ];
   return [
     ...failures,
@@ -197,20 +193,6 @@ const testedTexts = ({ otherSizes }: ProofResult): readonly string[] =>
 const searchText = ({ values, states, areRepresentatives, limit }: Search): string =>
   `${sizeText(values)} (${limit ? statesText(states, areRepresentatives) : "all states"})`;
 
-/** The properties that the proof leaves out, grouped by the reason. */
-const unclaimedNotes = ({ job }: ProofResult, { notRequested }: ProofSummary): readonly string[] =>
-  Array.from(
-    groupBy(
-      job.notRequested.filter(({ name }) => notRequested.includes(name)),
-      ({ unprovable }) => unprovable,
-    ),
-    ([unprovable, items]) =>
-      notCheckedText(
-        items.map(({ name }) => name).join(", "),
-        unprovable ? `induction cannot prove ${unprovable}` : "not claimed by the proof",
-      ),
-  );
-
 function noteTexts(result: ProofResult, summary: ProofSummary): readonly string[] {
   const { searches, violation, limit, induction } = result;
   if (violation) return [];
@@ -226,6 +208,5 @@ function noteTexts(result: ProofResult, summary: ProofSummary): readonly string[
     ...(searches[0]?.fillsNetwork
       ? ["a network overflows at the default size, which `check` may report as an error"]
       : []),
-    ...unclaimedNotes(result, summary),
   ];
 }

@@ -1,6 +1,6 @@
 /**
  * Builds the list of checks for one configuration of a model: each property, deadlock and model errors, followed by
- * scenarios and any other requested tasks. If the file's `expect` clause is being checked, it replaces the items for
+ * scenarios, any other requested tasks, and omissions. If the file's `expect` clause is being checked, it replaces the items for
  * properties, deadlock and model errors.
  */
 
@@ -13,6 +13,7 @@ import { createPaint } from "../text/paint.ts";
 import { formatCounterexample } from "./counterexample.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
 import { type ExpectationText, expectationText, outcomeText } from "./expectation.ts";
+import { omissionsOfResult } from "./search-omissions.ts";
 import { limitTexts } from "./verdict-line.ts";
 
 export interface CheckListOptions {
@@ -38,11 +39,12 @@ export function checksOfResult(result: JobResult, options: CheckListOptions = {}
       ...subjectOf(result, "the rest of the check"),
       ...undecided({ limit: "interrupted", findings: [] }),
     });
-  return checks.map((check, at) => ({
+  const named = checks.map((check, at) => ({
     ...check,
     ...(at === 0 ? { seconds: verdict.statistics.seconds } : {}),
     ...(job.member.length === 0 ? {} : { name: `${check.name} for ${job.member.join(", ")}` }),
   }));
+  return [...named, ...omissionsOfResult(result)];
 }
 
 /**

@@ -1,7 +1,9 @@
 /** Names the wholes that `isQuorum(S)` has inferred for computed sets of integers, since a verdict depends on them. */
+
 import { positionAt, spanText } from "../../../base/source/index.ts";
 import { oneLine } from "../../../checker/counterexample/index.ts";
 import { type Model, showSize, showType, type Type } from "../../../language/ir/index.ts";
+import type { Omission } from "../checks/checked.ts";
 
 /** A call `isQuorum(S)` of a computed set of integers. */
 export interface InferredQuorum {
@@ -35,8 +37,9 @@ function inferredQuorumsOf({ inferredWholes = [], sizes }: Model): readonly Infe
 export const quorumFields = (model: Model): { readonly inferredQuorums?: readonly InferredQuorum[] } =>
   model.inferredWholes?.length ? { inferredQuorums: inferredQuorumsOf(model) } : {};
 
-export const quorumNotes = (model: Model): readonly string[] =>
-  inferredQuorumsOf(model).map(
-    ({ source, whole, explicitCall }) =>
-      `\`isQuorum\` at ${source} took ${whole} as the whole, like \`${explicitCall}\`; pass the set of all voters as its second argument`,
-  );
+export const quorumOmissions = (model: Model): readonly Exclude<Omission, false | undefined>[] =>
+  inferredQuorumsOf(model).map(({ source, whole, explicitCall }) => [
+    `that the voters of a quorum are ${whole}`,
+    `\`isQuorum\` at ${source} took ${whole} as the whole, like \`${explicitCall}\`; pass the set of all voters as its second argument`,
+    { isNote: true },
+  ]);

@@ -26,7 +26,7 @@ import {
 import type { Failure } from "../../../checker/interpreter/index.ts";
 import { type Model, namedOrders } from "../../../language/ir/index.ts";
 import { fileOf, lineOf } from "../checks/checked.ts";
-import { type Conclusion, checkItems, uncheckedItems } from "../checks/conclusion.ts";
+import { type Conclusion, checkFields } from "../checks/conclusion.ts";
 import { acceptedWarnings, openWarnings, type Warning } from "../checks/warnings.ts";
 import { jsonText } from "../text/escape.ts";
 import type { ExpectationText } from "./expectation.ts";
@@ -251,11 +251,6 @@ export function jsonDocument(
   more: Readonly<Record<string, unknown>> = {},
 ): string {
   const { exit, checks } = conclusion;
-  const notChecked = uncheckedItems(checks);
-  const lists = {
-    ...runWarningFields(conclusion),
-    checks: checkItems(checks),
-    ...(notChecked.length > 0 && { notChecked }),
-  };
+  const lists = { ...runWarningFields(conclusion), ...checkFields(checks) };
   return `${jsonText({ schema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic), ...more, ...lists }, 2)}\n`;
 }

@@ -3,17 +3,16 @@
  * shortened so that it takes about ten lines.
  */
 
-import { notCheckedText } from "../../../base/support/index.ts";
-import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
+import { checksProperty, type Family, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { verdictMark } from "../checks/conclusion.ts";
+import { omissionNotes, verdictMark } from "../checks/conclusion.ts";
 import { factLines, firstItems, fittingLines, noteLines, packLines, separated } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
-import { exemptionNotes } from "./exemptions.ts";
 import { cutBoundTexts, environmentTexts, heldProperties, mainParameters } from "./pass-scope.ts";
+import { unselectedConfigurations } from "./search-omissions.ts";
 import { otherChecksSuffix, statisticsText, visitedText } from "./verdict-line.ts";
 
 export interface PassOptions {
@@ -28,10 +27,6 @@ const margin = 11;
 /** The width to which a name or a value is cropped in a shortened list. */
 const maxItemWidth = 48;
 const verboseHint = "(see --verbose)";
-const maxReasons = { brief: 0, normal: 2, full: Number.POSITIVE_INFINITY } as const;
-
-const omissionLines = (text: string, { paint, width }: PassOptions): readonly string[] =>
-  noteLines(text, paint.warning, width);
 
 function row(label: string, lines: readonly string[], style = (text: string) => text): readonly string[] {
   return lines.map((line, at) => `  ${style(pad(at === 0 ? label : "", margin - 2) + line)}`);
@@ -44,7 +39,6 @@ export function passLines(result: JobResult, checks: readonly Checked[], options
     `${verdictMark(checks, paint)} ${first}`,
     ...rest.map((line) => `  ${line}`),
     ...(detail === "brief" ? briefLines(result, options) : rows(result, options)),
-    ...exemptionNotes(result.job.model, maxReasons[detail]).flatMap((text) => omissionLines(text, options)),
   ];
 }
 
@@ -136,20 +130,20 @@ function searchTexts({ verdict }: JobResult, isFull: boolean): readonly string[]
  * command that checks the model, without an option that selects configurations.
  */
 export function otherConfigurationLines(
-  others: Job["otherConfigurations"],
+  check: Job | Family,
   command: string,
-  options: PassOptions,
+  { paint, width, detail }: PassOptions,
 ): readonly string[] {
+  const others = check.otherConfigurations;
   if (others.length === 0) return [];
   const names = others.map(({ name }) => name).join(", ");
   const quick = others.filter(({ isDeep }) => !isDeep).length;
   const which = quick > 0 && quick < others.length ? "all but `deep`" : others.length === 1 ? "it" : "them";
-  const subject =
-    options.detail === "full" || names.length <= options.width / 3
-      ? `${others.length === 1 ? "configuration" : "configurations"} ${names}`
-      : plural(others.length, "other configuration");
+  const label =
+    detail === "full" || names.length <= width / 3 ? undefined : plural(others.length, "other configuration");
+  const [note] = omissionNotes(unselectedConfigurations(check).map((item) => ({ ...item, label })));
   return [
-    ...omissionLines(notCheckedText(subject, `not selected. To check ${which}:`), options),
+    ...noteLines(`${note}. To check ${which}:`, paint.warning, width),
     // The command is never wrapped, so that it can be pasted.
     `    ${command} ${quick > 0 ? "--all" : "--config deep"}`,
   ];

@@ -4,7 +4,6 @@
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { notCheckedText } from "../../../base/support/index.ts";
 import { countsRepresentatives, type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
 import { checksProperty, hasShortestTraces, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
@@ -15,13 +14,16 @@ import {
   checksOfResult,
   checksOfVerdict,
   coverageContent,
+  exclusionReasons,
   expectationOf,
   type FamilySummary,
   type Footnote,
   footnotesOf,
   type NoteOptions,
+  omissionNotes,
+  outcomeCell,
   qualifiedName,
-  selectionReason,
+  unselectedConfigurations,
   verdictParts,
   verdictTone,
 } from "../../report/index.ts";
@@ -48,7 +50,9 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   const { job, machine, verdict, profile } = result;
   const checks = checksOfResult(result, options);
   const { text, size } = verdictParts(job.name, job.model, verdict, checks);
-  const notes: ResultData["notes"][number][] = footnotesOf(result, options).map(noteData);
+  const notes: ResultData["notes"][number][] = footnotesOf(result, options, "full").map(noteData);
+  if (verdict.findings.length === 0)
+    notes.push(...omissionNotes(unselectedConfigurations(job)).map((text) => ({ text, tone: "open" as const })));
   const expectation = expectationOf(result);
   if (expectation) {
     const text =
@@ -158,7 +162,7 @@ function checksDataOf(result: JobResult, options: Options): readonly CheckData[]
   return asked.toSpliced(-1, 0, {
     name: "no deadlock",
     tone: "open",
-    answer: notCheckedText(undefined, selectionReason(job)),
+    answer: outcomeCell({ verdict: "not requested", reason: exclusionReasons[job.model.excluded!.by] }),
   });
 }
 

@@ -1,7 +1,7 @@
 /** Tests the input layer on specific inputs: encodings, layouts, unrelated output, damage, numbers and limits. */
 import { describe, expect, it } from "vitest";
 import { lineText, positionAt } from "../../../../src/base/source/index.ts";
-import { skippedLinesText } from "../../../../src/output/report/traces/logs/skipped-lines.ts";
+import { skippedLines } from "../../../../src/output/report/traces/logs/skipped-lines.ts";
 import { exactInteger, lineSpan, parseJson, parseTimestamp, showJson } from "../../../../src/traces/input/index.ts";
 import { encodings, read } from "../../../unit/traces/input/read.ts";
 
@@ -87,16 +87,14 @@ describe("the ledger", () => {
   it("counts each reason", () => {
     const { summary } = read(`> start\n\n${first}\n{\n "a": 1\n}\n[INFO] up\n${second}\n  \n`);
     expect(summary).toMatchObject({ lines: 9, used: 2, skipped: 7, damaged: 0 });
-    expect(skippedLinesText(summary)).toBe(
-      "not checked: 7 of 9 lines: 2 plain text (first at line 1), 2 blank (first at line 2), 3 unrelated JSON (line 4)",
+    expect(skippedLines(summary)?.join(": ")).toBe(
+      "7 of 9 lines: 2 plain text (first at line 1), 2 blank (first at line 2), 3 unrelated JSON (line 4)",
     );
-    expect(skippedLinesText(read(plain).summary)).toBeUndefined();
+    expect(skippedLines(read(plain).summary)).toBeUndefined();
   });
 
   it("reports a skipped record that shares its line with used ones", () => {
-    expect(skippedLinesText(read(`[${first},{"a":1}]`).summary)).toBe(
-      "not checked: 1 record: 1 unrelated JSON (line 1)",
-    );
+    expect(skippedLines(read(`[${first},{"a":1}]`).summary)?.join(": ")).toBe("1 record: 1 unrelated JSON (line 1)");
   });
 });
 

@@ -83,8 +83,8 @@ describe("a pass", () => {
   });
 
   it("says why properties were left out", async () => {
-    const model = pings("set", "invariant I: a.n < 2\ncheck default { } checks I expect holds");
-    const subject = "not checked: deadlock, and properties other than I";
+    const model = pings("set", "invariant I: a.n < 2\ninvariant J: a.n < 3\ncheck default { } checks I expect holds");
+    const subject = "not checked: deadlock, J";
     expect(await check(model)).toContain(`${subject}: not in the configuration's`);
     expect(await check(model, "--only", "I")).toContain(`${subject}: excluded by`);
   });

@@ -71,6 +71,7 @@ describe("a check's reports", () => {
       "Lamp: no deadlock: passed",
       "Lamp: no model error: passed",
       "Lamp: run once: passed",
+      "Lamp: configurations many, wrong: skipped",
     ]);
     expect(results).toEqual([]);
     expect(told?.invocations[0]?.executionSuccessful).toBe(true);
@@ -228,7 +229,9 @@ describe("reports with arbitrary text", () => {
     const xml = readXml(junitText([check, { ...check, verdict: "not requested" }, { ...check, verdict: "holds" }]));
     const kept = `a & b < c > "d" 'e' ]]> \ufffd\ufffd[31m\ufffd \ufffd tab\tnew\nline\r\n €😀`;
     const item = xml.children[0]?.children[0];
-    expect(item?.attributes.name).toBe(kept);
+    expect(xml.children[0]?.children.map(({ attributes }) => attributes.name)).toEqual(
+      [1, 2, 3].map((at) => `${kept} (${at})`),
+    );
     expect(item?.attributes.line).toBe("3");
     expect(item?.children[0]?.text).toContain(kept);
     expect(xml.attributes).toMatchObject({ tests: "3", failures: "1", errors: "0", skipped: "1" });

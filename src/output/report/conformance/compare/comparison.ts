@@ -5,12 +5,12 @@
 
 import { localShell, type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { Stop } from "../../../../base/row-search/index.ts";
-import { notCheckedText } from "../../../../base/support/index.ts";
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../../../../conformance/protocol/runtime/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
 import type { Checked } from "../../checks/checked.ts";
+import { omissions } from "../../checks/checked.ts";
 import { conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
 import { printable } from "../../text/escape.ts";
 import { noteLines } from "../../text/lists.ts";
@@ -18,7 +18,7 @@ import { duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { guessNotes } from "../../verdict/guessed-sizes.ts";
-import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
+import { quorumFields } from "../../verdict/inferred-quorums.ts";
 import { compactBoundsText } from "../../verdict/verdict-line.ts";
 import { assumptionFields } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
@@ -26,8 +26,8 @@ import { formatDivergence } from "../code/divergence.ts";
 import { matchingFields, matchingNotes } from "../code/matching-notes.ts";
 import { outputNotes } from "../code/output-checks.ts";
 import { firstUndecidedReason } from "../code/stopped-checks.ts";
-import { type ComparisonReportInput, comparisonChecks, stateLimitHint } from "./comparison-checks.ts";
-import { type DesignResult, designChecks, designNotes } from "./design.ts";
+import { type ComparisonReportInput, comparisonChecks, stateLimitHint, suiteOf } from "./comparison-checks.ts";
+import { type DesignResult, designChecks, designNotes, designOmissions } from "./design.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
 import { claimNotes, cutNotes, extentOf, growthNotes, raiseFieldOf } from "./search-extent.ts";
 import {
@@ -60,12 +60,36 @@ export function comparisonResult(
   const checks = [
     ...(facts.system ? systemChecks(facts, facts.system) : comparisonChecks(facts)),
     ...designChecks(facts),
+    ...(facts.explanation ? [] : comparisonOmissions(facts)),
   ];
   const { verdict } = conclusionOf(checks);
   const kind = verdict === "undecided" ? "inconclusive" : verdict;
   const unexplored = facts.statistics.isComplete ? undefined : stateLimitHint(facts.asked.syntax);
   const limit = kind === "violated" || kind === "error" ? undefined : (firstUndecidedReason(checks) ?? unexplored);
   return { ...facts, checks, kind, ...(limit === undefined ? {} : { limit }) };
+}
+
+function comparisonOmissions({
+  code,
+  search,
+  file,
+  model,
+  design,
+  statistics,
+}: Parameters<typeof comparisonResult>[0]): readonly Checked[] {
+  const suite = { suite: suiteOf(code, search), file };
+  const { isNarrowed, unsent } = statistics;
+  const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
+  return [
+    ...omissions(suite, [
+      isNarrowed && ["some states", "excluded by the definition's `within`"],
+      unsent > 0 && [
+        `${plural(unsent, "crash", "crashes")} between a write and a send`,
+        isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`",
+      ],
+    ]),
+    ...(search?.isOneOfSeveral ? [] : designOmissions({ model, design }, suite)),
+  ];
 }
 
 /**
@@ -77,7 +101,7 @@ export function comparisonContent(result: ComparisonResult) {
   const verdict = verdictOf(result, bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`);
   return {
     verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict,
-    notes: [...notesOf(result), ...designNotes(result), ...quorumNotes(model)],
+    notes: [...notesOf(result), ...designNotes(result)],
   };
 }
 
@@ -159,14 +183,11 @@ const memoryAdvice = ({ isHeapFull }: Stop, syntax: OptionSyntax): string =>
 
 /** With several searches, what the code never does is judged across all of them, and reported with the total. */
 function notesOf(result: ComparisonResult): readonly string[] {
-  const { kind, statistics, seconds, model, search, asked, checks, system } = result;
+  const { kind, statistics, seconds, search, asked, checks, system } = result;
   if (system) return [systemSizeText([system], seconds), ...(system.failure ? [] : systemNotes(result, system))];
-  const { unsent, never, stop } = statistics;
+  const { never, stop } = statistics;
   const compared = sizeText(statistics, seconds);
   if (kind === "violated" || kind === "error") return [compared];
-  const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
-  const why = isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`";
-  const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send`;
   const extent = extentOf([statistics]);
   return [
     compared,
@@ -175,8 +196,6 @@ function notesOf(result: ComparisonResult): readonly string[] {
     ...cutNotes(extent),
     ...guessNotes(statistics.guess && [statistics.guess]),
     ...matchingNotes(statistics),
-    ...(statistics.isNarrowed ? [notCheckedText("some states", "excluded by the definition's `within`")] : []),
-    ...(unsent === 0 ? [] : [notCheckedText(crashes, why)]),
     ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
     ...(search?.isOneOfSeveral ? [] : claimNotes(extent, statistics.isComplete)),
     ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.syntax)] : []),

@@ -1,10 +1,12 @@
 /** Reports the check of the model's own invariants and assertions, which follows a comparison that passes. */
+
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { Stop } from "../../../../base/row-search/index.ts";
 import type { Explanation } from "../../../../checker/counterexample/index.ts";
 import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
-import { type Checked, type CheckOutcome, fileOf, lineOf } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, fileOf, lineOf, type Suite } from "../../checks/checked.ts";
+import { exclusionReasons, modelOmissions } from "../../verdict/model-omissions.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
 import { compactBoundsText } from "../../verdict/verdict-line.ts";
 import { assertionsName, declaredProperties } from "../code/model-properties.ts";
@@ -18,9 +20,8 @@ export interface DesignResult {
   readonly hasAssertions: boolean;
   /** Those that need whole behaviours. One that is also in `properties` has a part that does not. */
   readonly temporal: readonly string[];
-  /** Those that the configuration expects to be violated, and those that its `checks` clause omits. */
+  /** Those that the configuration expects to be violated. */
   readonly expected: readonly string[];
-  readonly excluded: readonly string[];
   /** What the definition excludes. */
   readonly unchecked: readonly string[];
   /** Whether the definition accepts an unfinished search, which then needs no warning. */
@@ -51,19 +52,23 @@ export function designChecks({ code, search, file, model, design }: Facts): read
   if (!design) return [];
   const item = (names: readonly string[], outcome: CheckOutcome): readonly Checked[] =>
     names.length === 0 ? [] : [{ suite: suiteOf(code, search), name: names.join(", "), file, ...outcome }];
-  const { temporal, expected, excluded, unchecked, violation, limit } = design;
+  const { temporal, expected, unchecked, violation, limit } = design;
   return [
     ...(violation && limit !== "interrupted"
       ? item(["the rest of the design"], { verdict: "not checked", reason: `its search ended with ${violation}` })
       : limit
         ? item(evaluatedNames(model, design), unfinishedOutcome(limit))
         : evaluatedNames(model, design, true).flatMap((name) => item([name], { verdict: "holds" }))),
-    ...item(expected, { verdict: "not requested", reason: "the configuration expects a violation" }),
-    ...item(excluded, { verdict: "not requested", reason: "not in the configuration's `checks`" }),
+    ...item(expected, { verdict: "not requested", reason: exclusionReasons.expect }),
+    ...item(model.excluded?.names ?? [], { verdict: "not requested", reason: exclusionReasons.checks }),
     ...item(unchecked, { verdict: "not requested", reason: "listed as `unchecked`" }),
     ...item(temporal, { verdict: "not checked", reason: "temporal, so check the model itself" }),
   ];
 }
+
+/** The model's own omissions, apart from the excluded properties if `designChecks` lists those. */
+export const designOmissions = ({ model, design }: Pick<Facts, "model" | "design">, suite: Suite): readonly Checked[] =>
+  modelOmissions(design ? { ...model, excluded: undefined } : model, suite);
 
 const unfinishedOutcome = (limit: "size" | Stop["limit"]): CheckOutcome =>
   limit === "interrupted"

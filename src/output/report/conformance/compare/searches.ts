@@ -1,11 +1,11 @@
 /** Combines the results of a protocol's named lock-step searches into one verdict, as text and JSON. */
 
 import type { Stop } from "../../../../base/row-search/index.ts";
-import { notCheckedText } from "../../../../base/support/index.ts";
+import { distinct, notCheckedText } from "../../../../base/support/index.ts";
 import { distinctWarnings, type ProtocolWarning, sumOfMergedStates } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
-import { type Conclusion, conclusionOf } from "../../checks/conclusion.ts";
+import { type Conclusion, conclusionOf, omissionNotes } from "../../checks/conclusion.ts";
 import { noteLines } from "../../text/lists.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
@@ -25,6 +25,7 @@ import {
   verdictLines,
 } from "./comparison.ts";
 import { suiteOf } from "./comparison-checks.ts";
+import { designOmissions } from "./design.ts";
 import { combinedLegacyStatistics, legacyFields } from "./legacy-comparison.ts";
 import { claimNotes, extentOf, type SearchExtent } from "./search-extent.ts";
 import { noDifference, systemSizeText } from "./system-verdict.ts";
@@ -79,6 +80,7 @@ export function searchesResult(
   const ownChecks = [
     ...skipped.map((search) => checkOfSearch(search.name, skippedOutcome(search, decisive), decisive)),
     ...inapplicable.map(({ name, reason }) => checkOfSearch(name, { verdict: "not requested", reason }, decisive)),
+    ...(decisive.explanation ? [] : sharedOmissions(results, decisive)),
   ];
   const checks = [...results.flatMap((result) => result.checks), ...ownChecks];
   const { verdict } = conclusionOf(checks);
@@ -93,6 +95,13 @@ export function searchesResult(
   const sums = totalsOf(results);
   const totals = { ...sums, warnings: [...sums.warnings, ...inapplicable.map(inapplicableWarning)] };
   return { results, skipped, inapplicable, decisive, ownChecks, checks, kind, limit, totals, extent, seconds };
+}
+
+/** What the model leaves out of several searches. The total lists each item once. */
+function sharedOmissions(results: readonly ComparisonResult[], { code, file }: ComparisonResult): readonly Checked[] {
+  const suite = { suite: suiteOf(code, undefined), file };
+  const all = results.flatMap((result) => (result.search?.isOneOfSeveral ? designOmissions(result, suite) : []));
+  return distinct(all, ({ name }) => name);
 }
 
 /** Whether more than one search was asked for. Otherwise the only result says everything. */
@@ -200,6 +209,7 @@ export function searchesLines(
     ...(isRepeated && !isVerbose
       ? skippedNotes(total).flatMap((note) => noteLines(note, paint.faint, width))
       : verdictLines(content, checks, paint, width)),
+    ...omissionNotes(total.ownChecks).flatMap((note) => noteLines(note, paint.faint, width)),
     ...codeWarningLines(content.warnings, paint, width),
   ];
 }

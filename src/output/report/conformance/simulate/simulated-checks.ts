@@ -11,9 +11,10 @@ import {
   type SimulatedFailure,
 } from "../../../../conformance/simulation/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
-import { type Checked, type CheckOutcome, notChecked } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, notChecked, omissions } from "../../checks/checked.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
+import { modelOmissions } from "../../verdict/model-omissions.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { assertionsName, declaredProperties, hasAssertions } from "../code/model-properties.ts";
 import { outputCheckName } from "../code/output-checks.ts";
@@ -42,13 +43,9 @@ const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requeste
 
 export function simulatedChecks(facts: SimulationReportInput): readonly Checked[] {
   const { code, file, result, missing, isModelDriven } = facts;
-  const { failure, scope } = result;
-  const item = (name: string, outcome: CheckOutcome): Checked => ({
-    suite: `simulate ${code}`,
-    name,
-    file,
-    ...outcome,
-  });
+  const { failure, scope, cutBy = [] } = result;
+  const suite = { suite: `simulate ${code}`, file };
+  const item = (name: string, outcome: CheckOutcome): Checked => ({ ...suite, name, ...outcome });
   const violation = (claim: Claim) => (failure && claimOf(failure) === claim ? violationOf(failure) : undefined);
   const unfinished = unfinishedOutcome(facts);
   const unanswered = unansweredOutcome(result);
@@ -91,9 +88,11 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   return [
     ...checks,
     ...assumptionChecks({ ...scope, merged: result.merged }, item),
-    ...(design.length > 0
-      ? [item(design.join(", "), { verdict: "not checked", reason: "check the model itself" })]
-      : []),
+    ...omissions(suite, [
+      design.length > 0 && [design.join(", "), "check the model itself"],
+      cutBy.length > 0 && [`steps beyond ${cutBy.join(", ")}`, "the model's bounds cut them"],
+    ]),
+    ...modelOmissions(facts.model, suite),
   ];
 }
 

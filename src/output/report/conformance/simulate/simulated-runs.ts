@@ -2,13 +2,12 @@
 
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { Diagnostic } from "../../../../base/source/index.ts";
-import { notCheckedText } from "../../../../base/support/index.ts";
 import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { guessNotes } from "../../verdict/guessed-sizes.ts";
-import { quorumFields, quorumNotes } from "../../verdict/inferred-quorums.ts";
+import { quorumFields } from "../../verdict/inferred-quorums.ts";
 import { jsonDocument } from "../../verdict/json.ts";
 import { assumptionFields } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
@@ -79,10 +78,6 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
       : []),
     ...(failure ? [] : [...guessNotes(result.guesses), ...matchingNotes(result)]),
     ...outputNotes(checks),
-    ...quorumNotes(model),
-    ...(!failure && result.cutBy?.length
-      ? [notCheckedText(`steps beyond ${result.cutBy.join(", ")}`, "the model's bounds cut them")]
-      : []),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };

@@ -2,14 +2,17 @@
 import type { Checked } from "../../checks/checked.ts";
 import { createPaint } from "../../text/paint.ts";
 import { historyText, objectTitle } from "./history.ts";
-import { type HistoryReport, historyOutcome } from "./history-outcome.ts";
+import { type HistoryReport, historyOmissions, historyOutcome } from "./history-outcome.ts";
 
 export function historyChecks(report: HistoryReport): readonly Checked[] {
   const { path, object, result, seconds, isolation } = report;
   const subject = { suite: path, name: isolation ?? `linearizable as a ${objectTitle(object)}`, file: path, seconds };
   const outcome = historyOutcome(report);
-  if (outcome.verdict === "holds") return [{ ...subject, ...outcome }];
+  if (outcome.verdict === "holds") return [{ ...subject, ...outcome }, ...historyOmissions(report)];
   const operation = result.partitions.find(({ violation }) => violation)?.violation?.operation;
   const place = operation && { file: path, line: operation.lastLine ?? operation.firstLine };
-  return [{ ...subject, ...outcome, place, details: () => historyText(report, createPaint(false), 100) }];
+  return [
+    { ...subject, ...outcome, place, details: () => historyText(report, createPaint(false), 100) },
+    ...historyOmissions(report),
+  ];
 }

@@ -5,7 +5,7 @@
 
 import type { Diagnostic } from "../../../../base/source/index.ts";
 import { jsonOf, type Operation, type PartitionResult } from "../../../../traces/histories/index.ts";
-import { type Conclusion, checkItems } from "../../checks/conclusion.ts";
+import { type Conclusion, checkFields } from "../../checks/conclusion.ts";
 import { jsonText } from "../../text/escape.ts";
 import { jsonDiagnostic, runWarningFields } from "../../verdict/json.ts";
 import { skippedLinesJson } from "../logs/skipped-lines.ts";
@@ -25,7 +25,7 @@ export function historyJson(
     results,
     diagnostics: diagnostics.map(jsonDiagnostic),
     ...runWarningFields(conclusion),
-    checks: checkItems(conclusion.checks),
+    ...checkFields(conclusion.checks),
   };
   return `${jsonText(document, 2)}\n`;
 }

@@ -1,4 +1,5 @@
 /** The result of `history`, and the one verdict that follows from it. The exit code and every output use that verdict. */
+
 import type { Diagnostic } from "../../../../base/source/index.ts";
 import {
   type HistoryResult,
@@ -8,6 +9,8 @@ import {
 } from "../../../../traces/histories/index.ts";
 import type { InputSummary } from "../../../../traces/input/index.ts";
 import type { CheckOutcome } from "../../checks/checked.ts";
+import { type Checked, omissions } from "../../checks/checked.ts";
+import { skippedLines } from "../logs/skipped-lines.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
 
 /** The result of checking a history, with everything that the reports need. */
@@ -65,3 +68,6 @@ export function historyVerdict(report: HistoryReport): HistoryResult["verdict"] 
 /** The name of a verdict in JSON. A history that satisfies a weaker level need not be linearizable. */
 export const verdictName = (verdict: HistoryResult["verdict"], { isolation }: HistoryReport) =>
   verdict === "linearizable" && isWeakIsolation(isolation) ? "holds" : verdict;
+
+export const historyOmissions = ({ path, input }: HistoryReport): readonly Checked[] =>
+  omissions({ suite: path, file: path }, [input && skippedLines(input)]);

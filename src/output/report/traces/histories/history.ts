@@ -17,12 +17,12 @@ import {
   type PartitionResult,
   staleReadText,
 } from "../../../../traces/histories/index.ts";
+import { omissionNotes } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { type Line, labelled, table } from "../../text/table.ts";
 import { displayWidth, wrap } from "../../text/width.ts";
-import { skippedLinesText } from "../logs/skipped-lines.ts";
-import { type HistoryReport, historyOutcome, historyVerdict } from "./history-outcome.ts";
+import { type HistoryReport, historyOmissions, historyOutcome, historyVerdict } from "./history-outcome.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
 
 const maxRowsShown = 12;
@@ -43,14 +43,13 @@ export const objectTitle = (object: string): string => titles.get(object) ?? obj
  * The wording of the result without layout, shared by the terminal and the web UI. `remarks` are about the input file.
  */
 export function historyContent(report: HistoryReport, isVerbose = false) {
-  const { path, cutAt, result, limit, input, isolation, method, notes = [] } = report;
+  const { path, cutAt, result, limit, isolation, method, notes = [] } = report;
   const level = isolation && isolationTitles[isolation];
   const claim = `linearizable as a ${objectTitle(report.object)}`;
   const outcome = historyOutcome(report);
-  const skipped = input && skippedLinesText(input);
   const common = {
     size: statisticsText(report, isVerbose),
-    remarks: [...(skipped ? [skipped] : []), ...notes],
+    remarks: [...omissionNotes(historyOmissions(report)), ...notes],
     hint: hintOf(report),
   };
   if (outcome.verdict === "holds")

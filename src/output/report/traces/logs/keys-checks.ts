@@ -6,6 +6,7 @@
 import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { omissions } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { applyStrictness, type Warning } from "../../checks/warnings.ts";
 import { plural } from "../../text/numbers.ts";
@@ -13,7 +14,9 @@ import { createPaint } from "../../text/paint.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
 import { keysWarnings } from "./keys-warnings.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
+import { fittedOmissions } from "./sizes.ts";
 import { assertionsName, stoppedOutcome } from "./trace-checks.ts";
+import { mappingOmissions } from "./trace-lines.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
 import { collectedLogWarnings } from "./warnings.ts";
 
@@ -68,6 +71,34 @@ export function claimsOfKeys(report: KeysReport): readonly Checked[] {
     ...(requiresFinish(report.mapping) ? checksOf("keys finish", isOverdue) : []),
     ...unevaluatedChecks(fitted, subjectOf(report, "")),
     ...gaps,
+    ...keysOmissions(report),
+  ];
+}
+
+/** Whether some key conforms, and none fails. */
+export const hasOnlyConforming = ({ conformance: { results } }: KeysReport): boolean =>
+  results.failures.length === 0 && results.conforming > 0;
+
+function keysOmissions(report: KeysReport): readonly Checked[] {
+  const {
+    fitted,
+    log,
+    results: { missingVersions },
+  } = report.conformance;
+  const [suite, isPass] = [subjectOf(report, ""), hasOnlyConforming(report)];
+  const skipped = [...log.skipped.values()].reduce((sum, { lines }) => sum + lines, 0);
+  return [
+    ...(isPass ? fittedOmissions(fitted, suite) : []),
+    ...omissions(suite, [
+      ...(log.events > 0 ? mappingOmissions(report.mapping) : []),
+      log.unusedFaults > 0 && [
+        plural(log.unusedFaults, "crash or restart", "crashes or restarts"),
+        "no key was active",
+      ],
+      missingVersions > 0 && [`${plural(missingVersions, "missing version")} of conforming keys`, "not in the log"],
+      isPass && log.hasKeys && ["properties across keys", "each key was checked by itself"],
+      skipped > 0 && [plural(skipped, "line"), "`read` returned no event"],
+    ]),
   ];
 }
 

@@ -1,13 +1,12 @@
 /** Formats the result of checking logs key by key as text that fits on a screen, however many keys fail. */
 
-import { notCheckedText, shorten } from "../../../../base/support/index.ts";
-import { omissionNotes, verdictMark } from "../../checks/conclusion.ts";
+import { shorten } from "../../../../base/support/index.ts";
+import { verdictMark } from "../../checks/conclusion.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { crop, wrap } from "../../text/width.ts";
-import { quorumNotes } from "../../verdict/inferred-quorums.ts";
-import { coverageChecks, keysChecks, keysVerdict } from "./keys-checks.ts";
+import { coverageChecks, hasOnlyConforming, keysChecks, keysVerdict } from "./keys-checks.ts";
 import {
   exampleLines,
   furthestTitle,
@@ -20,8 +19,8 @@ import {
 } from "./keys-examples.ts";
 import { keysWarnings } from "./keys-warnings.ts";
 import { fittingNotes, omittedArgumentNotes, openValueNotes } from "./sizes.ts";
-import { mappingNotes, neverTaken } from "./trace-lines.ts";
-import { unevaluatedNotes } from "./unevaluated.ts";
+import { neverTaken, silentNotes } from "./trace-lines.ts";
+import { logOmissionNotes } from "./unevaluated.ts";
 import { reservationText, warningLines } from "./warnings.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
@@ -81,15 +80,19 @@ function furthestFailureLines(report: KeysReport, paint: Paint, width: number): 
 /** The wording of the result without layout, shared by the terminal and the web UI. */
 export function keysContent(report: KeysReport) {
   const { log } = report.conformance;
-  const gaps = coverageChecks(report);
-  const undecided = gaps
+  const undecided = coverageChecks(report)
     .filter(({ verdict }) => verdict === "undecided")
     .map(({ name, reason }) => `undecided: ${name}: ${reason}`);
   const more = undecided.splice(maxUndecidedShown).length;
   return {
     verdict: verdictText(report),
     figures: [plural(log.events, "event"), plural(log.lines, "line")],
-    notes: [...omissionNotes(gaps), ...inputNotes(report), ...modelNotes(report), ...skippedNotes(report)],
+    notes: [
+      ...inputNotes(report),
+      ...modelNotes(report),
+      ...logOmissionNotes(keysChecks(report), hasOnlyConforming(report)),
+      ...skippedNotes(report),
+    ],
     warnings: keysWarnings(report).flatMap(warningLines),
     undecided:
       more === 0 ? undecided : [...undecided, `undecided for ${plural(more, "more reason")}, listed by --json`],
@@ -126,35 +129,30 @@ export const skippedMessages = ({ conformance }: KeysReport) =>
 /** A long message loses its middle, since a text line begins with the logger's prefix. */
 const shortened = (message: string): string => shorten(message, 66, 40);
 
+/** Continues the note on the skipped lines, which is the last omission. */
 function skippedNotes(report: KeysReport): readonly string[] {
   const skipped = skippedMessages(report);
-  if (skipped.length === 0) return [];
-  const total = skipped.reduce((sum, { lines }) => sum + lines, 0);
-  const extent = skipped.length > maxMessagesShown ? ` with ${count(skipped.length)} messages (--json lists all)` : "";
+  const digits = count(skipped.reduce((sum, { lines }) => sum + lines, 0)).length;
+  const more = skipped.length - maxMessagesShown;
   return [
-    notCheckedText(plural(total, "line") + extent, "`read` returned no event for:"),
     ...skipped
       .slice(0, maxMessagesShown)
-      .map(({ lines, message }) => `  ${count(lines).padStart(count(total).length)}  ${shortened(message)}`),
+      .map(({ lines, message }) => `  ${count(lines).padStart(digits)}  ${shortened(message)}`),
+    ...(more > 0 ? [`  and ${plural(more, "more message")} (--json lists all)`] : []),
   ];
 }
 
 function inputNotes(report: KeysReport): readonly string[] {
-  const { repeated, missingVersions, neededLines, sortedByTime, interleaved, sharedVersions } =
-    report.conformance.results;
-  const { timeUnits, emptyFiles, unusedFaults } = report.conformance.log;
+  const { repeated, neededLines, sortedByTime, interleaved, sharedVersions } = report.conformance.results;
+  const { timeUnits, emptyFiles } = report.conformance.log;
   const { lost = 0 } = report.mapping;
   const notes: string[] = [];
   if (sharedVersions.length > 0)
     notes.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
   if (emptyFiles.length > 0) notes.push(`empty: ${emptyFiles.join(", ")}`);
-  if (unusedFaults > 0)
-    notes.push(notCheckedText(plural(unusedFaults, "crash or restart", "crashes or restarts"), "no key was active"));
   if (timeUnits.length > 0)
     notes.push(`read times as ${timeUnits.join(" and ")} since 1970; \`lag\` is in milliseconds`);
   if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
-  if (missingVersions > 0)
-    notes.push(notCheckedText(`${plural(missingVersions, "missing version")} of conforming keys`, "not in the log"));
   if (lost > 0 && neededLines > lost)
     notes.push(`\`lost: ${lost}\` excuses no key, because ${count(neededLines)} lines would have to be lost`);
   if (sortedByTime.length > 0)
@@ -171,7 +169,7 @@ function inputNotes(report: KeysReport): readonly string[] {
 function modelNotes(report: KeysReport): readonly string[] {
   const { log, results, fitted } = report.conformance;
   if (log.events === 0) return [];
-  const notes = [...fittingNotes(fitted), ...mappingNotes(report.mapping)];
+  const notes = [...fittingNotes(fitted), ...silentNotes(report.mapping)];
   const { deadline } = report.mapping;
   const allowed =
     deadline === undefined
@@ -179,14 +177,10 @@ function modelNotes(report: KeysReport): readonly string[] {
       : "the `deadline` has not passed";
   if (results.unfinished.length > 0)
     notes.push(`not yet in a terminal state${inKeys(report, results.unfinished)}; ${allowed}`);
-  if (results.failures.length > 0 || results.conforming === 0)
-    return [...notes, ...omittedArgumentNotes(report.conformance.omittedArguments)];
+  if (!hasOnlyConforming(report)) return [...notes, ...omittedArgumentNotes(report.conformance.omittedArguments)];
   const never = neverTaken({ fitted, path: results });
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   const { length } = fitted.whole.properties;
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
-  notes.push(...openValueNotes(fitted, report.conformance));
-  notes.push(...unevaluatedNotes(fitted), ...quorumNotes(fitted.whole));
-  if (log.hasKeys) notes.push(notCheckedText("properties across keys", "each key was checked by itself"));
-  return notes;
+  return [...notes, ...openValueNotes(report.conformance)];
 }

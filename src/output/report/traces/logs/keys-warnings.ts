@@ -1,6 +1,5 @@
 /** Lists the warnings about logs that were checked key by key. Each is a failure with `--strict`. */
 
-import { notCheckedText } from "../../../../base/support/index.ts";
 import type { KeyEvent } from "../../../../traces/logs/keys/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
@@ -100,7 +99,7 @@ function excuseAssumption(report: KeysReport): LogWarning | undefined {
   if (excusedWithFaults.length === 0) return undefined;
   return {
     name: "no unlogged fault in a key that is not checked",
-    text: notCheckedText(someKeys(report, excusedWithFaults), "explained only together with unlogged faults"),
+    text: `excused only together with unlogged faults: ${someKeys(report, excusedWithFaults)}`,
   };
 }
 

@@ -1,9 +1,10 @@
 /** Reports the sizes with which a log of either format was checked, and the arguments that it leaves open. */
 
-import { notCheckedText } from "../../../../base/support/index.ts";
 import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
 import type { Conformance, ReplayFindings } from "../../../../traces/logs/index.ts";
+import { type Checked, omissions, type Suite } from "../../checks/checked.ts";
 import { guessNote } from "../../verdict/guessed-sizes.ts";
+import { modelOmissions } from "../../verdict/model-omissions.ts";
 
 type FittedModel = Conformance["fitted"];
 
@@ -42,19 +43,22 @@ function setSearchLimits({ given, bounds: { source } }: FittedModel): readonly s
 export const omittedArgumentNotes = (omitted: readonly string[], events = "event"): readonly string[] =>
   omitted.length > 0 ? [`arguments that no ${events} supplied: ${omitted.join(", ")}`] : [];
 
-/** Notes on what a pass leaves open. */
-export function openValueNotes(
-  fitted: FittedModel,
-  { omittedArguments, isGuessUntested }: ReplayFindings,
-): readonly string[] {
-  const notes: string[] = [];
-  const limits = setSearchLimits(fitted);
-  if (limits.length > 0)
-    notes.push(notCheckedText(`${limits.join(", ")} as a \`bound\`, constraint or capacity`, "search limits are off"));
-  notes.push(...omittedArgumentNotes(omittedArguments));
-  if (isGuessUntested) notes.push("the log is too long to test whether it also conforms with smaller sizes");
-  return notes;
+/** What a pass leaves out because of the model, in a log of either format. */
+export function fittedOmissions(fitted: FittedModel, suite: Suite): readonly Checked[] {
+  const limits = setSearchLimits(fitted).join(", ");
+  return [
+    ...omissions(suite, [
+      limits !== "" && [`${limits} as a \`bound\`, constraint or capacity`, "search limits are off"],
+    ]),
+    ...modelOmissions(fitted.whole, suite),
+  ];
 }
+
+/** Notes on what a pass leaves open. */
+export const openValueNotes = ({ omittedArguments, isGuessUntested }: ReplayFindings): readonly string[] => [
+  ...omittedArgumentNotes(omittedArguments),
+  ...(isGuessUntested ? ["the log is too long to test whether it also conforms with smaller sizes"] : []),
+];
 
 export function sizesJson(fitted: FittedModel, { omittedArguments }: ReplayFindings) {
   const { lifted, widened, bounds } = fitted;

@@ -1,17 +1,14 @@
 /** Reports how many lines of a log or history were skipped, and why. */
 
-import { notCheckedText } from "../../../../base/support/index.ts";
 import type { InputSummary, SkipCount } from "../../../../traces/input/index.ts";
 import { count, plural } from "../../text/numbers.ts";
 
-/**
- * A note such as `not checked: 3 of 10 lines: 2 plain text (first at line 1), 1 blank (line 3)`. Undefined if no line was
- * skipped. A command that checks nothing passes its own `format`.
- */
-export function skippedLinesText(
-  { lines, skipped, reasons }: InputSummary,
-  format: (total: string, reasons: string) => string = notCheckedText,
-): string | undefined {
+/** For example, `3 of 10 lines` and `2 plain text (first at line 1), 1 blank (line 3)`. Undefined if no line was skipped. */
+export function skippedLines({
+  lines,
+  skipped,
+  reasons,
+}: InputSummary): readonly [total: string, reasons: string] | undefined {
   if (reasons.length === 0) return undefined;
   // If several records share a line, as in a compact JSON array, count records: a line count would hide the skipped
   // ones.
@@ -22,7 +19,7 @@ export function skippedLinesText(
   );
   const entries = reasons.reduce((sum, one) => sum + one.entries, 0);
   const total = byEntries ? plural(entries, "record") : `${count(skipped)} of ${plural(lines, "line")}`;
-  return format(total, parts.join(", "));
+  return [total, parts.join(", ")];
 }
 
 /** Builds the `input` field of a JSON result. */

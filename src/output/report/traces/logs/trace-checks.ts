@@ -11,13 +11,22 @@ import {
   type Stop,
   verdictOf,
 } from "../../../../traces/logs/index.ts";
-import { type Checked, type CheckOutcome, type CheckSubject, notChecked } from "../../checks/checked.ts";
+import {
+  type Checked,
+  type CheckOutcome,
+  type CheckSubject,
+  notChecked,
+  type Omission,
+  omissions,
+} from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { applyStrictness, type Warning } from "../../checks/warnings.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
-import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
+import { fittedOmissions } from "./sizes.ts";
+import { skippedLines } from "./skipped-lines.ts";
+import { type ConformanceReport, mappingOmissions, positionName, stopText, violationText } from "./trace-lines.ts";
 import { logWarnings } from "./trace-warnings.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
 import { collectedLogWarnings } from "./warnings.ts";
@@ -33,7 +42,7 @@ export const logChecks = (report: ConformanceReport): readonly Checked[] =>
 
 export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   const { path: file, conformance } = report;
-  const { fitted, path, rejection, stop } = conformance;
+  const { fitted, path, rejection, stop, survey, result } = conformance;
   const subject = (name: string, place?: CheckSubject["place"]) => ({ suite: file, file, name, place });
   const lineOf = (line: number | undefined) => (line === undefined ? undefined : { file, line });
   const checks: Checked[] = [
@@ -55,11 +64,20 @@ export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   if (path.gaps > 0)
     checks.push({
       ...subject(`the events in ${plural(path.gaps, "gap")}`),
-      ...notChecked("the log does not contain them"),
+      ...notChecked("the log does not contain them, so the path uses a guess"),
     });
   if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
     checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
-  return checks;
+  const delays = (["pause", "partition"] as const).map((kind): Omission => {
+    const times = survey.faults.get(kind) ?? 0;
+    const isFollowed = fitted.lean.actions.some((action) => action.kind === kind);
+    return times > 0 && !isFollowed && [plural(times, kind), "treated only as delays"];
+  });
+  return [
+    ...checks,
+    ...(result.verdict === "accepted" ? fittedOmissions(fitted, subject("")) : []),
+    ...omissions(subject(""), [...mappingOmissions(report.mapping), ...delays, skippedLines(survey.input)]),
+  ];
 }
 
 /** The actions of a log are known only if all of it was matched. */
@@ -168,7 +186,7 @@ export function invariantOutcome(
       };
     case "assumption ended":
       return notChecked(
-        `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares`,
+        `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares, so properties that rely on it may not hold from there on`,
       );
     case undefined: {
       const reason = `--work skipped ${count(path.states - states)} of ${plural(path.states, "state")}`;

@@ -2,7 +2,6 @@
  * Helpers shared by the text and JSON reports of a log: names for log entries, and the actions that were never taken.
  */
 
-import { notCheckedText } from "../../../../base/support/index.ts";
 import {
   actionName,
   type Conformance,
@@ -15,6 +14,7 @@ import {
   type Stop,
   untakenActionNames,
 } from "../../../../traces/logs/index.ts";
+import type { Omission } from "../../checks/checked.ts";
 
 export interface ConformanceReport {
   readonly path: string;
@@ -96,12 +96,11 @@ export function unmapped({
     .map(([action, { count, line }]) => ({ action, count, line }));
 }
 
-/** Notes on what the mapping leaves out of the check. */
-export function mappingNotes(mapping: Mapping): readonly string[] {
-  const notes: string[] = [];
-  for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables, ...mapping.properties }))
-    if (isIgnored(meaning)) notes.push(notCheckedText(`\`${name}\``, meaning.ignore));
-  for (const [name, reason] of Object.entries(mapping.silent ?? {}))
-    notes.push(`\`${name}\` may happen silently: ${reason}`);
-  return notes;
-}
+/** What the mapping leaves out of the check. */
+export const mappingOmissions = ({ events, variables, properties }: Mapping): readonly Omission[] =>
+  Object.entries({ ...events, ...variables, ...properties }).map(
+    ([name, meaning]) => isIgnored(meaning) && [`\`${name}\``, meaning.ignore],
+  );
+
+export const silentNotes = ({ silent = {} }: Mapping): readonly string[] =>
+  Object.entries(silent).map(([name, reason]) => `\`${name}\` may happen silently: ${reason}`);

@@ -3,22 +3,19 @@
  * evaluated.
  */
 
-import { notCheckedText } from "../../../../base/support/index.ts";
 import { sequenceNotes } from "../../conformance/code/assumptions.ts";
 import { count, plural } from "../../text/numbers.ts";
-import { quorumNotes } from "../../verdict/inferred-quorums.ts";
 import { requiredName } from "./required-actions.ts";
 import { omittedArgumentNotes, openValueNotes } from "./sizes.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
-import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
-import { unevaluatedNotes } from "./unevaluated.ts";
+import { type ConformanceReport, stopText } from "./trace-lines.ts";
 
 /** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
 const expensiveEvaluationCount = 50_000_000;
 
-/** Notes on what holds along the path, and on what was not checked. */
+/** Notes on what holds along the path. */
 export function pathNotes(report: ConformanceReport): readonly string[] {
-  const { path, fitted, result } = report.conformance;
+  const { path, result } = report.conformance;
   const notes: string[] = [];
   const running = path.invariants.filter(({ ending }) => !ending);
   const whole = running.filter(({ states }) => states === path.states).length;
@@ -26,30 +23,16 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
     notes.push(
       `${plural(whole, "property", "properties")} ${whole === 1 ? "holds" : "hold"} in all ${plural(path.states, "state")} of the path`,
     );
-  const partly = running.filter(({ states }) => states < path.states);
-  if (partly.length > 0 && path.isComplete) {
-    const counts = partly.map(({ property, states }) => `${property.name} in ${count(path.states - states)}`);
-    notes.push(notCheckedText(`${counts.join(", ")} of ${plural(path.states, "state")}`, "excluded by --work"));
-  } else if (path.cost > expensiveEvaluationCount)
+  if (whole === running.length && path.cost > expensiveEvaluationCount)
     notes.push(
       `the invariants took ${count(path.cost)} evaluations; use --work N to check only a sample of the states`,
     );
-  for (const { property, ending } of path.invariants)
-    if (ending?.kind === "assumption ended")
-      notes.push(
-        `${property.name} is an assumption about faults that no longer holds after ${positionName(ending.place)}, so properties that rely on it may not hold from there on`,
-      );
   if (result.verdict === "rejected" && !path.broken && !path.failed) return notes;
   if (result.verdict !== "accepted") return [...notes, ...omittedArgumentNotes(path.omittedArguments, "matched event")];
-  notes.push(...openValueNotes(fitted, path), ...sequenceNotes(report.conformance.sequences));
-  notes.push(...unevaluatedNotes(fitted), ...quorumNotes(fitted.whole));
+  notes.push(...openValueNotes(path), ...sequenceNotes(report.conformance.sequences));
   if (path.failsWithEveryGuess)
     notes.push(
       `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,
-    );
-  else if (path.gaps > 0)
-    notes.push(
-      notCheckedText(`the events in ${plural(path.gaps, "gap")} of the log`, "the path uses a guess for them"),
     );
   return notes;
 }

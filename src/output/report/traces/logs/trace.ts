@@ -4,7 +4,6 @@
  * changes that would help.
  */
 
-import { notCheckedText } from "../../../../base/support/index.ts";
 import { showJson } from "../../../../traces/input/index.ts";
 import {
   allLoggedVariables,
@@ -22,19 +21,19 @@ import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { loggedNameLines, reasonLines } from "./reasons.ts";
 import { fittingNotes } from "./sizes.ts";
-import { skippedLinesText } from "./skipped-lines.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
 import {
   type ConformanceReport,
   itemName,
-  mappingNotes,
   neverTaken,
   positionName,
+  silentNotes,
   unmapped,
   violationText,
 } from "./trace-lines.ts";
 import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
 import { logWarnings } from "./trace-warnings.ts";
+import { logOmissionNotes } from "./unevaluated.ts";
 import { reservationText, warningLines } from "./warnings.ts";
 
 export function conformanceText(report: ConformanceReport, paint: Paint, width: number): string {
@@ -198,8 +197,7 @@ function blockedLines(
 function noteLines(report: ConformanceReport): readonly string[] {
   const { conformance, mapping } = report;
   const { fitted, survey, notLocal, result, stop } = conformance;
-  const skipped = skippedLinesText(survey.input);
-  const notes = [...(skipped ? [skipped] : []), ...survey.notes];
+  const notes = [...survey.notes];
   if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
     notes.push(...loggingSuggestions(conformance));
   notes.push(...fittingNotes(fitted));
@@ -208,18 +206,12 @@ function noteLines(report: ConformanceReport): readonly string[] {
     notes.push(`all event orders were searched, because ${notLocal}`);
   const never = neverTaken(conformance);
   if (result.verdict === "accepted" && !stop && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
-  notes.push(...mappingNotes(mapping));
-  const held = (["pause", "partition"] as const).flatMap((kind) => {
-    const times = survey.faults.get(kind) ?? 0;
-    const isFollowed = fitted.lean.actions.some((action) => action.kind === kind);
-    return times > 0 && !isFollowed ? [plural(times, kind)] : [];
-  });
+  notes.push(...silentNotes(mapping));
   if (survey.losses.length > 0 && !survey.header.logged.msg)
     notes.push(
       `messages are not logged, so ${plural(survey.losses.length, "logged loss", "logged losses")} served only to guess which ones arrived`,
     );
-  if (held.length > 0) notes.push(notCheckedText(held.join(" and "), "treated only as delays"));
-  return notes;
+  return [...notes, ...logOmissionNotes(logChecks(report), result.verdict === "accepted")];
 }
 
 /** For a search that did not finish, suggests what else to log, most useful first. */

@@ -1,8 +1,8 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
-import { notCheckedText } from "../../../../base/support/index.ts";
 import type { Conformance, GuessWarning, ReplayFindings, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
-import { type Checked, type CheckSubject, notChecked } from "../../checks/checked.ts";
+import { type Checked, notChecked, type Suite } from "../../checks/checked.ts";
+import { isOmitted, omissionNotes } from "../../checks/conclusion.ts";
 import type { LogWarning } from "./warnings.ts";
 
 type FittedModel = Conformance["fitted"];
@@ -11,39 +11,26 @@ const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
   ignored: "the mapping ignores it",
   history: "use the command `history` to check the operations of a log",
   refinement: "refinements are checked only on the model",
-  irrefutable: "no finite log can violate it",
+  irrefutable: "no finite log can show a violation",
   unsupported: "of temporal formulas, only `always P` is evaluated on a log, and only if P has no `taken`",
 };
 
-/** The maximum number of properties that a note lists by name. */
-const maxNamed = 8;
-
-export const unevaluatedChecks = (
-  { unevaluated }: FittedModel,
-  subject: Pick<CheckSubject, "suite" | "file">,
-): readonly Checked[] =>
+export const unevaluatedChecks = ({ unevaluated, whole }: FittedModel, suite: Suite): readonly Checked[] =>
   unevaluated.map(({ property: { kind, name, span }, cause }) => ({
-    ...subject,
+    ...suite,
     name: `${kind} ${name}`,
+    label: whole.properties.some((one) => one.name === name) ? `the rest of ${name}` : name,
     place: span,
     ...(cause === "ignored" ? { verdict: "not requested", reason: reasons.ignored } : notChecked(reasons[cause])),
   }));
 
-export function unevaluatedNotes({ unevaluated, whole }: FittedModel): readonly string[] {
-  const note = (wanted: UnevaluatedProperty["cause"], reason: string) => {
-    const names = unevaluated
-      .filter(({ cause }) => cause === wanted)
-      .map(({ property: { name } }) =>
-        whole.properties.some((one) => one.name === name) ? `the rest of ${name}` : name,
-      );
-    const more = names.length > maxNamed ? ` and ${names.splice(maxNamed - 1).length} more` : "";
-    return names.length === 0 ? [] : [notCheckedText(names.join(", ") + more, reason)];
-  };
-  return [
-    ...note("refinement", reasons.refinement),
-    ...note("irrefutable", "no finite log can violate them"),
-    ...note("history", "the command `history` decides them"),
-  ];
+/**
+ * The notes on the omissions of a log. Unevaluated properties matter only under a pass. Even there, an ignored one has the
+ * mapping's own reason, and an unsupported one has a warning.
+ */
+export function logOmissionNotes(checks: readonly Checked[], isPass: boolean): readonly string[] {
+  const unprinted = isPass ? [reasons.ignored, reasons.unsupported] : Object.values(reasons);
+  return omissionNotes(checks.filter((check) => isOmitted(check) && !unprinted.includes(check.reason)));
 }
 
 export const unevaluatedWarnings = (fitted: FittedModel, { guessWarnings }: ReplayFindings): readonly LogWarning[] => [

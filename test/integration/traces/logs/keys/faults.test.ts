@@ -187,10 +187,10 @@ it("does not let an excerpt hide faults", async () => {
     early: "began earlier",
     both: "began earlier",
   });
-  expect(result.report).toContain("not checked: 1 key, both: explained only together with unlogged faults");
+  expect(result.report).toContain("excused only together with unlogged faults: 1 key, both");
   const lossy = linesOf({ a: "acquire#1 acquire#2 release#3 write#5" });
   const { report } = await checkModel(worker("fault restart"), lossy, { lost: 1 }, { strict: true });
-  expect(report).toContain("not checked: 1 key, a: explained only together with unlogged faults");
+  expect(report).toContain("excused only together with unlogged faults: 1 key, a");
 });
 
 it.each([true, false])("applies a restart without a key to the keys around it (with times: %s)", async (hasTimes) => {

@@ -67,9 +67,7 @@ it("counts skipped lines by message, and leaves a log without events undecided",
   const lines = [{ msg: "paid 7f3a-11" }, { msg: "paid 9c-2" }, "10:00:01 listening on 8080"];
   const { verdict, report } = await conform(orderModel, { lines }, { mapping: { read } });
   expect(verdict).toBe("unknown");
-  expect(report).toContain(
-    "not checked: 3 lines: `read` returned no event for:\n    2  paid *\n    1  * listening on *",
-  );
+  expect(report).toContain("not checked: 3 lines: `read` returned no event\n    2  paid *\n    1  * listening on *");
 });
 
 it.each<[string, unknown]>([

@@ -1,0 +1,98 @@
+/** What the check of one configuration leaves out: the model's own omissions, and those of its search. */
+import { type Verdict, verdictKind } from "../../../checker/counterexample/index.ts";
+import {
+  checksProperty,
+  type Family,
+  fairRefinements,
+  fewDuplicates,
+  type Job,
+  type JobResult,
+} from "../../../checker/driver/index.ts";
+import type { Formula, Model } from "../../../language/ir/index.ts";
+import { type Checked, type Omission, omissions } from "../checks/checked.ts";
+import { firstItems } from "../text/lists.ts";
+import { plural } from "../text/numbers.ts";
+import { exclusionReasons, modelOmissions } from "./model-omissions.ts";
+
+export function omissionsOfResult({ job, verdict, simulation, expectation }: JobResult): readonly Checked[] {
+  const suite = { suite: job.name, file: job.path };
+  const isViolated = verdict.findings.length > 0;
+  // If the expected violation was found, there is no need to mention that the other properties were skipped.
+  const excluded = isViolated && job.model.excluded?.by === "expect" ? undefined : job.model.excluded;
+  const proofs = isViolated && expectation?.met !== true ? 0 : (job.proofsNotRun?.length ?? 0);
+  return [
+    ...omissions(suite, [excluded && !checksProperty("deadlock", job) && ["deadlock", exclusionReasons[excluded.by]]]),
+    ...modelOmissions({ ...job.model, excluded }, suite),
+    ...omissions(suite, [
+      livelockOmission(job.model, verdict),
+      job.duplicates === "bounded" &&
+        verdictKind(verdict) === "holds" && [
+          `runs with more than ${fewDuplicates} duplicates beyond the network's capacity`,
+          "the search needs a bound",
+        ],
+      ...(simulation && !isViolated ? temporalOmissions(job.model, verdict) : []),
+      ...auditOmissions(verdict),
+      job.skippedRuns > 0 && [
+        plural(job.skippedRuns, "scenario"),
+        "scenarios run only with the file's default settings",
+      ],
+      // A search of a model that has a `proof` must not be mistaken for that proof.
+      proofs === 1 && ["the model's proof", "it needs the command `prove`"],
+      proofs > 1 && [`the model's ${proofs} proofs`, "they need the command `prove --all`"],
+    ]),
+  ];
+}
+
+/** One item for the model's other configurations, if it has any. */
+export function unselectedConfigurations({ name, path, otherConfigurations }: Job | Family): readonly Checked[] {
+  const names = otherConfigurations.map((one) => one.name);
+  const subject = `${names.length === 1 ? "configuration" : "configurations"} ${names.join(", ")}`;
+  return omissions({ suite: name, file: path }, [names.length > 0 && [subject, "not selected"]]);
+}
+
+const temporalOmissions = ({ behaviours }: Model, { properties }: Verdict): readonly Omission[] =>
+  behaviours.properties
+    .filter(({ name }) => properties.every((one) => one.name !== name || one.verdict === "unknown"))
+    .map(({ name }) => [name, "walks cannot decide temporal properties"]);
+
+const auditSubject = "the engine's work";
+export const auditOff: Omission = [auditSubject, "with `--audit off`, a bug in it goes unnoticed"];
+
+/** Says why a result was not audited, unless it is a violation that the interpreter has replayed. */
+function auditOmissions({ audit, findings, properties }: Verdict): readonly Omission[] {
+  if (findings.length > 0 && properties.every(({ verdict }) => verdict !== "holds")) return [];
+  if (audit?.off) return [auditOff];
+  const isEmpty = audit?.states === 0 || audit?.graphStates === 0;
+  if (isEmpty) return [[auditSubject, "no state of the audit was within the interpreter's limits"]];
+  return (audit?.skippedClaims ?? []).map((name) => [
+    `${auditSubject} on ${name}`,
+    "its audit exceeds the interpreter's limits",
+  ]);
+}
+
+/**
+ * Names the claims of progress that hold in a search with cut steps. A livelock that counts up, as competing proposers do,
+ * exceeds every bound, so a larger one does not reveal it. A claim with `heldUp` has a warning instead.
+ */
+function livelockOmission(model: Model, verdict: Verdict): Omission {
+  if (verdict.statistics.cut === 0 || verdictKind(verdict) !== "holds") return undefined;
+  const claims = [
+    ...model.behaviours.properties.filter(({ kind, formula }) => kind !== "possible" && hasEventuality(formula, true)),
+    ...fairRefinements(model),
+  ];
+  const names = verdict.properties
+    .filter((one) => one.verdict === "holds" && !one.heldUp && claims.some(({ name }) => name === one.name))
+    .map(({ name }) => name);
+  const label = `${firstItems(names, 5).join(" ")} beyond the bounds`;
+  return names.length > 0 && [`${names.join(", ")} beyond the bounds`, "a livelock may exceed any bound", { label }];
+}
+
+/** Whether the formula, or else its negation, requires something to happen eventually. */
+function hasEventuality(formula: Formula, isPositive: boolean): boolean {
+  if (formula.kind === "not") return hasEventuality(formula.operand, !isPositive);
+  if ("operands" in formula) return formula.operands.some((operand) => hasEventuality(operand, isPositive));
+  if (formula.kind === "until")
+    return isPositive || hasEventuality(formula.left, false) || hasEventuality(formula.right, false);
+  if (!("operand" in formula)) return false;
+  return (formula.kind === "eventually") === isPositive || hasEventuality(formula.operand, isPositive);
+}
