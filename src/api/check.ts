@@ -162,7 +162,7 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
     readonly parameters: readonly string[];
     readonly steps: number;
   }[];
-  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did, or after a violation or random walks. */
+  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did, or after a violation of safety or random walks. */
   readonly fullNetworks?: readonly {
     /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
     readonly bound: string;

@@ -8,11 +8,10 @@ import type { Json } from "../../base/log/index.ts";
 import {
   canEnumerate,
   defaultSampleAbove,
-  hasUnlimitedDuplication,
   integer,
   type Model,
   type Variable,
-  withCapacitiesAsBounds,
+  variantsForDuplicates,
   withSampling,
 } from "../../language/ir/index.ts";
 import {
@@ -53,14 +52,25 @@ type Replay =
 /** The maximum number of states to explore for a reachability query. */
 const maxReachabilityStates = 100_000;
 
-/** Returns the variant of the model that a search may have used to find the document's trace. */
-export function modelToReplay(model: Model, document: ItfDocument): Model {
+/**
+ * Returns the variant of the model that a search may have used to find the document's trace: the first in which its steps
+ * are possible and, with `origin`, end in its violation. If there is none, it is the first in which the trace gets furthest.
+ */
+export function modelToReplay(model: Model, document: ItfDocument, origin?: TraceOrigin): Model {
   const sampled = withSavedSamples(model, document);
-  if (!hasUnlimitedDuplication(model)) return sampled;
-  const bounded = withCapacitiesAsBounds(sampled);
-  if ((document["#meta"] as { readonly kind?: Json } | undefined)?.kind !== "error") return bounded;
-  // The saved error may be an overflow, which the bounds would cut.
-  return replaySteps(document, createMachine(sampled)).reason === undefined ? sampled : bounded;
+  const names = model.actions.flatMap((action) =>
+    action.kind === "duplication" ? actionName({ ...emptyLabel, action }) : [],
+  );
+  if (!document.states.some((state) => names.includes(state["mbt::actionTaken"] as string))) return sampled;
+  let best = { model: sampled, steps: -1 };
+  for (const variant of variantsForDuplicates(sampled)) {
+    const machine = createMachine(variant);
+    const result = origin ? replay(document, origin, machine) : replaySteps(document, machine);
+    if (!("reason" in result) || result.reason === undefined) return variant;
+    const steps = result.trace?.steps.length ?? 0;
+    if (steps > best.steps) best = { model: variant, steps };
+  }
+  return best.model;
 }
 
 /**

@@ -5,8 +5,16 @@
  */
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
-import { type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
 import {
+  type Model,
+  type Run,
+  type RunStep,
+  type RunTarget,
+  readsOld,
+  variantsForDuplicates,
+} from "../../language/ir/index.ts";
+import {
+  createMachine,
   exceedsCapacity,
   isEvaluatorLimit,
   type Machine,
@@ -40,7 +48,27 @@ type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit" | "isAtCap
 /** A scenario with more candidate states than this is rejected as too vague. */
 const maxCandidates = 20_000;
 
-export function runScenario(machine: Machine, run: Run): RunResult {
+/**
+ * Runs a scenario of `declared`, of which the machine's model may be a variant. One that duplicates a message may also
+ * need the room that a check gives to duplicates. If it fails in all variants, the result is the one that got furthest.
+ */
+export function runScenario(machine: Machine, run: Run, declared: Model = machine.model): RunResult {
+  const duplicates = run.steps.some(
+    (step) =>
+      step.kind !== "expect" &&
+      step.kind !== "disabled" &&
+      step.target.actions.some(({ kind }) => kind === "duplication"),
+  );
+  let best: RunResult | undefined;
+  for (const model of duplicates ? variantsForDuplicates(declared) : [declared]) {
+    const result = follow(model === machine.model ? machine : createMachine(model), run);
+    if (!best || !result.failure || result.trace!.steps.length > best.trace!.steps.length) best = result;
+    if (!best.failure || !best.trace) break;
+  }
+  return { ...best!, trace: best!.trace && { ...best!.trace, model: machine.model } };
+}
+
+function follow(machine: Machine, run: Run): RunResult {
   const arrivals = new WeakMap<State, { readonly from: State; readonly step: Step }>();
   const traceTo = (state: State | undefined): Trace | undefined => {
     if (!state) return undefined;

@@ -29,7 +29,7 @@ export interface Statistics {
   }[];
   /**
    * The networks whose `overflow drop` or `block` has affected a send. `cut` does not count such sends. Absent after a
-   * violation or random walks, and if the search has resumed a checkpoint that does not record them.
+   * violation of safety or random walks, and if the search has resumed a checkpoint that does not record them.
    */
   readonly fullNetworks?: readonly ReachedCapacity[];
   /**
@@ -167,6 +167,11 @@ export interface Verdict {
   readonly findings: readonly Finding[];
   /** Present if only cut steps of actions that are not urgent could end a timelock: the error that it would be. */
   readonly timelockWithinBounds?: Failure;
+  /**
+   * The properties, or `deadlock`, that were not checked in runs where a waiting duplicate leaves a message no room. With
+   * that room they fail even without duplicates. It is `all` if the model then has an error.
+   */
+  readonly reliesOnCapacity?: readonly string[] | "all" | undefined;
   /** True if no search ran, because replaying another family member's counterexample produced the finding. */
   readonly isRetraced?: boolean;
   /** The limit that stopped the search before everything was explored. */

@@ -10,7 +10,7 @@ import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
-import { withRoomForDuplicates } from "./duplicate-overflow.ts";
+import { withRoomForDuplicates } from "./duplicates.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
@@ -75,7 +75,7 @@ export async function checkAxioms(
     const { machine, verdict } = await withRoomForDuplicates(job, async (one) => {
       const searched = createMachine(one.model);
       const asked = { ...request, deadlock: checksProperty("deadlock", one) };
-      return { machine: searched, verdict: await checkModel(searched, asked, watch) };
+      return { job: one, machine: searched, verdict: await checkModel(searched, asked, watch) };
     });
     const axioms = verdict.properties.filter(({ name }) => theories.some((one) => hasAxiom(job, one.name.text, name)));
     const ofAxioms = { ...job, wanted: axioms.map(({ name }) => name) };

@@ -18,7 +18,7 @@ import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
-import { withRoomForDuplicates } from "./duplicate-overflow.ts";
+import { withRoomForDuplicates } from "./duplicates.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import {
   checkExpectation,
@@ -105,18 +105,17 @@ export function refuteJob(job: Job, known: CounterexampleCache): JobResult | und
     : undefined;
 }
 
-function runJob(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
-  if (request.reportsEveryOverflow) return runOnce(job, request, watch);
-  // Remote workers would walk the model as it is declared.
-  const local: JobRequest & WalkRequest = { ...request, remoteWalks: undefined };
-  return withRoomForDuplicates(job, (one) => runOnce(one, one === job ? request : local, watch));
-}
-
-/** Runs only the exhaustive search of a job, without walks, scenarios or warnings. */
-export async function searchJob(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<Verdict> {
+/** Runs only the exhaustive search of a job, without walks, scenarios or warnings. `onSearch` gets it, and each variant of it. */
+export async function searchJob(
+  job: Job,
+  request: JobRequest,
+  watch: CheckerSupervisor,
+  onSearch?: (job: Job) => void,
+): Promise<Verdict> {
   const search = async (one: Job) => {
+    onSearch?.(one);
     const machine = watch.cancellable(() => createMachine(one.model));
-    return { verdict: await checkModel(machine, planSearch(one, request, watch), watch) };
+    return { job: one, verdict: await checkModel(machine, planSearch(one, request, watch), watch) };
   };
   return (await withRoomForDuplicates(job, search)).verdict;
 }
@@ -130,9 +129,8 @@ const planSearch = (job: Job, request: JobRequest, watch: CheckerSupervisor): Jo
   partialOrder: planPartialOrder(job, request),
 });
 
-async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
+async function searchOrWalk(job: Job, request: JobRequest & WalkRequest, watch: CheckerSupervisor) {
   const machine = watch.cancellable(() => createMachine(job.model));
-  const { outcomes } = job.configuration;
   const asked = planSearch(job, request, watch);
   const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
@@ -141,7 +139,18 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
       ? simulateModel(machine, { ...asked, sampleAbove, job }, own)
       : searchExhaustively(job, machine, asked, own),
   );
-  const { verdict, simulation, disk, guidedWalks } = searched;
+  return { job, machine, asked, searched, verdict: searched.verdict };
+}
+
+async function runJob(declared: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
+  // Remote workers would walk the model as it is declared.
+  const search = (one: Job) =>
+    searchOrWalk(one, one === declared ? request : { ...request, remoteWalks: undefined }, watch);
+  const { job, machine, asked, searched, verdict } = await (request.reportsEveryOverflow
+    ? search(declared)
+    : withRoomForDuplicates(declared, search));
+  const { outcomes } = job.configuration;
+  const { simulation, disk, guidedWalks } = searched;
   const unfinished: UnfinishedTask[] = [];
   /** Runs a task that follows the search. If a limit ends it, the search's verdict stands and the task is listed as unfinished. */
   const runWithinLimit = async <T>(
@@ -170,7 +179,7 @@ async function runOnce(job: Job, request: JobRequest, watch: CheckerSupervisor):
   const runs =
     job.withRuns && job.model.runs.length > 0
       ? await runWithinLimit("scenarios", () =>
-          watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))),
+          watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run, declared.model))),
         )
       : [];
   const warned = await runWithinLimit("warnings", () => warningsAfterSearch(job, machine, verdict, request, watch));

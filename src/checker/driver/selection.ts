@@ -44,6 +44,13 @@ import { type FamilyMember, inMember, locatedInFile, membersOfFamily, settingsOf
 import { listOfNames, type NameMatches, NameSelector, type RequestedNames } from "./requested-names.ts";
 import type { StoredSearches } from "./storage-folder.ts";
 
+/** One of the further searches in `duplicates.ts`. Only the results of `bounded` and `shared` are reported. */
+export interface DuplicatesVariant {
+  readonly kind: "bounded" | "few" | "none" | "shared" | "shared, none";
+  /** The names of the properties that it leaves out, which may include `deadlock`. */
+  readonly omitted?: readonly string[] | undefined;
+}
+
 /** One configuration of one model, ready to be explored. */
 export interface Job {
   readonly path: string;
@@ -83,7 +90,7 @@ export interface Job {
   /** For a job from `withReleasedText`, the release and the reason. */
   readonly fallback?: { readonly release: string; readonly reason: string } | undefined;
   /** Set for the further searches of `withRoomForDuplicates`. */
-  readonly duplicates?: "none" | "few" | "bounded";
+  readonly duplicates?: DuplicatesVariant;
   /** Whether the job uses the file's own values, with no overrides. */
   readonly isAsWritten: boolean;
   /**

@@ -1,7 +1,13 @@
 /** Runs the searches of a mutation. A trial and its outcome are plain data, so any process that has the model can run it. */
 import { type Span, spanKey } from "../../base/source/index.ts";
 import { Cancelled, cached } from "../../base/support/index.ts";
-import { type Expr, type Program, type PropertyEditor, visibleTheories } from "../../language/ir/index.ts";
+import {
+  type Expr,
+  hasUnlimitedDuplication,
+  type Program,
+  type PropertyEditor,
+  visibleTheories,
+} from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/index.ts";
 import { type Finding, runScenario, type Verdict } from "../counterexample/index.ts";
 import {
@@ -10,10 +16,12 @@ import {
   isJob,
   type Job,
   type JobRequest,
+  jobOfVariant,
   limitOf,
   parseSettings,
   searchJob,
   selectModel,
+  withFewDuplicates,
   withoutCounts,
 } from "../driver/index.ts";
 import { createMachine, exceedsCapacity, isEvaluatorLimit } from "../interpreter/index.ts";
@@ -85,8 +93,9 @@ export class TrialRunner {
   readonly unit: Unit;
   readonly edits: readonly Edit[];
   readonly options: TrialOptions;
-  /** Only the latest configuration has one, which bounds the memory. */
-  readonly #comparers = new Map<string, StepComparer>();
+  /** By variant for duplicates. Only the latest configuration has any, which bounds the memory. */
+  readonly #comparers = new Map<string | undefined, StepComparer>();
+  #comparedConfig: string | undefined;
 
   constructor(subject: MutationSubject, options: TrialOptions) {
     // A mutant that does not compile must not be replaced by a released text.
@@ -140,7 +149,10 @@ export class TrialRunner {
     const { engine = "compiled", exact = false, seed, workers, maxMemory } = this.options;
     const { maxStates, symmetry = this.options.symmetry, reduce = this.options.reduce } = setup;
     const request = { ...defaultRequest, engine, exact, seed, workers, maxMemory, maxStates, symmetry, reduce };
-    const verdict = await searchJob(job, { ...request, audit: "off", compares: true }, watch);
+    const searched: Job[] = [];
+    const verdict = await searchJob(job, { ...request, audit: "off", compares: true }, watch, (one) =>
+      searched.push(one),
+    );
     if (part && isProbeCovered(job.model, verdict)) return { kind: "fails", objection: { kind: "property" } };
     const outcome = outcomeOf(verdict, setup);
     // A mutant that only exceeds a capacity might pass with a larger one.
@@ -150,18 +162,9 @@ export class TrialRunner {
     if (outcome.kind !== "passes" || !compares) return outcome;
     const { states, transitions } = verdict.statistics;
     const hasSameCounts = states === setup.counts?.states && transitions === setup.counts.transitions;
-    if (!this.#comparers.has(setup.config)) this.#comparers.clear();
-    const comparer = cached(
-      this.#comparers,
-      setup.config,
-      () => new StepComparer(createMachine(this.jobOf(setup)!.model)),
-    );
-    const compared = await watch.run(
-      comparer.compare(
-        machine,
-        hasSameCounts && transitions > comparedSteps.likely ? comparedSteps.unlikely : comparedSteps.likely,
-      ),
-    );
+    const maxSteps =
+      hasSameCounts && transitions > comparedSteps.likely ? comparedSteps.unlikely : comparedSteps.likely;
+    const compared = await watch.run(this.#compare(setup, searched, maxSteps));
     watch.throwIfStopped();
     if ("stop" in compared) {
       // Later searches need the memory.
@@ -172,6 +175,31 @@ export class TrialRunner {
       ...outcome,
       comparison: compared.value.effect === "unknown" && hasSameCounts ? { effect: "same-counts" } : compared.value,
     };
+  }
+
+  /**
+   * Compares a mutant with the original in each variant that was `searched` with duplicates, until one shows a new step.
+   * An overflow is no step, so with unlimited duplicates the first variant has its capacities as bounds.
+   */
+  *#compare(setup: Setup, searched: readonly Job[], maxSteps: number): Generator<void, StepComparison, void> {
+    if (this.#comparedConfig !== setup.config) this.#comparers.clear();
+    this.#comparedConfig = setup.config;
+    const [declared, ...others] = searched as readonly [Job, ...Job[]];
+    const first = hasUnlimitedDuplication(declared.model) ? jobOfVariant(declared, { kind: "bounded" }) : declared;
+    const further = ["few", "shared"].flatMap((kind) => others.find((one) => one.duplicates?.kind === kind) ?? []);
+    let result: StepComparison = { effect: "unchanged" };
+    for (const { model, duplicates } of [first, ...further]) {
+      const comparer = cached(this.#comparers, duplicates?.kind, () => {
+        const original = this.jobOf(setup)!;
+        const variant =
+          duplicates?.kind === "few" ? withFewDuplicates(original) : duplicates && jobOfVariant(original, duplicates);
+        return new StepComparer(createMachine((variant ?? original).model));
+      });
+      const found = yield* comparer.compare(createMachine(model), maxSteps);
+      if (found.effect === "new-step") return found;
+      if (result.effect === "unchanged" || found.effect === "unknown") result = found;
+    }
+    return result;
   }
 
   /** Returns a job that checks only the property of `part`, with the part replaced. */

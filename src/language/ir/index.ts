@@ -61,11 +61,14 @@ export { noticeName, notifiedOfResets, resettableConnections } from "./model/con
 export { canBeFair, endsFault } from "./model/declarations.ts";
 export { declaredSizeOf, recordSize } from "./model/declared-sizes.ts";
 export {
+  canDisplaceSends,
   canOverflowWithCopies,
   hasUnlimitedDuplication,
+  variantsForDuplicates,
   withCapacitiesAsBounds,
   withoutDuplicates,
   withRoomForCopies,
+  withSharedSlack,
 } from "./model/duplication.ts";
 export { canFail, maxRecursionDepth } from "./model/failing.ts";
 export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";

@@ -79,7 +79,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   let machine: Machine;
   let result: ReturnType<typeof replay>;
   try {
-    machine = watch.cancellable(() => createMachine(modelToReplay(job.model, document)));
+    machine = watch.cancellable(() => createMachine(modelToReplay(job.model, document, origin)));
     result = watch.cancellable(() => replay(document, origin, machine));
     // The trace may have been saved with an earlier text of a bundled model.
     for (const text of current.releasedTexts()) {

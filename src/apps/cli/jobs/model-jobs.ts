@@ -75,12 +75,17 @@ export const checkResultSchema = z.union([
   }),
   /**
    * A `JobResult` without its job and machine. `hasAllProperties` says that its job is that of `withAllProperties`,
-   * `fallback` that of `withReleasedText`, and `boundsDuplicates` that of `withBoundedDuplicates`.
+   * `fallback` that of `withReleasedText`, and `duplicates` that of `jobOfVariant`.
    */
   z.object({
     hasAllProperties: z.boolean(),
     fallback: z.object({ release: z.string(), reason: z.string() }).optional(),
-    boundsDuplicates: z.boolean().optional(),
+    duplicates: z
+      .object({
+        kind: z.enum(["bounded", "few", "none", "shared", "shared, none"]),
+        omitted: z.array(z.string()).readonly().optional(),
+      })
+      .optional(),
     graph: objectGraphSchema,
   }),
 ]);

@@ -13,9 +13,9 @@ import {
   type Job,
   type JobRequest,
   type JobResult,
+  jobOfVariant,
   LimitReached,
   type RemoteWalks,
-  withBoundedDuplicates,
 } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { type WalkReport, walksPerBlock } from "../../../checker/search/index.ts";
@@ -157,7 +157,7 @@ function decodeResult(json: unknown, asked: Job): JobResult | LimitReached | Dis
   const text = asked.releasedTexts().find(({ release }) => release === result.fallback?.release);
   const checked = text ? asked.withReleasedText(text, result.fallback!.reason)! : asked;
   const whole = result.hasAllProperties ? checked.withAllProperties!()! : checked;
-  const job = result.boundsDuplicates ? withBoundedDuplicates(whole) : whole;
+  const job = result.duplicates ? jobOfVariant(whole, result.duplicates) : whole;
   const machine = createMachine(job.model);
   const decoded = decodeGraph(result.graph, job, machine);
   resultOutline.parse(decoded);

@@ -52,7 +52,7 @@ export class ModelJobRunner {
       return {
         hasAllProperties,
         fallback: checked.fallback,
-        boundsDuplicates: checked.duplicates === "bounded",
+        duplicates: checked.duplicates,
         graph: encodeGraph(result, checked),
       } satisfies CheckResult;
     } catch (error) {

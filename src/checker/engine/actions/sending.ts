@@ -53,7 +53,7 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
   const before = [content.before, from.before, to.before];
   const refused = recordRefusal(message, scope, flow);
   if (network.overflow === "drop" && !network.each && network.capacity !== undefined)
-    return [before, sendOrDrop(network.capacity, each, encodeFor, refused, scope, flow)];
+    return [before, sendOrDrop(network.capacity + sharedSlackOf(network), each, encodeFor, refused, scope, flow)];
   return [
     before,
     each((receiver) => {
@@ -88,6 +88,9 @@ function recordRefusal(message: Message, { routine, trial }: Scope, flow: Flow):
   );
 }
 
+/** The slack that every send may use. */
+const sharedSlackOf = ({ sendsInSlack, slack }: Network): number => (sendsInSlack === "all" ? slack : 0);
+
 /** Whether a send of `message` may use slack that its step has vacated. */
 function mayReplace(message: Message, { routine }: Scope, { action }: Flow): boolean {
   const { network } = planOf(routine, message);
@@ -105,8 +108,7 @@ function canVacate({ kind, receives, process }: Action, { id, each }: Network, s
 /** Tests whether the step may send the envelope. Returns undefined if it always may. */
 function hasRoom(item: EncodedEnvelope, scope: Scope, flow: Flow): Code | undefined {
   const { message } = item.envelope;
-  const { sendsInSlack, slack } = planOf(scope.routine, message).network;
-  const fits = hasCapacity(scope, item, sendsInSlack === "all" ? slack : 0);
+  const fits = hasCapacity(scope, item, sharedSlackOf(planOf(scope.routine, message).network));
   if (!fits || !mayReplace(message, scope, flow)) return fits;
   return when(fits, i32.const(1), i32.ltS(inFlight(scope, item), inFlightBeforeStep(scope, item)), "i32");
 }

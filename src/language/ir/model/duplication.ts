@@ -1,10 +1,11 @@
-/** Variants of a model with unlimited duplication, whose copies can fill a network of any capacity. */
+/** Variants of a model with duplication, whose copies take up room in a network, and can fill it if they are unlimited. */
 import { literalOf } from "./builders.ts";
 import { isResettable } from "./connections.ts";
 import type { Action, Model, Network } from "./model.ts";
 
-export const hasUnlimitedDuplication = ({ networks }: Model): boolean =>
-  networks.some(({ sendsInSlack }) => sendsInSlack !== undefined);
+export const hasUnlimitedDuplication = ({ networks, faults }: Model): boolean =>
+  networks.some(({ sendsInSlack }) => sendsInSlack !== undefined) &&
+  faults.some(({ kind, total }) => kind === "duplication" && total === undefined);
 
 /** Whether duplicates, or the replies to them, can pile up in the network until that is a model error. */
 export const canOverflowWithCopies = (network: Network): boolean =>
@@ -24,29 +25,42 @@ export const withCapacitiesAsBounds = (model: Model): Model => ({
   ),
 });
 
-/** The model that duplicates nothing. It has no properties, since some may need a duplicate. */
+/** Whether a waiting duplicate can take the room of a message, which is then blocked, dropped or cut without an error. */
+export const canDisplaceSends = (network: Network): boolean =>
+  isResettable(network) && network.slack > 0 && network.overflow !== "error" && network.sendsInSlack !== "all";
+
+/**
+ * The model in which every send may use the slack, so that a waiting duplicate displaces none. A network that would
+ * block or fail cuts the step instead: at this capacity, which the user has not chosen, that must cause no deadlock or error.
+ */
+export const withSharedSlack = (model: Model): Model => ({
+  ...model,
+  networks: model.networks.map((network): Network => {
+    if (!isResettable(network) || network.capacity === undefined) return network;
+    const overflow = network.overflow === "drop" ? "drop" : "bound";
+    return { ...network, overflow, ...(network.slack > 0 && { sendsInSlack: "all" }) };
+  }),
+});
+
+/** The variants of the model whose runs a check can report, starting with the model itself. */
+export const variantsForDuplicates = (model: Model): readonly Model[] => [
+  model,
+  ...(hasUnlimitedDuplication(model) ? [withCapacitiesAsBounds(model)] : []),
+  ...(model.networks.some(canDisplaceSends) ? [withSharedSlack(model)] : []),
+];
+
 export const withoutDuplicates = (model: Model): Model => ({
   ...model,
   actions: model.actions.map(
     (action): Action => (action.kind === "duplication" ? { ...action, guard: literalOf(false, action.span) } : action),
   ),
-  properties: [],
-  behaviours: { ...model.behaviours, properties: [], timelock: undefined },
 });
 
-/**
- * The model with room for each of `copies` duplicates to repeat all messages. It lacks the claims that something can happen,
- * which may need more duplicates.
- */
+/** The model with room for each of `copies` duplicates to repeat all messages. */
 export const withRoomForCopies = (model: Model, copies: number): Model => ({
   ...model,
   networks: model.networks.map(
     (network): Network =>
       canOverflowWithCopies(network) ? { ...network, capacity: network.capacity! * (copies + 1) + copies } : network,
   ),
-  properties: model.properties.filter(({ kind }) => kind !== "reachable"),
-  behaviours: {
-    ...model.behaviours,
-    properties: model.behaviours.properties.filter(({ kind }) => kind !== "possible"),
-  },
 });

@@ -194,9 +194,9 @@ export interface Network {
    */
   readonly slack: number;
   /**
-   * Which sends may use the slack. It is set only for duplication without a `total`, which can fill any capacity.
+   * Which sends may use the slack. A declared model has it only for duplication without a `total`, which can fill any capacity.
    * - `replacing`: those that leave no more envelopes than their step found
-   * - `all`: every send (see `withCapacitiesAsBounds`)
+   * - `all`: every send (see `withCapacitiesAsBounds` and `withSharedSlack`)
    */
   readonly sendsInSlack?: "replacing" | "all";
   /** For a synchronous network: rounds 0..rounds are run. */

@@ -25,11 +25,12 @@ export function omissionsOfResult({ job, verdict, simulation, expectation }: Job
     ...modelOmissions({ ...job.model, excluded }, suite),
     ...omissions(suite, [
       livelockOmission(job.model, verdict),
-      job.duplicates === "bounded" &&
+      job.duplicates?.kind === "bounded" &&
         verdictKind(verdict) === "holds" && [
           `runs with more than ${fewDuplicates} duplicates beyond the network's capacity`,
           "the search needs a bound",
         ],
+      displacementOmission(verdict),
       ...(simulation && !isViolated ? temporalOmissions(job.model, verdict) : []),
       ...auditOmissions(verdict),
       job.skippedRuns > 0 && [
@@ -41,6 +42,12 @@ export function omissionsOfResult({ job, verdict, simulation, expectation }: Job
       proofs > 1 && [`the model's ${proofs} proofs`, "they need the command `prove --all`"],
     ]),
   ];
+}
+
+function displacementOmission({ reliesOnCapacity: names }: Verdict): Omission {
+  const runs = "runs in which a waiting duplicate leaves another message no room";
+  if (names === "all") return [runs, "with that room, the model has an error even without duplicates"];
+  return names && [`${names.join(", ")} in ${runs}`, "with that room, the check fails even without duplicates"];
 }
 
 /** One item for the model's other configurations, if it has any. */

@@ -73,6 +73,20 @@ terminal when True
 `,
   ],
   [
+    "own/displaced.spec",
+    `model Displaced
+message Ask from Client to Server
+message Answer from Server to Client
+network unordered capacity 2 overflow block
+process Client as client { task once { step ask { send Ask to server } }  on Answer { } }
+process Server as server { durable seen: 0..2 = 0  on Ask { seen := min(2, seen + 1); reply Answer; reply Answer } }
+fault duplication { total: 1 }
+invariant Once: server.seen < 2
+terminal when True
+run twice { client.ask; duplicate Ask; deliver Ask }
+`,
+  ],
+  [
     "own/tables.spec",
     `model Tables
 type Table = Map<0..2, 0..2>
@@ -159,6 +173,7 @@ describe("a queued check equals a local one", () => {
     ["own/counter.spec --set Last=7 --set Limit=7 --as-run --engine interpreter", 12],
     ["own/counter.spec --config sizes --max-states 3", 3],
     ["own/duplicates.spec", 12],
+    [`own/displaced.spec ${reports}`, 12],
     ["own/tables.spec --config all --only Away --json", 12],
     [`own/rare.spec --simulate --walks 9000 --depth 12 ${reports}`, 12],
     ["own/rare.spec --simulate --walks 2500 --set Bad=10 --seed 7 --json", 3],

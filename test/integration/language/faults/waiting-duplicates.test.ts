@@ -1,0 +1,164 @@
+/** Tests that the room which duplicates take in a network neither hides a bug nor fails a correct model. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { check as checkFile } from "../../../../src/index.ts";
+import { createSession } from "../../../e2e/docs/session.ts";
+import { check, expectOutcome, holds, modelError, notLive, run, violated } from "./check.ts";
+
+const chargedOnce = "invariant Once: billing.charges ≤ 1";
+
+/** The shop does not recognize a repeated order. Its two messages fit only if no copy of the order waits. */
+const shop = (
+  overflow: string,
+  total = "",
+  claim = chargedOnce,
+  charge = "charges := min(charges + 1, 2)",
+) => `model Shop
+message Order from Client to Shop
+message Charge from Shop to Billing
+message Ship from Shop to Billing
+network unordered capacity 2 ${overflow}
+fault duplication { of: Order ${total} }
+process Client as client { durable asked: Bool = False  action order when ¬asked { asked := True; send Order to shop } }
+process Shop as shop { on Order { send Ship to billing; send Charge to billing } }
+process Billing as billing { durable charges: 0..2 = 0  on Charge { ${charge} }  on Ship { } }
+${claim}
+terminal when client.asked
+`;
+
+/** Only the capacity keeps the items in order. */
+const window = (claim: string, consume = "") => `
+message Item { number: 1..2 } from Producer to Consumer
+network unordered capacity 1 overflow block carries Item
+process Producer as producer { durable next: 1..3 = 1  action put when next ≤ 2 { send Item { number: next } to consumer; next += 1 } }
+process Consumer as consumer { durable latest: 0..2 = 0  on Item { ${consume}\nlatest := msg.number } }
+${claim}`;
+const inOrder = "step invariant InOrder: consumer.latest ≥ old(consumer.latest)";
+const beside = (model: string, other: string) => model.replace("of: Order", "of: {Order, Item}") + other;
+
+describe.each(["block", "drop", "bound"])("overflow %s", (overflow) => {
+  it.each([", total: 1", ", total: 2", ""])("does not hide a double charge%s", async (total) => {
+    expectOutcome(await check(shop(`overflow ${overflow}`, total)), violated);
+    expectOutcome(await run(shop(`overflow ${overflow}`, total, chargedOnce, "charges := 1")), holds);
+  });
+});
+
+it.each([
+  ["an assertion", "", 'assert charges = 0, "charged twice"; charges := 1', 14],
+  ["a value out of range", "", "charges += 2", modelError],
+  ["a temporal property", "property Once: ◇ □ billing.charges ≤ 1", undefined, notLive],
+])("finds the double charge through %s", async (_, claim, charge, exit) => {
+  expectOutcome(await check(shop("overflow block", ", total: 1", claim, charge)), exit);
+});
+
+it("meets the `expect` clause of a configuration, and runs its scenarios at the declared capacity", async () => {
+  const scenario = "run waits { client.order\nduplicate Order\nexpect disabled deliver Order }";
+  const text = `${shop("overflow block")}${scenario}\ncheck default { } expect violates Once`;
+  expectOutcome(await run(text, "--all"), holds, "1 scenario passed");
+});
+
+it.each(["", "overflow block", "overflow drop"])(
+  "replays the trace, and runs it as a scenario: %s",
+  async (overflow) => {
+    const session = createSession();
+    session.files.set("m.spec", shop(overflow));
+    const { output } = await session.run(["m.spec", "--as-run"]);
+    await session.run(["m.spec", "--trace-out", "m.itf.json"]);
+    expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
+    session.files.set("m.spec", shop(overflow) + output);
+    expectOutcome(await session.run(["m.spec", "--scenario", "violatesOnce"]), holds);
+    session.files.set("m.spec", shop(overflow, "", chargedOnce, "charges := 1") + output);
+    expectOutcome(await session.run(["m.spec", "--scenario", "violatesOnce"]), 1, "billing.charges = 2");
+    expectOutcome(await session.run(["--replay", "m.itf.json"]), 1, "billing.charges is 1");
+  },
+);
+
+describe("a model that relies on its capacity", () => {
+  const fixed = shop("overflow block", ", total: 1", chargedOnce, "charges := 1");
+
+  it("passes, and names what was left out", async () => {
+    const omission = "runs in which a waiting duplicate";
+    expectOutcome(await run(beside(fixed, window(inOrder)), "--strict"), holds, `not checked: InOrder in ${omission}`);
+    expectOutcome(await run(beside(fixed, window(inOrder)), "--json"), holds, `InOrder in ${omission}`);
+    expectOutcome(
+      await check(beside(fixed, window("", 'assert msg.number ≥ latest, "out of order"'))),
+      holds,
+      `not checked: ${omission}`,
+    );
+  });
+
+  it("still has its other properties checked", async () => {
+    expectOutcome(
+      await check(beside(shop("overflow block", ", total: 1"), window(inOrder))),
+      violated,
+      "Once violated",
+    );
+  });
+});
+
+it("is inconclusive if the further search stops at a limit, and resumes it", { tags: "slow" }, async () => {
+  const disk = mkdtempSync(join(tmpdir(), "lockstep-duplicates-"));
+  onTestFinished(() => rmSync(disk, { recursive: true, force: true }));
+  const source = { file: "m.spec", text: shop("overflow block") };
+  // The first search has 8 states.
+  expect(await checkFile(source, { disk, maxStates: 9 })).toMatchObject({ verdict: "inconclusive", limit: "states" });
+  expect(await checkFile(source, { disk, resume: true })).toMatchObject({ verdict: "violated" });
+});
+
+describe("`--mutate`", () => {
+  const editsOf = async (model: string) => JSON.parse((await run(model, "--mutate", "--json")).text).mutations[0].edits;
+  const guardOf = (edits: { message: string }[]) =>
+    edits.find(({ message }) => message.includes("`¬seen` always true"));
+  const guarded = (overflow: string, claim: string) =>
+    shop(overflow, "", claim).replace(
+      /on Order \{(.*)\} \}/,
+      "durable seen: Bool = False  on Order { if ¬seen {$1}; seen := True } }",
+    );
+
+  it.for(["", "overflow block"])(
+    "sees what a guard against duplicates does: %s",
+    { tags: "slow" },
+    async (overflow) => {
+      expect(guardOf(await editsOf(guarded(overflow, chargedOnce)))).not.toHaveProperty("effect");
+      expect(
+        guardOf(await editsOf(guarded(overflow, "invariant Asked: billing.charges > 0 → client.asked"))),
+      ).toMatchObject({ effect: "new-step" });
+    },
+  );
+});
+
+describe("an at-least-once service", () => {
+  const relay = (overflow: string, claim: string, answer = "reply Ack") => `model Relay
+message Order from Client to Shop
+message Ack from Shop to Client
+message Audit from Shop to Client
+network unordered capacity 2 ${overflow}
+fault duplication
+process Client as client {
+  durable phase: 0..2 = 0
+  action order when phase = 0 { phase := 1; send Order to shop }
+  on Ack { phase := 2 }
+  on Audit { }
+}
+process Shop as shop { on Order { ${answer}; send Audit to client } }
+fair weak Client, deliver
+${claim}`;
+  const [ends, mayStop] = ["property Ends: ◇ client.phase = 2", "\nterminal when True"];
+
+  it.each([ends, "invariant CanEnd: canReach(client.phase = 2)"])("passes a strict check of %s", async (claim) => {
+    expectOutcome(await run(relay("", claim + mayStop), "--strict"), holds, "more than 2 duplicates");
+    expectOutcome(await check(relay("", claim + mayStop, "send Audit to client")), claim === ends ? notLive : violated);
+  });
+
+  it("keeps the warning for a bound of its own", async () => {
+    const bounded = relay("", ends + mayStop).replace("on Ack {", "on Ack bound phase = 0 {");
+    expectOutcome(await run(bounded, "--strict"), 15, "held-up");
+  });
+
+  it("still passes with a comment that accepts the warning", async () => {
+    const text = relay("", `// lockstep-ignore held-up: duplicates fill the network\n${ends}${mayStop}`);
+    expectOutcome(await run(text, "--all", "--strict"), holds);
+  });
+});
