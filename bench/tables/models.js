@@ -115,6 +115,22 @@ export const walks = {
   }),
 };
 
+export const earlyWalks = {
+  columns: ["design bug", "bounds", "explored", "found by walk", "CPU seconds", "in checks of Raft"],
+  rows: [
+    ["in-sync-replicas", "lastStanding", "Brokers=3 MaxVersion=5 InFlight=3"],
+    ["in-sync-replicas", "staleAddition", "Brokers=3 MaxVersion=5 InFlight=3"],
+    ["logless-reconfiguration", "noConfigTerms", "Servers=4 InFlight=2"],
+  ].map(([name, config, bounds]) => (build) => {
+    const raft = repeated(3, () => check(build, ["models/raft.spec", ...oneWorker]));
+    const model = [`bench/models/${name}.spec`, "--config", config, ...settings(bounds), "--max-states", "20000000"];
+    const { states, guidedWalks, cpu } = check(build, [...model, ...oneWorker], { exits: [3, 12] });
+    const walk = guidedWalks?.found ? count(guidedWalks.found.walk) : "none";
+    const cells = [`\`${name}\`, \`${config}\``, `\`${bounds}\``, count(states), walk];
+    return { cpu, cells: [...cells, rounded(cpu), rounded(cpu / raft.cpu)] };
+  }),
+};
+
 const proofFiles = readdirSync(join(root, "models/proofs")).filter((name) => name.endsWith(".spec"));
 const progressProofs = proofFiles.filter((name) => name.endsWith("-progress.spec"));
 const safetyProofs = proofFiles.filter((name) => !progressProofs.includes(name));

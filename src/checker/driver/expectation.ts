@@ -83,6 +83,16 @@ export function checkExpectationBeside(
   return isOpen ? { ...expectation, met: "unchecked" } : expectation;
 }
 
+/**
+ * Whether `verdict` may replace that of a search which has not ended. If the configuration expects a violation or a
+ * deadlock, the search might yet meet that expectation, so the verdict must meet it too. Expected counts are the search's.
+ */
+export function mayEndSearch({ configuration, isAsWritten }: Job, compares: boolean, verdict: Verdict): boolean {
+  const outcomes = isAsWritten ? configuration.outcomes : compares ? withoutCounts(configuration.outcomes) : [];
+  if (!outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks")) return true;
+  return !outcomes.some(isCount) && checkExpectation(outcomes, verdict).met === true;
+}
+
 /** An `expect` clause may name an axiom without its theory. */
 const isNamed = (name: string, text: string): boolean => name === text || name.endsWith(`.${text}`);
 

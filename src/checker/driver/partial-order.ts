@@ -75,6 +75,15 @@ export class PartialOrderAttempt {
     else this.result = found;
   }
 
+  /** Makes an attempt that is due, and then does `work` only if there is still no result. */
+  async unlessDecided(
+    statistics: SearchStatistics,
+    work: () => Promise<"continue" | "stop">,
+  ): Promise<"continue" | "stop"> {
+    await this.makeIfDue(statistics);
+    return this.result ? "continue" : work();
+  }
+
   /** Why there is no result. */
   get unused(): Verdict["partialOrderUnused"] {
     const next = this.#plan.attempts[this.#next];

@@ -2,7 +2,7 @@
 import type { Sort } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
 import type { ReducedOptions } from "../partial-order/index.ts";
-import type { SearchStatistics, SearchStorage } from "../search/index.ts";
+import type { LevelPause, SearchStatistics, SearchStorage } from "../search/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import type { StorageFolder } from "./storage-folder.ts";
 
@@ -39,6 +39,8 @@ export interface SearchRequest {
   readonly partialOrder?: PartialOrderPlan | string;
   /** Other work, for which the compiled safety search pauses regularly. */
   readonly meanwhile?: (statistics: SearchStatistics) => Promise<void>;
+  /** Other work, for which it pauses between two levels. The number of workers does not affect that moment. */
+  readonly beforeLevel?: LevelPause;
   /** Where the search spills its data and saves checkpoints. Without it, everything stays in memory. */
   readonly storage?: SearchStorage;
 }
@@ -63,7 +65,10 @@ export const symmetries = ["off", "auto"] as const;
 
 /** Options for a whole configuration. The configuration itself determines which properties are checked. */
 export interface JobRequest
-  extends Omit<SearchRequest, "deadlock" | "renaming" | "meanwhile" | "removesDeadData" | "partialOrder" | "storage"> {
+  extends Omit<
+    SearchRequest,
+    "deadlock" | "renaming" | "meanwhile" | "beforeLevel" | "removesDeadData" | "partialOrder" | "storage"
+  > {
   /**
    * Whether to use symmetry reduction. By default it is used if it is sound and worthwhile, and the file expects no
    * state or transition counts.
@@ -87,8 +92,8 @@ export interface JobRequest
   /** Whether to report an overflow even if only unlimited duplication causes it. */
   readonly reportsEveryOverflow?: boolean;
   /**
-   * Set if the search serves another command, which has its own budget. It then does nothing beyond its state limit or
-   * before its time limit, such as looking for lassos.
+   * Set if the search serves another command, which has its own budget. It then takes no early walks, and looks for no
+   * lassos at a limit.
    */
   readonly isAuxiliary?: boolean;
   /** Present for a disk-backed search. */

@@ -348,6 +348,10 @@ async function run(
   const compiled = {
     ...options,
     observeLevel: request.attempt?.observeLevel,
+    beforeLevel(statistics: SearchStatistics) {
+      const work = request.beforeLevel?.(statistics);
+      return work && (() => request.attempt?.unlessDecided(statistics, work) ?? work());
+    },
     maxTransitions: request.maxTransitions,
     exact: request.exact,
     isAudited: request.auditor !== undefined,

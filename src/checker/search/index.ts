@@ -5,6 +5,7 @@ export type {
   CompiledSearchOptions,
   Engine,
   LevelObserver,
+  LevelPause,
   ObservedLevel,
   Resources,
   SearchEvidence,

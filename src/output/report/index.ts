@@ -71,6 +71,7 @@ export {
   checksOfVerdict,
 } from "./verdict/checks.ts";
 export { formatCounterexample } from "./verdict/counterexample.ts";
+export { shortestOption } from "./verdict/counterexample-options.ts";
 export { expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
 export { type InferredQuorum, quorumFields, quorumOmissions } from "./verdict/inferred-quorums.ts";

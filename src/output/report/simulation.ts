@@ -26,10 +26,10 @@ export function simulationTexts(model: Model, simulation: Simulation): readonly 
   ];
 }
 
-/** Describes the guided walks of an exhaustive check that could not finish. */
+/** Describes the guided walks of an exhaustive check that did not finish. */
 export const guidedWalksText = ({ walks, seed, found }: Simulation): string =>
   found
-    ? `the search could not finish; ${found.followsSmaller ? "guided walks" : `guided walk ${count(found.walk)}`} of seed ${seed} found the violation`
+    ? `${found.followsSmaller ? "guided walks" : `guided walk ${count(found.walk)}`} of seed ${seed} found the violation before the search did`
     : `also took ${plural(walks, "guided walk")}; \`--simulate --guided\` takes only those`;
 
 /** Returns the violation that guided walks found in a smaller configuration, if the job itself has no finding. */

@@ -10,7 +10,6 @@ import {
 } from "../../../checker/counterexample/index.ts";
 import {
   type Family,
-  hasShortestTraces,
   isJob,
   type Job,
   type JobResult,
@@ -18,6 +17,7 @@ import {
   settingTexts,
   witnessesOf,
 } from "../../../checker/driver/index.ts";
+import { defaultSampleAbove, withSampling } from "../../../language/ir/index.ts";
 import {
   againLines,
   allHold,
@@ -41,6 +41,7 @@ import {
   passLines,
   profileJson,
   profileText,
+  shortestOption,
   simulationJson,
   smallerViolationOf,
   statisticsText,
@@ -189,7 +190,7 @@ function formatFinding(
     width,
     paint,
     trace: request.trace,
-    shortest: hasShortestTraces(result),
+    shortest: shortestOption(result),
     path: job.path,
     again: reproduceCommand(result, request, host.command, saved),
   });
@@ -252,7 +253,19 @@ function optionsOfWalks(job: Job, { seed, depth, walks }: Simulation, request: C
     request.continue || request.all
       ? (job.wanted ?? [...job.model.properties.map(({ name }) => name), "deadlock"])
       : onlyOf(job);
-  return { simulate: true, guided: true, seed, depth, walks, only, reduce: undefined, continue: undefined };
+  // The walks of a search sample no range.
+  const sampleAbove = withSampling(job.model, defaultSampleAbove).sampling && Number.MAX_SAFE_INTEGER;
+  return {
+    simulate: true,
+    guided: true,
+    seed,
+    depth,
+    walks,
+    sampleAbove,
+    only,
+    reduce: undefined,
+    continue: undefined,
+  };
 }
 
 /**

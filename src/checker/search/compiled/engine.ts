@@ -3,7 +3,7 @@
 import { assert } from "../../../base/support/index.ts";
 import type { Assembly, CapacityOverflow } from "../../engine/index.ts";
 import { overOrbits } from "../generic/orbits.ts";
-import type { Outcome } from "../generic/outcome.ts";
+import type { Outcome, SearchStatistics } from "../generic/outcome.ts";
 import type { SearchOptions } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
@@ -32,8 +32,12 @@ export interface ObservedLevel {
 /** "stop" acts like the state limit. A search that is repeated shows its levels again, from depth 1. */
 export type LevelObserver = (level: ObservedLevel) => "continue" | "stop";
 
+/** Returns the work for which a search pauses before it expands a level, if any is due. "stop" acts like the state limit. */
+export type LevelPause = (statistics: SearchStatistics) => (() => Promise<"continue" | "stop">) | undefined;
+
 export interface CompiledSearchOptions extends SearchOptions {
   readonly observeLevel?: LevelObserver;
+  readonly beforeLevel?: LevelPause;
   /** Abandons the search, even within a level, with the limit `memory` and without findings. */
   readonly maxTransitions?: number;
   /** The memory budget for the visited table, the frontier and the predecessor log together. */

@@ -135,7 +135,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   *#run(): SlicedWork<CompiledOutcome<State, Step, Label, Failure>> {
-    const { continueAfterViolation, maxStates, maxDepth, observeLevel } = this.#options;
+    const { continueAfterViolation, maxStates, maxDepth, observeLevel, beforeLevel } = this.#options;
     let size = this.#start();
     if (this.#explorer.hasLostStates) return this.#finish("memory", this.#statisticsSoFar(size));
     const chunks = () => this.#explorer.chunks();
@@ -155,6 +155,11 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       if (limit || (this.#hasProblems && !continueAfterViolation)) {
         this.#checkLevel();
         return this.#finish(limit, before);
+      }
+      const work = beforeLevel?.(before);
+      if (work && (yield work) === "stop") {
+        this.#checkLevel();
+        return this.#finish("states", before);
       }
       const reached = yield* this.#expandLevel(size);
       if (this.#hasTooManyTransitions) return this.#cancelledOutcome("memory");

@@ -9,7 +9,7 @@
 
 import { Cancelled, type StopReason, type Supervisor } from "../../../base/support/index.ts";
 import type { CapacityOverflow } from "../../engine/index.ts";
-import type { CompiledSearchOptions } from "../compiled/engine.ts";
+import type { CompiledSearchOptions, LevelPause } from "../compiled/engine.ts";
 import type { EventTest } from "../compiled/instance.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";
 import { pauseSearch } from "../generic/search.ts";
@@ -56,6 +56,8 @@ export class LevelDriver {
   #isExpanding = true;
   /** The state or depth limit that the current level has reached. */
   #limit: Limit | undefined;
+  /** The work to do before the current level is expanded. */
+  #pending: ReturnType<LevelPause>;
   #ending: Ending | undefined;
   #nextCheckpoint: number;
   /** True while cancelling would leave the exploration inconsistent. */
@@ -88,7 +90,8 @@ export class LevelDriver {
   async #run(): Promise<Ending> {
     const [exploration, watch] = [this.#exploration, this.#watch];
     while (!this.#ending && !watch.limit) {
-      if (this.#pipeline.isEmpty) {
+      if (this.#pending) await this.#pauseBeforeLevel(this.#pending);
+      else if (this.#pipeline.isEmpty) {
         if (this.#isExpanding) await this.#finish(exploration.resolve());
         this.#finishLevel();
       } else if (this.#isParallel) await this.#expandInWorkers();
@@ -102,6 +105,13 @@ export class LevelDriver {
     if (!ending || ending.limit) await this.#checkpoint();
     else this.#complete(ending.statistics);
     return ending ?? this.#stopped();
+  }
+
+  async #pauseBeforeLevel(work: NonNullable<ReturnType<LevelPause>>): Promise<void> {
+    this.#pending = undefined;
+    if ((await work()) === "continue") return;
+    this.#limit = "states";
+    this.#isExpanding = false;
   }
 
   get #isParallel(): boolean {
@@ -154,6 +164,7 @@ export class LevelDriver {
         }
       }
       this.#isUpdating = false;
+      if (this.#pending) break;
     } while (!this.#ending && !pipeline.isEmpty && !this.#isParallel && !watch.isPauseDue && !this.#isCheckpointDue);
     return undefined;
   }
@@ -204,10 +215,13 @@ export class LevelDriver {
     const { maxStates = Number.POSITIVE_INFINITY, maxDepth = Number.POSITIVE_INFINITY, observeLevel } = this.#options;
     const { level, next } = this.#exploration;
     // A level that was partly expanded before a checkpoint has been observed.
-    const isStopped = next.number === level.start && observeLevel?.(this.#exploration.observedLevel) === "stop";
+    const isNew = next.number === level.start;
+    const isStopped = isNew && observeLevel?.(this.#exploration.observedLevel) === "stop";
     const isFull = isStopped || level.before.states >= maxStates;
     this.#limit = isFull ? "states" : level.depth >= maxDepth ? "depth" : undefined;
     this.#isExpanding = !this.#limit && !this.#hasShortestCounterexample;
+    if (isNew && this.#isExpanding)
+      this.#pending = this.#options.beforeLevel?.({ ...level.before, queue: level.end - level.start });
     this.#pipeline.start(next, level.end);
   }
 

@@ -5,13 +5,13 @@
  */
 
 import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
-import { checksProperty, hasShortestTraces, type Job, type JobResult } from "../../../checker/driver/index.ts";
+import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import type { Checked, CheckOutcome, CheckRule, CheckSubject } from "../checks/checked.ts";
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
 import { formatCounterexample } from "./counterexample.ts";
-import type { CounterexampleOptions } from "./counterexample-options.ts";
+import { type CounterexampleOptions, shortestOption } from "./counterexample-options.ts";
 import { type ExpectationText, expectationText, outcomeText } from "./expectation.ts";
 import { omissionsOfResult } from "./search-omissions.ts";
 import { limitTexts } from "./verdict-line.ts";
@@ -191,6 +191,6 @@ function detailsOf(
 ): CheckSubject["details"] {
   if (findings.length === 0) return undefined;
   const { job, machine } = result;
-  const options = { width: 100, paint: createPaint(false), trace, shortest: hasShortestTraces(result), path: job.path };
+  const options = { width: 100, paint: createPaint(false), trace, shortest: shortestOption(result), path: job.path };
   return () => findings.map((finding) => formatCounterexample(explainFinding(finding, machine), options)).join("\n\n");
 }

@@ -1,5 +1,6 @@
 /** Layout options for a counterexample report. */
 import type { Snapshot } from "../../../checker/counterexample/index.ts";
+import { hasShortestTraces, type JobResult } from "../../../checker/driver/index.ts";
 import type { Paint } from "../text/paint.ts";
 
 export interface CounterexampleOptions {
@@ -7,8 +8,8 @@ export interface CounterexampleOptions {
   readonly paint: Paint;
   /** `full` prints every detail, and the state after each step. `first` and `last` select the steps to show. */
   readonly trace: { readonly full: boolean; readonly first?: number; readonly last?: number };
-  /** Whether the trace is known to be a shortest one, as with breadth-first search. */
-  readonly shortest: boolean;
+  /** Whether the trace is known to be a shortest one. `doubtful` is for a search, whose user would expect that. */
+  readonly shortest: boolean | "doubtful";
   /** The path of the model's file. Locations in that file are shown as a line number only. */
   readonly path: string;
   /** The first state, if it is not an initial state. It is shown before the steps, instead of the last state. */
@@ -16,3 +17,6 @@ export interface CounterexampleOptions {
   /** The command that reproduces the counterexample. */
   readonly again?: string;
 }
+
+export const shortestOption = (result: JobResult): CounterexampleOptions["shortest"] =>
+  result.verdict.mayHaveShorterTrace ? "doubtful" : hasShortestTraces(result);

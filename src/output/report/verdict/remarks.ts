@@ -46,10 +46,11 @@ export function lineName({ source, start }: Span, path: string): string {
 }
 
 /** Describes the length of a trace: `7 steps, shortest`. */
-export function extentText({ lasso, steps = 0 }: Explanation, shortest: boolean): string {
-  if (!lasso) return `${plural(steps, "step")}${shortest ? ", shortest" : ""}`;
+export function extentText({ lasso, steps = 0 }: Explanation, shortest: boolean | "doubtful"): string {
+  const remark = shortest === "doubtful" ? "may not be the shortest" : shortest && "shortest";
+  if (!lasso) return `${plural(steps, "step")}${remark ? `, ${remark}` : ""}`;
   const then = lasso.length === 0 ? "no further steps" : `a loop of ${plural(lasso.length, "step")}`;
-  return `${plural(lasso.prefix, "step")}${shortest ? " (shortest)" : ""}, then ${then}`;
+  return `${plural(lasso.prefix, "step")}${remark ? ` (${remark})` : ""}, then ${then}`;
 }
 
 /** `isFull` adds the details of `--trace full`. */

@@ -12,7 +12,12 @@ import { blockedData } from "./state.ts";
 import { liveTrace } from "./trace-run.ts";
 
 /** Converts a finding. `again` is the command that reproduces it. */
-export function liveFinding(finding: Finding, machine: Machine, shortest: boolean, again?: string): LiveRun {
+export function liveFinding(
+  finding: Finding,
+  machine: Machine,
+  shortest: boolean | "doubtful",
+  again?: string,
+): LiveRun {
   const explanation = explainFinding(finding, machine);
   const brief = briefExplanation(explanation);
   const trace = "trace" in finding ? finding.trace : undefined;

@@ -5,7 +5,7 @@
 
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { countsRepresentatives, type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
-import { checksProperty, hasShortestTraces, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
+import { checksProperty, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
@@ -23,6 +23,7 @@ import {
   omissionNotes,
   outcomeCell,
   qualifiedName,
+  shortestOption,
   unselectedConfigurations,
   verdictParts,
   verdictTone,
@@ -64,7 +65,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   if (profile?.limit) notes.push({ text: "step counts cover only part of the state space", tone: "open" });
   const coverage = result.coverage && coverageContent(result.coverage);
   if (coverage?.caveat) notes.push({ text: coverage.caveat, tone: "open" });
-  const shortest = hasShortestTraces(result);
+  const shortest = shortestOption(result);
   return withRuns(
     {
       name: job.member.length === 0 ? job.name : `${job.name} for ${job.member.join(", ")}`,

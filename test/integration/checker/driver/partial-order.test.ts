@@ -170,7 +170,7 @@ it("reports a shortest trace if the full search reaches it, and otherwise says t
   });
   expect(far.limit).toBeUndefined();
   expect(far.report).toContain("(partial-order reduction)");
-  expect(far.report).not.toContain("shortest");
+  expect(far.report).toContain("may not be the shortest");
 });
 
 it("takes each trace from the search that has the shorter one, if it continues after a violation", async () => {
