@@ -15,6 +15,7 @@ import { codeOf, reasonOf, type WriteKind } from "../files/index.ts";
 import type { Output } from "../output/report/index.ts";
 import type { JobQueue } from "../queue/job-queue.ts";
 import { cancellable } from "./cancellable.ts";
+import { collectGarbage } from "./collect-garbage.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
@@ -172,6 +173,7 @@ export function createHost(entry: string): Host {
 export const createComputer = (worker: URL): NonNullable<CheckerEnvironment["computer"]> => ({
   cores: Math.min(availableParallelism(), cpuQuota()),
   freeMemory,
+  collectGarbage,
   addressSpaceLimit,
   cpuSeconds: () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   peakMemory: () => process.resourceUsage().maxRSS * 1024,

@@ -1,22 +1,9 @@
 /** Watches the memory of a search that runs in JavaScript, so that it can stop before the process is killed. */
-import { getHeapStatistics, setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+import { getHeapStatistics } from "node:v8";
+import { collectGarbage } from "./collect-garbage.ts";
 
 /** A search stops if this fraction of a limit is still in use after a collection, or it would do little but collect. */
 const fullFraction = 0.9;
-
-let collect: (() => void) | undefined;
-
-/** Runs a full garbage collection. */
-function collectGarbage(): void {
-  if (!collect) {
-    setFlagsFromString("--expose-gc");
-    collect = runInNewContext("gc") as () => void;
-  }
-  collect();
-  // Typed arrays are freed in the background, and the next collection waits for that.
-  collect();
-}
 
 function usedBytes(): { readonly heap: number; readonly total: number } {
   const { used_heap_size: heap, external_memory: external } = getHeapStatistics();

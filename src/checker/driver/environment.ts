@@ -18,6 +18,8 @@ interface Computer {
   readonly cores: number;
   /** Free memory, in bytes. */
   freeMemory(): number;
+  /** Frees the memory of finished searches at once. Absent in a browser. */
+  collectGarbage?(): void;
   /** The limit that `ulimit -v` sets, in bytes, if there is one. */
   addressSpaceLimit?(): number | undefined;
   /** The CPU time used by all threads of this process. Undefined in a browser. */
