@@ -87,7 +87,7 @@ export {
 export type { AsyncService, ServiceContext, ServiceDisk } from "./explore/async-process/index.ts";
 export type { ExploreOutcome, SavedFailure } from "./explore/index.ts";
 export type { OperationCase, OperationResult, OperationsOutcome } from "./explore/operations/index.ts";
-export type { CheckItem, InferredQuorum, UncheckedItem } from "./output/report/index.ts";
+export type { CheckItem, GrowthResult, InferredQuorum, UncheckedItem } from "./output/report/index.ts";
 export type { MutationEdit, MutationFailure, MutationFinding, MutationResult } from "./output/report/mutation/index.ts";
 export type { ProofClaim, ProofLemmaSearch, ProofObstacle, ProofScope } from "./output/report/prover/index.ts";
 export type { LogEvent, Mapping, ModelEvent } from "./traces/logs/index.ts";

@@ -44,6 +44,12 @@ export interface CheckOptions extends ModelOptions {
    * for each weak property. It gets `maxTime` again, and at that limit the result is inconclusive.
    */
   readonly mutate?: boolean;
+  /**
+   * Integer parameters and finite fault budgets that may take larger values, such as `["MaxTerm", "crash.total"]`. The
+   * check then also searches with each raised by one, and takes guided walks with all raised. The result has `growth`.
+   * It describes the larger size if that has a violation, and is inconclusive if one is undecided.
+   */
+  readonly grow?: readonly string[];
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
   /** Maximum search depth, where initial states have depth 1 (default: no limit). */
@@ -137,7 +143,7 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
     readonly parameters: readonly string[];
     readonly steps: number;
   }[];
-  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did, or after a violation or random walks. */
+  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did, or after a violation of safety or random walks. */
   readonly fullNetworks?: readonly {
     /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
     readonly bound: string;
@@ -217,6 +223,8 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   };
   /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
   readonly mutation?: MutationResult;
+  /** With `grow`, unless the configuration itself fails: the outcome at each size. */
+  readonly growth?: GrowthResult;
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */
@@ -2015,6 +2023,30 @@ export interface CheckItem {
   readonly rule?: string;
   readonly file?: string;
   readonly line?: number;
+}
+/** What `grow` has checked. */
+export interface GrowthResult {
+  /** The named sizes, with the configuration's own values. */
+  readonly sizes: Readonly<Record<string, number>>;
+  /** The search of the configuration itself, those with one size raised by one, and then the walks. */
+  readonly trials: readonly {
+    readonly method: "search" | "walks";
+    /** The raised sizes, to add to the option `set`. Empty for the configuration itself. */
+    readonly set: Readonly<Record<string, number>>;
+    /** `skipped`: an `assume` is false. `error`: another error in the model, which leaves the result inconclusive. */
+    readonly outcome: "passed" | "violated" | "unfinished" | "skipped" | "error";
+    /** Why it has neither passed nor found a violation. */
+    readonly reason?: string;
+    /** The limit that left it unfinished, such as `time`. */
+    readonly limit?: string;
+    /** For a search, the states that it has visited. */
+    readonly states?: number;
+    /** For walks, their number in all rounds. */
+    readonly walks?: number;
+    /** A `check` declaration with these sizes. Present for a violation, and for a complete search of new sizes. */
+    readonly check?: string;
+  }[];
+  readonly seconds: number;
 }
 /** A call `isQuorum(S)` of a computed set of integers. */
 export interface InferredQuorum {

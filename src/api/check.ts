@@ -7,12 +7,16 @@ import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../
 import {
   checkJob,
   DisagreementError,
+  type GrowthTrial,
+  growJob,
   hasShortestTraces,
   type JobRequest,
   type JobResult,
   limitOf,
+  namedSizes,
   stoppedDiagnostic,
   unsupportedFeaturesOfJobs,
+  violatedTrial,
   warningsOfSingleRun,
 } from "../checker/driver/index.ts";
 import { mutate, subjectOf, TrialRunner } from "../checker/mutation/index.ts";
@@ -28,12 +32,16 @@ import {
   expectationText,
   fallbackNotes,
   formatCounterexample,
+  type GrowthResult,
+  growthFields,
+  growthLines,
   type InferredQuorum,
   memoryAdvice,
   partialOrderNotes,
   printableLines,
   quorumFields,
   shortestOption,
+  sizeValues,
   smallerViolationOf,
   smallerViolationText,
   unselectedConfigurations,
@@ -52,6 +60,7 @@ import { callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { checkJobOnDisk, diskOptionError, resumedSearches } from "./internal/disk.ts";
+import { growthConflict } from "./internal/growth-options.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
@@ -69,6 +78,12 @@ export interface CheckOptions extends ModelOptions {
    * for each weak property. It gets `maxTime` again, and at that limit the result is inconclusive.
    */
   readonly mutate?: boolean;
+  /**
+   * Integer parameters and finite fault budgets that may take larger values, such as `["MaxTerm", "crash.total"]`. The
+   * check then also searches with each raised by one, and takes guided walks with all raised. The result has `growth`.
+   * It describes the larger size if that has a violation, and is inconclusive if one is undecided.
+   */
+  readonly grow?: readonly string[];
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
   /** Maximum search depth, where initial states have depth 1 (default: no limit). */
@@ -230,6 +245,8 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   };
   /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
   readonly mutation?: MutationResult;
+  /** With `grow`, unless the configuration itself fails: the outcome at each size. */
+  readonly growth?: GrowthResult;
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */
@@ -258,8 +275,15 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   const { signal, ...requested } = readOptions("check", options, caller, warnings);
   signal?.throwIfAborted();
   const job = jobOf(model, requested, caller, { isSearched: true, stored: resumedSearches(requested) });
-  const invalid = mutateOptionError(requested) ?? diskOptionError(requested) ?? walkOptionError(requested);
+  const invalid =
+    growthConflict(requested, "options") ??
+    mutateOptionError(requested) ??
+    diskOptionError(requested) ??
+    walkOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
+  const sizes = namedSizes(job, requested.grow ?? []);
+  if (!sizes.value) throw diagnosticsError(caller, sizes.diagnostics);
+  const checkInMemory = sizes.value.length > 0 ? growJob : checkJob;
   const ignored = warnings.add(ignoredOptions("check", requested, { syntax: "options" }));
   for (const { message } of ignored) process.emitWarning(message, "LockstepWarning");
   const watch = new Supervisor(libraryEnvironment(signal));
@@ -268,7 +292,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
     const { disk } = requested;
     const { value: result, diagnostics } =
       disk === undefined
-        ? { value: await checkJob(job, request, watch.child(request)), diagnostics: [] }
+        ? { value: await checkInMemory(job, request, watch.child(request)), diagnostics: [] }
         : await checkJobOnDisk(job, { ...request, disk }, watch);
     if (!result) throw diagnosticsError(caller, diagnostics);
     const ofSearch = checksOfResult(result, { strict: requested.strict });
@@ -393,6 +417,7 @@ function resultData(
       smaller: { ...(smaller.property && { property: smaller.property }), set: smaller.set, only: smaller.only },
     }),
     ...(mutation && { mutation }),
+    ...growthFields(result),
     ...checkFields([...checks, ...unselectedConfigurations(job)]),
     report,
     card: report,
@@ -406,6 +431,11 @@ function failureReport(result: JobResult, checks: readonly Checked[], { model, c
   const failed = runs.flatMap(({ failure }) => failure ?? []);
   if (allHold(checks)) return "";
   const smaller = smallerViolationOf(result);
+  const optionsOfTrial = ({ raised, walkOptions }: GrowthTrial): string => {
+    const options = { model, config, set: { ...set, ...sizeValues(raised) }, ...walkOptions };
+    return `to repeat it: ${valueText(Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)))}`;
+  };
+  const violated = violatedTrial(result.growth);
   const missed = mismatch && expectationText(mismatch, verdict);
   return [
     ...findings.map((finding) =>
@@ -434,5 +464,7 @@ function failureReport(result: JobResult, checks: readonly Checked[], { model, c
     ...(verdict.limit === "memory" ? [`  ${memoryAdvice(result, {}, "options")}`] : []),
     ...(disk ? diskWarnings(disk) : []).map((text) => `  ${text}`),
     ...(missed ? [`  expected ${missed.expected}; found ${missed.found}`] : []),
+    ...(violated ? [`  ${optionsOfTrial(violated)}`] : []),
+    ...growthLines(result, { paint, width, again: optionsOfTrial }),
   ].join("\n");
 }

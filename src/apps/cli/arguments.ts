@@ -5,6 +5,7 @@
  */
 
 import { Command, CommanderError } from "commander";
+import { growthConflict } from "../../api/internal/growth-options.ts";
 import { ignoredOptions } from "../../base/options/index.ts";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
 import type { PatternHost } from "../../host/path-pattern.ts";
@@ -127,7 +128,10 @@ function parseWith(
       const given = program.options
         .filter((option) => program.getOptionValueSource(option.attributeName()) === "cli")
         .map((option) => option.name());
-      const conflict = validateMutateOptions(request, given) ?? validateDiskOptions(request, given);
+      const conflict =
+        growthConflict(request.given, "flags") ??
+        validateMutateOptions(request, given) ??
+        validateDiskOptions(request, given);
       if (conflict) {
         work = async (context) => concludeWithErrors(request, context, [conflict]);
         return;

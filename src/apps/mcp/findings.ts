@@ -20,6 +20,7 @@ import {
   allHold,
   checkItems,
   compactBoundsText,
+  growthFields,
   isProblem,
   jsonDiagnostic,
   plural,
@@ -99,6 +100,9 @@ function adviceOn(finding: Finding, model: Model): string {
   return `The network is full. Unless a bug makes messages pile up (see \`report\`), ${fullNetworkHint(network)}.`;
 }
 
+const adviceOnGrowth =
+  "No violation was found, but not every size in `growth` is decided. Report which passed. For an `error`, call again with its `set` and without `grow`. For the `unfinished` ones, raise `maxTime` or grow fewer sizes.";
+
 const adviceOnSurvivors =
   "No property notices the edits in `report`. For each that would be a bug in the real system, add a property that forbids it, and call again. Leave harmless ones, and never remove a rule because its edit survives.";
 
@@ -174,9 +178,12 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         partialOrder: verdict.partialOrder,
         partialOrderUnused: verdict.partialOrderUnused,
         limit,
+        ...growthFields(event.result),
       };
       const part = { results: [result] };
       if (isFine) return { ...part, ...passFields };
+      if (result.growth && result.verdict === "inconclusive")
+        return { ...part, verdict: "inconclusive", next: adviceOnGrowth };
       if (simulation && !finding && !runs.some(({ failure }) => failure))
         return { ...part, verdict: "inconclusive", next: nothingFound };
       const places = suspectsOf(event.result).map(answerLocation);

@@ -4,11 +4,11 @@
 import { resolve } from "node:path";
 import type { CommandEvent } from "../../api/internal/listener.ts";
 import { reportableDiagnostics } from "../../base/source/index.ts";
-import { type Job, parseSettings, selectJobs } from "../../checker/driver/index.ts";
+import { givenSettings, type Job, parseSettings, selectJobs } from "../../checker/driver/index.ts";
 import { createLibrary } from "../../host/files.ts";
 import type { Host } from "../../host/host.ts";
 import { type Library, link } from "../../language/ir/index.ts";
-import { parse } from "../../language/syntax/index.ts";
+import { parse, type Setting } from "../../language/syntax/index.ts";
 import { type RepairContext, type RepairWatch, repairCompileError, repairModel } from "./repair/index.ts";
 
 /** Returns the repair search for a failure, or undefined if none applies. */
@@ -21,18 +21,18 @@ export function repairOfModel(
   if (failure.kind === "model") {
     const { job } = failure.result;
     const unit = link(job.path, library).value?.models.get(job.model.name);
-    const select = selector(job.path, library, [...given, ...job.member], job);
+    const select = selector(job.path, library, givenSettings(job), job);
     return unit && ((watch) => repairModel(failure.result, unit, { ...watch, select }));
   }
   if (failure.kind !== "errors" || failure.diagnostics.some(({ fix }) => fix)) return undefined;
   const [error] = failure.diagnostics;
   const span = error?.span;
   if (!error || !span?.source.path.endsWith(".spec")) return undefined;
-  return (watch) => repairCompileError(error, span, { ...watch, select: selector(span.source.path, library, given) });
+  const select = selector(span.source.path, library, parseSettings(given, []).value ?? []);
+  return (watch) => repairCompileError(error, span, { ...watch, select });
 }
 
-function selector(path: string, library: Library, given: readonly string[], job?: Job): RepairContext["select"] {
-  const settings = parseSettings(given, []).value ?? [];
+function selector(path: string, library: Library, settings: readonly Setting[], job?: Job): RepairContext["select"] {
   return (text, { only = [], all = false } = {}) => {
     const parsed = parse({ path, text });
     const edited: Library = {

@@ -79,7 +79,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
     {
       description:
         "Checks every reachable state of a model. Returns the verdict and its bounds, errors with their fixes, or a counterexample with source locations and verified suggested edits.",
-      input: toolInput("check", ["config", "only", "all", "mutate", "maxStates", "maxMemory", "reduce"], {
+      input: toolInput("check", ["config", "only", "all", "mutate", "grow", "maxStates", "maxMemory", "reduce"], {
         ...model,
         set,
         fullStates: z.boolean().optional().describe("show full states in a counterexample, not only the changes"),
@@ -119,7 +119,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
     (given) =>
       given.protocol === undefined
         ? {
-            ...callOfModel({ ...given, simulate: true, walks: given.runs }),
+            ...callOfModel({ ...given, simulate: true, walks: given.runs, grow: undefined }),
             warnings: ignored(given, ["validate", "grow"], "without `protocol`"),
           }
         : {

@@ -60,6 +60,17 @@ export const check = {
       library: types.boolean,
       help: "after a pass, report weak properties, and the edits of the model that no property notices",
     },
+    grow: {
+      flag: "--grow <size>",
+      type: types.texts,
+      library: {
+        ...types.texts,
+        expected: 'a list of parameters and fault budgets, such as `["MaxTerm", "crash.total"]`',
+      },
+      help: "also look for violations with larger values of this integer parameter or fault budget",
+      mcpHelp: "also look for violations with larger values of these integer parameters or fault budgets",
+      again: true,
+    },
     watch: { flag: "--watch", help: "check again whenever an input file changes" },
   }),
   maxStates: { ...shared.maxStates, library: types.lenientNumber(types.limit), again: true },

@@ -9,10 +9,15 @@ export { checkMembers } from "./check-members.ts";
 export { fewDuplicates, jobOfVariant, withFewDuplicates } from "./duplicates.ts";
 export type { CheckerEnvironment, CheckerSupervisor } from "./environment.ts";
 export { checkExpectation, type Expectation, withoutCounts } from "./expectation.ts";
+export { type GrowthRequest, type GrowthScheduler, growJob } from "./grow-job.ts";
+export { type Growth, type GrowthTrial, violatedTrial } from "./growth.ts";
 export { checkInvariants } from "./invariants.ts";
 export type { JobResult } from "./job-result.ts";
+export { namedSizes } from "./named-sizes.ts";
+export { neighboursOf, type Size, sizeSetting, sizesOf } from "./neighbours.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
+export { raisedJob } from "./raised-job.ts";
 export { reachesAny } from "./reachability.ts";
 export { defaultRequest, type JobRequest, memoryFor, symmetries } from "./request.ts";
 export {
@@ -30,6 +35,7 @@ export {
   checksProperty,
   configurationsOfAll,
   type Family,
+  givenSettings,
   isJob,
   isListed,
   type Job,
@@ -37,6 +43,7 @@ export {
   selectJobs,
   selectModel,
   uniqueDiagnostics,
+  withFallback,
 } from "./selection.ts";
 export { parseSettings, settingsByFlag, settingTexts } from "./settings.ts";
 export { type RemoteWalks, type Simulation, takeWalkBlocks } from "./simulate.ts";

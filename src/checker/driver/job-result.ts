@@ -4,6 +4,7 @@ import type { Coverage, RunResult, Vacuity } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { Profile } from "../search/index.ts";
 import type { Expectation } from "./expectation.ts";
+import type { Growth } from "./growth.ts";
 import type { Job } from "./selection.ts";
 import type { Simulation } from "./simulate.ts";
 import type { DiskUse } from "./storage-folder.ts";
@@ -32,6 +33,8 @@ export interface JobResult extends SearchWithWalks, Pick<Vacuity, "usedParts"> {
   readonly simulation?: Simulation;
   /** Present only for a disk-backed search. */
   readonly disk?: DiskUse;
+  /** Present with `--grow`, unless the configuration itself fails. */
+  readonly growth?: Growth;
   /** The tasks after the search that a limit stopped. */
   readonly unfinished: readonly UnfinishedTask[];
 }

@@ -123,6 +123,16 @@ export const isJob = (check: Job | Family): check is Job => "model" in check;
 export const checksProperty = (property: string, { wanted }: Job): boolean =>
   wanted === undefined || wanted.includes(property);
 
+/** The settings of a job that are not its configuration's: those of the user, and of a member of a family. */
+export const givenSettings = ({ settings, configuration }: Job): readonly Setting[] =>
+  settings.filter((setting) => !configuration.settings.includes(setting));
+
+/** Returns the job with the released text that another job's `fallback` names. */
+export function withFallback(job: Job, fallback: Job["fallback"]): Job {
+  const text = job.releasedTexts().find(({ release }) => release === fallback?.release);
+  return text ? job.withReleasedText(text, fallback!.reason)! : job;
+}
+
 interface Selection extends NameMatches {
   /** In file order. */
   readonly checks: readonly (Job | Family)[];

@@ -12,7 +12,14 @@ import {
   sizeParametersOf,
   unusedIgnoreWarnings,
 } from "../../language/ir/index.ts";
-import { type CheckerSupervisor, configurationsOfAll, type JobResult } from "../driver/index.ts";
+import {
+  type CheckerSupervisor,
+  configurationsOfAll,
+  type JobResult,
+  neighboursOf,
+  sizeSetting,
+  sizesOf,
+} from "../driver/index.ts";
 import { type Edit, editKinds } from "./edits.ts";
 import type { StepComparison } from "./new-steps.ts";
 import type { Objection, Setup, Trial, TrialOutcome, TrialRunner } from "./trials.ts";
@@ -242,10 +249,9 @@ class Mutator {
     );
     if (others.length > 0 || this.#passed.length > 1) return others.map(({ name }) => ({ config: name }));
     const { model, configuration } = this.#passed[0]!.job;
-    const sizes = sizeParametersOf(model);
-    return model.parameters
-      .filter(({ name, shown }) => sizes.has(name) && /^\d+$/.test(shown))
-      .map(({ name, shown }) => ({ config: configuration.name, set: `${name}=${Number(shown) + 1}` }));
+    const names = sizeParametersOf(model);
+    const sizes = sizesOf(model).filter(({ name }) => names.has(name));
+    return neighboursOf(sizes).map((size) => ({ config: configuration.name, set: sizeSetting(size) }));
   }
 
   #findings(

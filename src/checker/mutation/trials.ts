@@ -13,6 +13,7 @@ import { type Finding, runScenario, type Verdict } from "../counterexample/index
 import {
   type CheckerSupervisor,
   defaultRequest,
+  givenSettings,
   isJob,
   type Job,
   type JobRequest,
@@ -42,7 +43,7 @@ export interface MutationSubject {
 export const subjectOf = (job: Job): MutationSubject => ({
   program: job.program(),
   model: job.model.name,
-  settings: job.settings.filter((setting) => !job.configuration.settings.includes(setting)),
+  settings: givenSettings(job),
   only: job.isNarrowedByUser ? job.wanted! : [],
 });
 

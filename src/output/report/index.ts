@@ -40,6 +40,9 @@ export {
 export { coverageContent, coverageJson, coverageText } from "./coverage.ts";
 export { diskJson, diskWarnings, fallbackNotes, memoryAdvice } from "./disk.ts";
 export { FamilySummary } from "./family.ts";
+export { type GrowthResult, growthFields, sizeValues } from "./growth/data.ts";
+export { sizesThatCut } from "./growth/suggestion.ts";
+export { growthLines } from "./growth/text.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
 export {

@@ -72,8 +72,11 @@ for (const [at, { command, shown }] of steps.entries())
 
     // The one check in an `sh` block is repeated with its output.
     if (shown === "") return;
-    it("suggests commands that have the same verdict", async () => {
+    it("suggests commands that have the same verdict, or that grow its sizes", async () => {
       expect(suggested).toEqual(expect.arrayContaining([...suggestionsIn(shown)]));
-      for (const next of new Set(suggested)) await run(next, folder, exit);
+      for (const next of new Set(suggested))
+        if (!next.includes("--grow")) await run(next, folder, exit);
+        // Raft's neighbours take far longer than either limit.
+        else await run(next.replace(/--max-time \d+/, "--max-time 3"), folder, 3);
     });
   });

@@ -13,6 +13,7 @@ import {
   checkJob,
   DisagreementError,
   type Family,
+  growJob,
   isJob,
   type Job,
   limitOf,
@@ -48,6 +49,7 @@ import { withProgressLine } from "../invocation/progress-host.ts";
 import { reportSkippedFiles } from "../invocation/skipped-files.ts";
 import type { Continuation } from "./disk.ts";
 import { checkFamily } from "./family.ts";
+import { growthErrors } from "./grow.ts";
 import { checksAll } from "./print-result.ts";
 import { type CheckRequest, hidesProgress, jobRequest, validateOptions } from "./requests.ts";
 import { Results } from "./results.ts";
@@ -125,7 +127,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   const unknown = unknownNames(files, request, jobs.length > 0);
   if (unknown.length > 0) return concludeWithErrors(request, context, [...errors, ...unknown]);
   if (jobs.length === 0 && theories.length > 0 && errors.length === 0) {
-    const flag = (["disk", "queue", "mutate"] as const).find((name) => request[name] !== undefined);
+    const flag = (["disk", "queue", "mutate", "grow"] as const).find((name) => request[name] !== undefined);
     if (flag) {
       const message = `\`--${flag}\` applies to models, not to theories`;
       return concludeWithErrors(request, context, [{ rule: "usage", message }]);
@@ -134,6 +136,9 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     if (code !== undefined) return code;
     context.warn(ignoredOptions("check", request.given, { input: "on theories without models" }));
   }
+  const { grow } = request;
+  const notGrowable = grow ? loading.cancellable(() => jobs.flatMap((job) => growthErrors(job, grow, jobs))) : [];
+  if (notGrowable.length > 0) return concludeWithErrors(request, context, [...errors, ...notGrowable]);
   if (request.format !== undefined && request.format !== "text" && request.format !== "json") {
     const hint = "pass a theory that has models, or a folder of such theories";
     const usageError: Diagnostic = {
@@ -151,7 +156,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   const checked = new Map<Job | Family, readonly Checked[]>();
   let isInterrupted = false;
   const results = new Results(jobs, request, context);
-  const checkEach = async (asked: CheckRequest, check = checkJob) => {
+  const checkEach = async (asked: CheckRequest, check: typeof checkJob = grow ? growJob : checkJob) => {
     for (const [at, job] of jobs.entries()) {
       const first = results.checks.length;
       if (isInterrupted || (checked.size > 0 && (await watch.pause())))

@@ -1,6 +1,6 @@
 /** Formats the result of one configuration as text or JSON. */
 
-import { againLine } from "../../../base/options/index.ts";
+import { againLine, type OptionValues } from "../../../base/options/index.ts";
 import {
   asRun,
   explainFinding,
@@ -10,6 +10,7 @@ import {
 } from "../../../checker/counterexample/index.ts";
 import {
   type Family,
+  type GrowthTrial,
   isJob,
   type Job,
   type JobResult,
@@ -32,6 +33,8 @@ import {
   footnoteLines,
   footnotesOf,
   formatCounterexample,
+  growthFields,
+  growthLines,
   imageJson,
   type JsonResult,
   jsonResult,
@@ -43,6 +46,7 @@ import {
   profileText,
   shortestOption,
   simulationJson,
+  sizesThatCut,
   smallerViolationOf,
   statisticsText,
   undecidedCheckLines,
@@ -50,6 +54,7 @@ import {
   verdictMark,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { requestOfTrial } from "./grow.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
 
@@ -64,7 +69,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
   const traces = documents(verdict.findings);
   const explanation = first && (isRefinement || !isBrief) ? explainFinding(first, machine) : undefined;
   const smaller = smallerCommand(result, request, command);
-  return jsonResult(job.model, verdict, {
+  const json = jsonResult(job.model, verdict, {
     file: job.path,
     config: job.configuration.name,
     member: job.member,
@@ -89,6 +94,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
       ...(item.failure ? { message: item.failure.message } : {}),
     })),
   });
+  return { ...json, ...growthFields(result) };
 }
 
 /** Prints a result as text. `saves` is true if `--trace-out` saves this result's first counterexample. */
@@ -110,7 +116,8 @@ export function printResult(
       // The standard output has only the scenarios, so that it can be appended to the model.
       context.printDiagnostics(runs.flatMap(({ failure }) => failure ?? []));
       context.printWarnings(result.warnings);
-      for (const text of measurementTexts(result, context)) context.host.errors.write(`${text}\n`);
+      for (const text of [...measurementTexts(result, context), ...growthTexts(result, request, context)])
+        context.host.errors.write(`${text}\n`);
       return;
     }
   } else if (!asExpected) {
@@ -130,8 +137,13 @@ export function printResult(
       print(
         `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict))}`,
       );
-    else if (isPass) for (const line of passLines(result, checks, passOptions(request, context))) print(line);
-    else print(verdictLine(job.name, job.model, verdict, checks, paint, width, request.verbose));
+    else if (isPass) {
+      const options = {
+        ...passOptions(request, context),
+        growCommand: growCommand(result, request, context.host.command),
+      };
+      for (const line of passLines(result, checks, options)) print(line);
+    } else print(verdictLine(job.name, job.model, verdict, checks, paint, width, request.verbose));
     const { detail } = passOptions(request, context);
     for (const line of footnoteLines(footnotesOf(result, request, detail, isPass), paint, width)) print(line);
     if (smallerViolationOf(result))
@@ -145,6 +157,17 @@ export function printResult(
     print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(locationOf(job))}`);
   }
   for (const text of measurementTexts(result, context)) print(`\n${text}`);
+  if (!request.quiet || !allHold(checks)) for (const line of growthTexts(result, request, context)) print(line);
+}
+
+function growthTexts(
+  result: JobResult,
+  request: CheckRequest,
+  { host, paint, width }: CommandContext,
+): readonly string[] {
+  const again = (trial: GrowthTrial): string =>
+    commandOfJob(trial.job ?? result.job, requestOfTrial(trial, request), host.command);
+  return growthLines(result, { paint, width, again });
 }
 
 const measurementTexts = (
@@ -204,7 +227,15 @@ export function reproduceCommand(
   saved: boolean,
 ): string {
   if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
-  return againLine(command, "check", [job.path], {
+  return commandOfJob(job, request, command, {
+    ...optionsOfPartialGraph(verdict, request),
+    ...(guidedWalks?.found && optionsOfWalks(job, guidedWalks, request)),
+  });
+}
+
+/** Returns the command that checks this job alone, with further options. */
+const commandOfJob = (job: Job, request: CheckRequest, command: string, more: OptionValues<"check"> = {}): string =>
+  againLine(command, "check", [job.path], {
     ...request,
     model: modelOf(job, request),
     only: onlyOf(job),
@@ -212,9 +243,22 @@ export function reproduceCommand(
     set: [...job.member, ...request.set],
     seed: request.simulate ? request.seed : undefined,
     replay: undefined,
-    ...optionsOfPartialGraph(verdict, request),
-    ...(guidedWalks?.found && optionsOfWalks(job, guidedWalks, request)),
+    ...more,
   });
+
+/** Protocols rarely finish at a larger size, so the suggested command has a time limit. */
+const secondsToGrow = 60;
+
+/** Returns the command that grows the sizes that cut a pass, if there are any. */
+function growCommand(result: JobResult, { set, fault }: CheckRequest, command: string): string | undefined {
+  const { job } = result;
+  const grow = result.growth ? [] : sizesThatCut(result);
+  if (grow.length === 0) return undefined;
+  // Another model of the file may not have these sizes.
+  const hasOthers = job.program().units.filter(({ kind }) => kind === "model").length > 1;
+  const selection = { model: hasOthers ? job.model.name : undefined, config: configOf(job), only: onlyOf(job) };
+  const line = againLine(command, "check", [job.path], { ...selection, set: [...job.member, ...set], fault, grow });
+  return `${line} --max-time ${secondsToGrow}`;
 }
 
 /** Of the names that the user gave, a command for one result repeats those that concern it. */

@@ -1,9 +1,10 @@
 /** `check --queue`: submits the configurations and families of a command as jobs. Loaded only if the option is given. */
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { type checkJob, type Family, isJob, type Job } from "../../../checker/driver/index.ts";
+import { type checkJob, type Family, growJob, isJob, type Job } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { QueuedChecks } from "../jobs/queued-checks.ts";
+import { queuedGrowth } from "../jobs/queued-growth.ts";
 import { withQueue } from "../jobs/session.ts";
 import { type CheckRequest, jobRequest, memberRequest } from "./requests.ts";
 
@@ -23,7 +24,11 @@ export async function checkInQueue(
   }));
   const options = { selection: request, request: jobRequest(request) };
   const outcome = await withQueue(url, host, request.maxTime, (session) =>
-    work(new QueuedChecks(session, planned, library, options).check),
+    work(
+      request.grow
+        ? (job, asked, watch) => growJob(job, asked, watch, queuedGrowth(session, planned, library, request))
+        : new QueuedChecks(session, planned, library, options).check,
+    ),
   );
   return "diagnostic" in outcome ? outcome.diagnostic : undefined;
 }

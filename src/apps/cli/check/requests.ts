@@ -3,11 +3,11 @@
 import type { GivenOptions } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { TimeLimit } from "../../../base/support/index.ts";
-import type { JobRequest } from "../../../checker/driver/index.ts";
+import type { GrowthRequest, JobRequest } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 
-export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">, ReportRequest, TimeLimit {
+export interface CheckRequest extends Omit<GrowthRequest, "compares" | "coverage">, ReportRequest, TimeLimit {
   /** The whole command line, without the program. */
   readonly args: readonly string[];
   readonly paths: readonly string[];

@@ -30,6 +30,7 @@ import {
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { printInternalError } from "../invocation/internal-error.ts";
+import { requestOfResult } from "./grow.ts";
 import { jsonOfResult, printResult, reproduceCommand } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
@@ -96,7 +97,7 @@ export class Results {
 
   /** Adds a result. `own` is its list from `checksOfResult`. A family reports the warnings and omissions of its members. */
   add(result: JobResult, own: readonly Checked[], isShown = true): void {
-    const request = this.#request;
+    const request = requestOfResult(result, this.#request);
     const check = result.job.member.length === 0 ? result.job : undefined;
     this.#runsByFile.get(result.job.path)!.observe(result);
     const warnings = check ? this.#collect(check, result.warnings) : [];
@@ -109,7 +110,7 @@ export class Results {
     this.hasDamagedFile ||= result.disk?.isDamaged === true;
     for (const { limit } of [result.verdict, ...result.unfinished]) if (isResumable(limit)) this.limits.add(limit);
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
-    this.#saveFirstTrace(result);
+    this.#saveFirstTrace(result, request);
     const asked = { ...request, again: reproduceCommand(result, request, this.#context.host.command, false) };
     const event: ModelResultEvent = { kind: "model", result, checks, asked };
     if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
@@ -186,10 +187,10 @@ export class Results {
       this.#reportSaved(undefined, `nothing was written to ${this.#traceOut}, because there is no trace`);
   }
 
-  #saveFirstTrace({ job, verdict }: JobResult): void {
+  #saveFirstTrace({ job, verdict }: JobResult, request: CheckRequest): void {
     const path = this.#traceOut;
     if (path === undefined) return;
-    const [trace] = verdict.findings.flatMap((finding) => traceDocument(finding, job, this.#request));
+    const [trace] = verdict.findings.flatMap((finding) => traceDocument(finding, job, request));
     if (!trace) return;
     this.#traceOut = undefined;
     this.#reportSaved(saveTrace(trace, path, this.#context.host), `trace saved to ${path}`);

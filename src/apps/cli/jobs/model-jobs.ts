@@ -7,6 +7,7 @@ import { objectGraphSchema } from "./object-graph.ts";
 
 const whole = z.int().nonnegative();
 const lines = z.array(z.string()).readonly();
+const fallback = z.object({ release: z.string(), reason: z.string() }).optional();
 
 /** Parsing drops all other options of the command, so that no path or address travels with a job. */
 export const modelBatchSchema = z.object({
@@ -53,6 +54,14 @@ export const modelJobSchema = z.object({
   member: whole.optional(),
   /** Whether to compare the verdict with the `expect` clause. */
   compares: z.boolean(),
+  /** For `--grow`: how the job differs from that configuration. */
+  raise: z
+    .object({
+      sizes: z.array(z.object({ name: z.string(), value: z.int() })).readonly(),
+      omitsClaims: z.boolean().optional(),
+      fallback,
+    })
+    .optional(),
   /** If present, the job runs only the walks in `[from, to)`, with these capacities. */
   walks: z
     .object({ from: whole, to: whole, slots: z.array(whole.nullable()), hasAllProperties: z.boolean() })
@@ -79,7 +88,7 @@ export const checkResultSchema = z.union([
    */
   z.object({
     hasAllProperties: z.boolean(),
-    fallback: z.object({ release: z.string(), reason: z.string() }).optional(),
+    fallback,
     duplicates: z
       .object({
         kind: z.enum(["bounded", "few", "none", "shared", "shared, none"]),

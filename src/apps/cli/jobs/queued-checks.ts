@@ -16,6 +16,7 @@ import {
   jobOfVariant,
   LimitReached,
   type RemoteWalks,
+  withFallback,
 } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { type WalkReport, walksPerBlock } from "../../../checker/search/index.ts";
@@ -138,7 +139,7 @@ export class QueuedChecks {
   }
 }
 
-const addressOf = ({ check: { path }, position, compares }: PlannedCheck): ModelJob => ({
+export const addressOf = ({ check: { path }, position, compares }: PlannedCheck): ModelJob => ({
   path,
   check: position,
   compares,
@@ -150,12 +151,11 @@ const failedWalk = z.object({ failures: z.array(z.unknown()).min(1) });
 const hasFailedWalk = (json: unknown): boolean =>
   Array.isArray(json) && json.flat().some((report) => failedWalk.safeParse(report).success);
 
-function decodeResult(json: unknown, asked: Job): JobResult | LimitReached | DisagreementError {
+export function decodeResult(json: unknown, asked: Job): JobResult | LimitReached | DisagreementError {
   const result = checkResultSchema.parse(json);
   if ("limit" in result) return new LimitReached(result.limit);
   if ("disagreement" in result) return new DisagreementError(result.disagreement);
-  const text = asked.releasedTexts().find(({ release }) => release === result.fallback?.release);
-  const checked = text ? asked.withReleasedText(text, result.fallback!.reason)! : asked;
+  const checked = withFallback(asked, result.fallback);
   const whole = result.hasAllProperties ? checked.withAllProperties!()! : checked;
   const job = result.duplicates ? jobOfVariant(whole, result.duplicates) : whole;
   const machine = createMachine(job.model);

@@ -11,6 +11,7 @@ import {
   type Job,
   limitOf,
   parseSettings,
+  raisedJob,
   selectJobs,
   takeWalkBlocks,
 } from "../../../checker/driver/index.ts";
@@ -63,7 +64,7 @@ export class ModelJobRunner {
     }
   }
 
-  #jobOf({ path, check, member, walks }: ModelJob): { readonly job: Job; readonly familySize: number } {
+  #jobOf({ path, check, member, raise, walks }: ModelJob): { readonly job: Job; readonly familySize: number } {
     if (this.#selected?.path !== path) {
       const { selection } = this.#batch;
       const settings = parseSettings(selection.set, selection.fault).value;
@@ -74,7 +75,8 @@ export class ModelJobRunner {
     const found = this.#selected.checks[check];
     const values = found && !isJob(found) ? found.members[member ?? -1] : undefined;
     const job = found && (isJob(found) ? found : values && found.jobOf(values).value);
-    const result = walks?.hasAllProperties ? job?.withAllProperties?.() : job;
+    const sized = job && raise ? raisedJob(job, raise).value : job;
+    const result = walks?.hasAllProperties ? sized?.withAllProperties?.() : sized;
     if (!result) throw new Error("the models of the batch have no such configuration");
     return { job: result, familySize: found && !isJob(found) ? found.members.length : 1 };
   }

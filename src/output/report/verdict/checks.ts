@@ -5,7 +5,7 @@
  */
 
 import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
-import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
+import { checksProperty, type Job, type JobResult, sizeSetting, violatedTrial } from "../../../checker/driver/index.ts";
 import type { Checked, CheckOutcome, CheckRule, CheckSubject } from "../checks/checked.ts";
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
@@ -13,6 +13,7 @@ import { createPaint } from "../text/paint.ts";
 import { formatCounterexample } from "./counterexample.ts";
 import { type CounterexampleOptions, shortestOption } from "./counterexample-options.ts";
 import { type ExpectationText, expectationText, outcomeText } from "./expectation.ts";
+import { checksOfGrowth } from "./growth-checks.ts";
 import { omissionsOfResult } from "./search-omissions.ts";
 import { limitTexts } from "./verdict-line.ts";
 
@@ -39,12 +40,13 @@ export function checksOfResult(result: JobResult, options: CheckListOptions = {}
       ...subjectOf(result, "the rest of the check"),
       ...undecided({ limit: "interrupted", findings: [] }),
     });
+  const values = [...job.member, ...(violatedTrial(result.growth)?.raised.map(sizeSetting) ?? [])];
   const named = checks.map((check, at) => ({
     ...check,
     ...(at === 0 ? { seconds: verdict.statistics.seconds } : {}),
-    ...(job.member.length === 0 ? {} : { name: `${check.name} for ${job.member.join(", ")}` }),
+    ...(values.length === 0 ? {} : { name: `${check.name} for ${values.join(", ")}` }),
   }));
-  return [...named, ...omissionsOfResult(result)];
+  return [...named, ...checksOfGrowth(result), ...omissionsOfResult(result)];
 }
 
 /**

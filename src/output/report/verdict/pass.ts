@@ -20,6 +20,8 @@ export interface PassOptions {
   readonly width: number;
   /** `brief` is for one of many configurations. `full` shortens no list. */
   readonly detail: "brief" | "normal" | "full";
+  /** The command that grows the sizes that cut the search. It replaces the second line of the list of properties. */
+  readonly growCommand?: string;
 }
 
 /** The columns before the text of a row: the indent and the label. */
@@ -55,7 +57,7 @@ function headline(job: Job, checks: readonly Checked[], detail: PassOptions["det
   return extended.with(-1, extended.at(-1) + otherChecksSuffix(checks));
 }
 
-function rows(result: JobResult, { paint, width, detail }: PassOptions): readonly string[] {
+function rows(result: JobResult, { paint, width, detail, growCommand }: PassOptions): readonly string[] {
   const { job, verdict } = result;
   const { model } = job;
   const { cut, cutBy, fullNetworks = [] } = verdict.statistics;
@@ -79,10 +81,12 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
   const total = counted || fullNetworks.length > 0 ? [] : [`· ${cutText(cut)}`];
   return [
     ...row("with", packLines(separated(environmentTexts(model)), room)),
-    ...row("holds", list(properties, 2, [`${plural(properties.length, "property", "properties")}:`])),
+    ...row("holds", list(properties, growCommand ? 1 : 2, [`${plural(properties.length, "property", "properties")}:`])),
     ...row(properties.length > 0 ? "also" : "holds", factLines(otherResults(result), room)),
     ...row("reached", isFull ? list(claims, 1) : []),
     ...row("cut by", list(counted ?? cutBoundTexts(model, verdict.statistics), 2, [], total)),
+    // The command is never wrapped, so that it can be pasted.
+    ...row("try", growCommand ? [growCommand] : []),
     ...row("visited", factLines(searchTexts(result, isFull), room), paint.faint),
   ];
 }

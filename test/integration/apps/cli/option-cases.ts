@@ -141,6 +141,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
     values: {
       ...settings,
       only: "Lower",
+      grow: "Missing",
       scenario: "once",
       models: "own/flawed",
       engine: "interpreter",

@@ -176,3 +176,20 @@ it("asks for a property if an edit survives a mutation", async () => {
   expect(next).toMatch(/^The check passes\. .*add a property/);
   expect(report.join("\n")).toContain("skip without `x = 1`");
 });
+
+it("grows sizes, and suggests edits that hold at the size that fails", async () => {
+  const text = counter("Growing", "Max", "0..Max").replace("\n", "\nparam Max = 2\n");
+  const { verdict, results, suggestions = [] } = await agent.ask("check", { text, grow: ["Max"], ...patient });
+  expect(verdict).toBe("violated");
+  expect(results).toMatchObject([{ within: "Max=3", property: "Small", growth: { sizes: { Max: 2 } } }]);
+  expect(suggestions.length).toBeGreaterThan(0);
+  for (const { checked } of suggestions) expect(checked).not.toContain("Max=2");
+});
+
+it("does not report a pass if a grown size has an error", async () => {
+  const text = `model Fixed\nparam Max = 2\nstate x: 0..2 = 0\naction up when x < Max { x += 1 }\nterminal when True`;
+  const { verdict, next, results } = await agent.ask("check", { text, grow: ["Max"], maxTime });
+  expect(verdict).toBe("inconclusive");
+  expect(results).toMatchObject([{ verdict: "inconclusive" }]);
+  expect(next).toContain("For an `error`");
+});

@@ -178,6 +178,8 @@ describe("a queued check equals a local one", () => {
     [`own/rare.spec --simulate --walks 9000 --depth 12 ${reports}`, 12],
     ["own/rare.spec --simulate --walks 2500 --set Bad=10 --seed 7 --json", 3],
     ["own/counter.spec --all --simulate --walks 5", 1],
+    [`own/counter.spec --set Last=4 --set Limit=4 --grow Last --grow Limit ${reports}`, 12],
+    [`own/counter.spec --set Last=2 --set Limit=2 --only Small --grow Last --grow Limit --json`, 3],
     ["own/sampled.spec --simulate --walks 5", 12],
     ["own/sampled.spec --config stale --simulate --walks 5", 12],
   ];

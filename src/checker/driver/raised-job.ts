@@ -1,0 +1,38 @@
+/** Makes the job of a configuration at larger sizes. It is the job that `--set` and `--fault` would select. */
+import type { Phase } from "../../base/source/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+import { type Size, sizeSetting } from "./neighbours.ts";
+import { checksProperty, givenSettings, isJob, type Job, selectModel, withFallback } from "./selection.ts";
+import { parseSettings, settingsByFlag } from "./settings.ts";
+
+/** How a job differs from the selected one. It is plain data, so that a worker of the queue can make the same job. */
+export interface Raise {
+  readonly sizes: readonly Size[];
+  /** Whether to leave out the `reachable` and `possible` claims. */
+  readonly omitsClaims?: boolean;
+  /** The released text with which the configuration itself was checked. */
+  readonly fallback?: Job["fallback"];
+}
+
+export const isClaim = ({ kind }: { readonly kind: string }): boolean => kind === "reachable" || kind === "possible";
+
+export const propertiesOf = ({ properties, behaviours }: Model) => [...properties, ...behaviours.properties];
+
+export function raisedJob(selected: Job, { sizes, omitsClaims, fallback }: Raise): Phase<Job> {
+  const job = withFallback(selected, fallback);
+  // A size that this text refuses must not be checked with another text.
+  const program = { ...job.program(), releasedTexts: [] };
+  const { set, fault } = settingsByFlag(sizes.map(sizeSetting));
+  const settings = [...givenSettings(job), ...parseSettings(set, fault).value!];
+  const select = (only: readonly string[]): Phase<Job> => {
+    const [unit, choice] = [program.models.get(job.model.name)!, { all: false, only, settings }];
+    const { value, diagnostics } = selectModel(job.path, program, unit, job.configuration.name, choice);
+    return { value: value?.find(isJob), diagnostics };
+  };
+  const whole = select(job.isNarrowedByUser ? job.wanted! : []);
+  if (!omitsClaims || !whole.value) return whole;
+  const names = propertiesOf(whole.value.model).flatMap((property) => (isClaim(property) ? [] : property.name));
+  // A selection cannot be empty, so a job with nothing but claims is searched for deadlocks.
+  const deadlock = checksProperty("deadlock", whole.value) || names.length === 0 ? ["deadlock"] : [];
+  return select([...new Set(names), ...deadlock]);
+}
