@@ -246,14 +246,8 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
  * assert.equal(report, "");
  */
 export declare function check(model: string | URL | ModelText, options?: CheckOptions): Promise<CheckResult>;
-/** The `checks` property of the results and errors of `lockstep` and `simulate`. */
-export interface WithChecks {
-  /**
-   * Every requested check, with its verdict. The property is not enumerable, so `toEqual` and `JSON.stringify` skip it.
-   */
-  readonly checks: readonly CheckItem[];
-  /** What a pass does not include, such as the model's temporal properties. It is not enumerable either. */
-  readonly notChecked?: readonly UncheckedItem[];
+/** The lists on the results and errors of checks of code. They are not enumerable, so `toEqual` and `JSON.stringify` skip them. */
+export interface WithChecks extends WithCheckLists {
 }
 /** Options of {@link conform}. */
 export interface ConformOptions extends Pick<ModelOptions, "set"> {
@@ -2354,7 +2348,7 @@ interface WithAcceptedWarnings {
 interface WithCheckLists {
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
-  /** What the verdict does not include, such as a property that a variant removes. Absent if there is nothing. */
+  /** What the verdict does not include, such as a property that a variant removes. It may be absent if there is nothing. */
   readonly notChecked?: readonly UncheckedItem[];
 }
 /** The number of keys with each verdict. The last four add up to `total`. */

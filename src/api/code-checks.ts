@@ -10,12 +10,11 @@ import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import { collectedCodeWarnings, stoppedWhileLoading, warningDetailLines } from "../output/report/conformance/index.ts";
 import {
   type Checked,
-  type CheckItem,
   checkItems,
   printableLines,
-  type UncheckedItem,
   uncheckedItems,
   type WarningCollector,
+  type WithCheckLists,
 } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
@@ -23,15 +22,8 @@ import { codeSupervisor } from "./internal/code-supervisor.ts";
 import { paint, width } from "./model-file.ts";
 import { acceptedProperty, rejectWarnings, reportModelWarnings, type WithAcceptedWarnings } from "./warnings.ts";
 
-/** The `checks` property of the results and errors of `lockstep` and `simulate`. */
-export interface WithChecks {
-  /**
-   * Every requested check, with its verdict. The property is not enumerable, so `toEqual` and `JSON.stringify` skip it.
-   */
-  readonly checks: readonly CheckItem[];
-  /** What a pass does not include, such as the model's temporal properties. It is not enumerable either. */
-  readonly notChecked?: readonly UncheckedItem[];
-}
+/** The lists on the results and errors of checks of code. They are not enumerable, so `toEqual` and `JSON.stringify` skip them. */
+export interface WithChecks extends WithCheckLists {}
 
 export const withChecks = <T extends object>(result: T, checks: readonly Checked[]): T & WithChecks =>
   Object.defineProperties(result, {

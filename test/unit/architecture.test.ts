@@ -418,6 +418,12 @@ describe("files in src", () => {
     expect(namesOf(({ name, text }) => !text.startsWith(isProtocol(name) ? "/" : "/**"))).toEqual([]);
   });
 
+  it("word a `not checked` line in a report only from the list of checks", () => {
+    const wording = namesOf(({ name, text }) => name.startsWith("output/") && text.includes("notCheckedText"));
+    // The searches that a limit or a violation keeps from starting are undecided items.
+    expect(wording).toEqual(["output/report/checks/conclusion.ts", "output/report/conformance/compare/searches.ts"]);
+  });
+
   it("use named exports", () => {
     expect(namesOf(({ name, text }) => !isProtocol(name) && /^export default\b|\bas default\b/m.test(text))).toEqual(
       [],

@@ -3,12 +3,10 @@
  * before a message is sent.
  */
 
-import type { Diagnostic } from "../../../base/source/index.ts";
-import { positionAt, type Span } from "../../../base/source/index.ts";
+import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import type { Checked, CheckOutcome } from "../../../output/report/index.ts";
-import { modelOmissions } from "../../../output/report/index.ts";
+import { type Checked, type CheckOutcome, modelOmissions } from "../../../output/report/index.ts";
 
 /** `unchecked` lists the durable variables that, according to the user, the code does not have. */
 export function checksOfCode(

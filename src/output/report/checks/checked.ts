@@ -46,29 +46,30 @@ export type CheckOutcome =
       readonly cause?: "interrupt" | "violation";
       readonly rule?: CheckRule;
     }
-  /** The user left it out, with an option or in the file. It does not affect the exit code. */
-  | ({ readonly verdict: "not requested"; readonly reason: string } & OmissionWording)
   /**
-   * The verdict names it so that a pass is not taken to include it. With `isInChecks`, JSON and the library also list it
-   * among their `checks`, as `not requested`, where released programs look for it.
+   * An omission, which does not affect the exit code. JSON and the library list both kinds in `notChecked`. `not requested`
+   * is a check that the command could have made, and is also among their `checks`.
    */
-  | ({ readonly verdict: "not checked"; readonly reason: string; readonly isInChecks?: true } & OmissionWording)
+  | ({ readonly verdict: "not requested" | "not checked"; readonly reason: string } & OmissionWording)
   /** The input or the command line is wrong, or an output could not be written. */
   | { readonly verdict: "error"; readonly rule: CheckRule; readonly reason: string; readonly exit: FailureCode };
 
 export type Checked = CheckSubject & CheckOutcome;
 
-/** The outcome of a released check that a command leaves out, although the user has not excluded it. */
-export const notChecked = (reason: string): CheckOutcome => ({ verdict: "not checked", reason, isInChecks: true });
+export const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
 
 /** The suite and the file that a verdict's items share. */
 export type Suite = Pick<CheckSubject, "suite" | "file">;
 /** What a verdict leaves out, and why. `false` and `undefined` stand for an omission that does not apply. */
 export type Omission = readonly [name: string, reason: string, wording?: OmissionWording] | false | undefined;
 
-/** Makes `not checked` items, as in `omissions(suite, [hasKeys && ["properties across keys", "…"]])`. */
-export const omissions = ({ suite, file }: Suite, items: readonly Omission[]): readonly Checked[] =>
-  items.flatMap((one) => (one ? { suite, file, name: one[0], verdict: "not checked", reason: one[1], ...one[2] } : []));
+/** Makes the items, as in `omissions(suite, [hasKeys && ["properties across keys", "…"]])`. */
+export const omissions = (
+  { suite, file }: Suite,
+  items: readonly Omission[],
+  verdict: "not requested" | "not checked" = "not checked",
+): readonly Checked[] =>
+  items.flatMap((one) => (one ? { suite, file, name: one[0], verdict, reason: one[1], ...one[2] } : []));
 
 /** A span of a source, or a position in a file that is not held in memory. Lines and columns count from 1. */
 export type Location =

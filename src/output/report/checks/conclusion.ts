@@ -81,17 +81,12 @@ export function omissionNotes(checks: readonly Checked[], detail: NoteDetail = "
   const { reasons, names } = noteLimits[detail];
   const omitted = checks.filter(isOmitted);
   const kinds = groupBy(omitted, ({ summary }) => summary?.reason);
-  const worded = omitted.map((one) => ({
-    ...one,
-    ...(kinds.get(one.summary?.reason)!.length > reasons && one.summary),
-  }));
-  return Array.from(
-    groupBy(worded, ({ reason }) => reason),
-    ([reason, items]) => {
-      const labels = new Set(items.map(({ name, label = name }) => label));
-      return items[0]!.isNote ? reason : notCheckedText(firstItems([...labels], names).join(" "), reason);
-    },
-  );
+  const isSummarized = (reason?: string): boolean => kinds.get(reason)!.length > reasons;
+  const worded = omitted.map((one) => (isSummarized(one.summary?.reason) ? { ...one, ...one.summary } : one));
+  return [...groupBy(worded, ({ reason }) => reason)].map(([reason, items]) => {
+    const labels = new Set(items.map(({ name, label = name }) => label));
+    return items[0]!.isNote ? reason : notCheckedText(firstItems([...labels], names).join(" "), reason);
+  });
 }
 
 /** The verdict of an item in a table of checks. A violation has its reason in the counterexample. */
@@ -146,7 +141,7 @@ export function checkFields(checks: readonly Checked[]): WithCheckLists {
 export interface WithCheckLists {
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
-  /** What the verdict does not include, such as a property that a variant removes. Absent if there is nothing. */
+  /** What the verdict does not include, such as a property that a variant removes. It may be absent if there is nothing. */
   readonly notChecked?: readonly UncheckedItem[];
 }
 
@@ -154,12 +149,12 @@ export interface WithCheckLists {
 export const checkItems = (checks: readonly Checked[]): readonly CheckItem[] =>
   checks.flatMap((check) => {
     const { suite, name, verdict, place } = check;
-    if (verdict === "not checked" && !check.isInChecks) return [];
+    if (verdict === "not checked") return [];
     const file = place ? fileOf(place) : check.file;
     return {
       suite,
       name,
-      verdict: verdict === "not checked" ? "not requested" : verdict,
+      verdict,
       ...("reason" in check ? { reason: check.reason } : {}),
       ...("rule" in check && check.rule ? { rule: check.rule } : {}),
       ...(file === "" ? {} : { file }),

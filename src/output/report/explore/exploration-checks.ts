@@ -15,8 +15,7 @@ import {
   type SystemOutcome,
 } from "../../../explore/operations/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import type { Checked, CheckOutcome, CheckRule } from "../checks/checked.ts";
-import { type Omission, omissions } from "../checks/checked.ts";
+import { type Checked, type CheckOutcome, type CheckRule, type Omission, omissions } from "../checks/checked.ts";
 import { isProblem } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import type { Warning } from "../checks/warnings.ts";
@@ -83,21 +82,10 @@ export function explorationChecks(system: ExploredSystem): readonly Checked[] {
 }
 
 function searchOmissions({ name: suite, file, outcome, model, isVerbose }: ExploredSystem): readonly Checked[] {
-  const {
-    assumptions,
-    standardAssumptions = [],
-    statistics: { cut },
-  } = outcome;
+  const { assumptions, standardAssumptions = [], statistics, mode } = outcome;
   const standard = isVerbose ? 0 : assumptions.filter((text) => standardAssumptions.includes(text)).length;
   const followed = outcome.verdict === "holds" ? outcome.model : undefined;
   const { temporalProperties = [], keys, seededKeys = 0 } = followed ?? {};
-  const others: Checked = {
-    suite,
-    file,
-    name: "other schedules",
-    verdict: "not requested",
-    reason: unexploredReason(outcome),
-  };
   return [
     ...(model ? modelOmissions(model, { suite, file }) : []),
     ...omissions({ suite, file }, [
@@ -109,9 +97,13 @@ function searchOmissions({ name: suite, file, outcome, model, isVerbose }: Explo
         plural(standard, "standard assumption"),
         "part of every such search; see `lockstep explain standard assumptions`",
       ],
-      cut > 0 && [`what follows ${plural(cut, "state")}`, "a timer is due after `until`"],
+      statistics.cut > 0 && [`what follows ${plural(statistics.cut, "state")}`, "a timer is due after `until`"],
     ]),
-    ...(outcome.mode === "exhaustive" ? [] : [others]),
+    ...omissions(
+      { suite, file },
+      [mode !== "exhaustive" && ["other schedules", unexploredReason(outcome)]],
+      "not requested",
+    ),
   ];
 }
 

@@ -6,7 +6,7 @@
 
 import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
 import { checksProperty, type Job, type JobResult, sizeSetting, violatedTrial } from "../../../checker/driver/index.ts";
-import type { Checked, CheckOutcome, CheckRule, CheckSubject } from "../checks/checked.ts";
+import { type Checked, type CheckOutcome, type CheckRule, type CheckSubject, notRequested } from "../checks/checked.ts";
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
@@ -14,6 +14,7 @@ import { formatCounterexample } from "./counterexample.ts";
 import { type CounterexampleOptions, shortestOption } from "./counterexample-options.ts";
 import { type ExpectationText, expectationText, outcomeText } from "./expectation.ts";
 import { checksOfGrowth } from "./growth-checks.ts";
+import { exclusionReasons } from "./model-omissions.ts";
 import { omissionsOfResult } from "./search-omissions.ts";
 import { limitTexts } from "./verdict-line.ts";
 
@@ -155,13 +156,8 @@ export function checksAfterSearch(result: JobResult, { strict }: CheckListOption
           reason: "it needs WebAssembly; run Node without `--jitless`",
         }),
     }));
-  const unsought = (result.unsought ?? []).map(
-    (outcome): Checked => ({
-      ...subjectOf(result, `expect ${outcomeText(outcome)}`),
-      verdict: "not requested",
-      reason: "excluded by `--only`",
-    }),
-  );
+  const excluded = (result.unsought ?? []).map((outcome) => `expect ${outcomeText(outcome)}`);
+  const unsought = excluded.map((name) => ({ ...subjectOf(result, name), ...notRequested(exclusionReasons.only) }));
   return [...unsought, ...scenarios, ...undecidedTasks];
 }
 

@@ -12,19 +12,15 @@ export const exclusionReasons = {
 
 export function modelOmissions(model: Model, suite: Suite): readonly Checked[] {
   const { exceptions, removed, excluded } = model;
-  const summarized = (label: string, how: string) => ({ summary: { label, reason: `${how} (see --verbose)` } });
+  const exemption = (label: string, of: string, reason: string, how: string): Omission => [
+    `${label} of ${of}`,
+    reason,
+    { summary: { label, reason: `${how} (see --verbose)` } },
+  ];
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
   return omissions(suite, [
-    ...exceptions.map(
-      ({ axiom, theory, because }): Omission => [`${axiom} of ${theory}`, because, summarized(axiom, "excepted")],
-    ),
-    ...removed.map(
-      ({ name, model: base, because }): Omission => [
-        `${name} of ${base} (removed)`,
-        because,
-        summarized(name, "removed"),
-      ],
-    ),
+    ...exceptions.map(({ axiom, theory, because }) => exemption(axiom, theory, because, "excepted")),
+    ...removed.map(({ name, model: base, because }) => exemption(name, `${base} (removed)`, because, "removed")),
     ...(excluded?.names.map((name): Omission => [name, exclusionReasons[excluded.by]]) ?? []),
     loops.length > 0 && [
       "orders other than name order",

@@ -39,9 +39,9 @@ it("reports how much was compared, and what was not", async () => {
     0,
     `✓ right conforms to Lock for Clients=1, crash ≤ 1, network ≤ 4
   30 product states · 22 steps of the code · 0.0 s
+  the design satisfies OneHolder
   not checked: 2 crashes between a write and a send: the model has no \`fault
     loss\`
-  the design satisfies OneHolder
 `,
   ]);
 });

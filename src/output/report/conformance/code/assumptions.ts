@@ -1,7 +1,7 @@
 /** Lists what a verdict about code leaves out: uncompared variables, merged states, and requests that were not offered. */
 
 import type { MergedStates, Report } from "../../../../conformance/protocol/definition/index.ts";
-import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { type Checked, type Omission, omissions, type Suite } from "../../checks/checked.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 
@@ -13,35 +13,27 @@ const criteria: Readonly<Record<MergedStates["by"], string>> = {
   unchanged: "inputs that the program reports as `unchanged` are dropped",
 };
 
-/** They are checks, so that every output lists them. */
-export const assumptionChecks = (
+export function assumptionChecks(
   { merged = [], uncompared = [], assumedValid = [], sampled = [] }: Assumptions,
-  item: (name: string, outcome: CheckOutcome) => Checked,
-): readonly Checked[] => [
-  ...(uncompared.length === 0
-    ? []
-    : [
-        item(`comparison of ${uncompared.join(", ")}`, {
-          verdict: "not requested",
-          reason: "listed as `uncompared`, or `optional` in the model",
-        }),
-      ]),
-  ...assumedValid.map((action) =>
-    item(`invalid arguments of ${action}`, { verdict: "not requested", reason: "listed in `assumeValid`" }),
-  ),
-  ...sampled.map((parameter) =>
-    item(`every invalid argument of ${parameter}`, {
-      verdict: "not checked",
-      reason: "its type is large, so only values near its domain were offered",
-    }),
-  ),
-  ...merged.map(({ process, by, assumption, merges, tested }) =>
-    item(`every input history of ${process}`, {
-      verdict: "not requested",
-      reason: `${printable(assumption ?? criteria[by])}; ${count(tested)} of ${plural(merges, "merge")} tested with a second history`,
-    }),
-  ),
-];
+  suite: Suite,
+): readonly Checked[] {
+  const declared: readonly Omission[] = [
+    uncompared.length > 0 && [
+      `comparison of ${uncompared.join(", ")}`,
+      "listed as `uncompared`, or `optional` in the model",
+    ],
+    ...assumedValid.map((action): Omission => [`invalid arguments of ${action}`, "listed in `assumeValid`"]),
+    ...merged.map(
+      ({ process, by, assumption, merges, tested }): Omission => [
+        `every input history of ${process}`,
+        `${printable(assumption ?? criteria[by])}; ${count(tested)} of ${plural(merges, "merge")} tested with a second history`,
+      ],
+    ),
+  ];
+  const reason = "its type is large, so only values near its domain were offered";
+  const large = sampled.map((parameter): Omission => [`every invalid argument of ${parameter}`, reason]);
+  return [...omissions(suite, declared, "not requested"), ...omissions(suite, large)];
+}
 
 /** The fields for JSON and for the library's results. Empty lists are left out. */
 export const assumptionFields = ({

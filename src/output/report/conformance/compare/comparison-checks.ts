@@ -3,7 +3,7 @@
 import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { ComparisonOutcome, DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { SystemOutcome } from "../../../../conformance/system/index.ts";
-import { type Checked, type CheckOutcome, notChecked } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, notRequested } from "../../checks/checked.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { outputCheckName } from "../code/output-checks.ts";
@@ -66,12 +66,8 @@ export const suiteOf = (code: string, search: NamedSearch | undefined): string =
 
 export function comparisonChecks(facts: ComparisonReportInput): readonly Checked[] {
   const { code, name, file, statistics, explanation, asked: requested } = facts;
-  const item = (claim: string, outcome: CheckOutcome): Checked => ({
-    suite: suiteOf(code, facts.search),
-    name: claim,
-    file,
-    ...outcome,
-  });
+  const suite = { suite: suiteOf(code, facts.search), file };
+  const item = (claim: string, outcome: CheckOutcome): Checked => ({ ...suite, name: claim, ...outcome });
   const violation = (...kinds: readonly DivergenceExplanation["kind"][]): CheckOutcome | undefined =>
     explanation && kinds.includes(explanation.kind)
       ? { verdict: "violated", rule: ruleByKind[explanation.kind], reason: explanation.title }
@@ -83,19 +79,16 @@ export function comparisonChecks(facts: ComparisonReportInput): readonly Checked
   if (requested.hasGoal && requested.progress !== 0)
     checks.push(item("reaches its goal", violation("goal") ?? goalOutcome(facts)));
   const omission = requested.hasGoal ? legacyGoalOmission(requested.progress) : undefined;
-  if (omission) checks.push(item(omission.name, { verdict: "not requested", reason: omission.reason }));
+  if (omission) checks.push(item(omission.name, notRequested(omission.reason)));
   for (const check of requested.outputChecks) {
     const wrong = explanation?.check === check ? violation("output") : undefined;
     checks.push(item(outputCheckName(check), wrong ?? outputOutcome(facts)));
   }
   if (requested.isPartial && statistics.isSearched && !statistics.isComplete)
     checks.push(
-      item(`product states beyond the first ${count(statistics.pairs)}`, {
-        verdict: "not requested",
-        reason: "`partial` excludes them",
-      }),
+      item(`product states beyond the first ${count(statistics.pairs)}`, notRequested("`partial` excludes them")),
     );
-  return explanation ? checks : [...checks, ...assumptionChecks(statistics, item)];
+  return explanation ? checks : [...checks, ...assumptionChecks(statistics, suite)];
 }
 
 /** The outcome of a claim about every step, given that the search did not find it violated. */
@@ -120,7 +113,7 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
 /** The output is checked wherever the goal is reached, so a check that did not fail is decided as far as the goal is. */
 function outputOutcome(facts: ComparisonReportInput): CheckOutcome {
   const { hasGoal, progress } = facts.asked;
-  if (!hasGoal) return notChecked("only a `goal` defines the end of a run here; use `simulate`");
+  if (!hasGoal) return notRequested("only a `goal` defines the end of a run here; use `simulate`");
   return progress === 0 ? { verdict: "not requested", reason: "`--progress 0` skips it" } : goalOutcome(facts);
 }
 

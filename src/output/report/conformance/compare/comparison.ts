@@ -9,8 +9,7 @@ import type { DivergenceExplanation } from "../../../../conformance/compare/inde
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../../../../conformance/protocol/runtime/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
-import type { Checked } from "../../checks/checked.ts";
-import { omissions } from "../../checks/checked.ts";
+import { type Checked, omissions } from "../../checks/checked.ts";
 import { conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
 import { printable } from "../../text/escape.ts";
 import { noteLines } from "../../text/lists.ts";

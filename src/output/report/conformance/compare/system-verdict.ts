@@ -1,7 +1,8 @@
 /** The checks and the wording for a definition with `system`. It is tested, not searched, so no verdict says "conforms". */
+
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { SystemOutcome } from "../../../../conformance/system/index.ts";
-import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, type Omission, omissions } from "../../checks/checked.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { undecidedByStop } from "../code/stopped-checks.ts";
@@ -10,27 +11,20 @@ import { claimNotes, cutNotes, extentOf } from "./search-extent.ts";
 
 export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome): readonly Checked[] {
   const { code, file, search, statistics } = facts;
-  const item = (name: string, outcome: CheckOutcome): Checked => ({
-    suite: suiteOf(code, search),
-    name,
-    file,
-    ...outcome,
-  });
-  const main = item(`behaves like ${facts.name}`, outcomeOf(facts, system));
+  const suite = { suite: suiteOf(code, search), file };
+  const main: Checked = { ...suite, name: `behaves like ${facts.name}`, ...outcomeOf(facts, system) };
   if (system.failure) return [{ ...main, ...(system.failure.span && { place: system.failure.span }) }];
   const { sampled = [], uncompared = [], assumedValid = [] } = statistics;
-  const omission = (what: string, names: readonly string[], list: string): readonly Checked[] =>
-    names.length === 0
-      ? []
-      : [item(`${what} ${names.join(", ")}`, { verdict: "not requested", reason: `listed in \`${list}\`` })];
-  const unanswered = item("answers", { verdict: "not requested", reason: "the definition declares no `answers`" });
+  const declared: readonly Omission[] = [
+    uncompared.length > 0 && [`comparison of ${uncompared.join(", ")}`, "listed in `uncompared`"],
+    assumedValid.length > 0 && [`disabled calls of ${assumedValid.join(", ")}`, "listed in `assumeValid`"],
+    system.coverage.answered.length === 0 && ["answers", "the definition declares no `answers`"],
+  ];
   return [
     main,
-    ...assumptionChecks({ sampled }, item),
-    ...omission("comparison of", uncompared, "uncompared"),
-    ...omission("disabled calls of", assumedValid, "assumeValid"),
-    ...(system.coverage.answered.length === 0 ? [unanswered] : []),
-    item("races", { verdict: "not checked", reason: "calls did not overlap; use `explore`" }),
+    ...assumptionChecks({ sampled }, suite),
+    ...omissions(suite, declared, "not requested"),
+    ...omissions(suite, [["races", "calls did not overlap; use `explore`"]]),
   ];
 }
 

@@ -11,7 +11,7 @@ import {
   type SimulatedFailure,
 } from "../../../../conformance/simulation/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
-import { type Checked, type CheckOutcome, notChecked, omissions } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, notRequested, omissions } from "../../checks/checked.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
@@ -39,7 +39,6 @@ export interface SimulationReportInput {
 
 const holds: CheckOutcome = { verdict: "holds" };
 const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
-const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
 
 export function simulatedChecks(facts: SimulationReportInput): readonly Checked[] {
   const { code, file, result, missing, isModelDriven } = facts;
@@ -60,7 +59,7 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
     checks.push(item(`is linearizable as ${scope.object.name}`, outcome));
   }
   const endless = isModelDriven
-    ? notChecked("runs in which the model takes part have no end; use `compare`")
+    ? notRequested("runs in which the model takes part have no end; use `compare`")
     : undefined;
   if (scope.hasGoal) checks.push(item("reaches its goal", endless ?? violation("goal") ?? unfinished ?? holds));
   for (const name of scope.outputChecks) {
@@ -69,7 +68,7 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   }
   if (scope.hasWorkload) checks.push(item("responds to its clients", unfinished ?? unanswered ?? holds));
   if (missing.includes("fault drift"))
-    checks.push(item("satisfies its rules under `fault drift`", notChecked("the definition has no `clockDrift`")));
+    checks.push(item("satisfies its rules under `fault drift`", notRequested("the definition has no `clockDrift`")));
   if (result.validation !== undefined) {
     const outcome =
       result.validation === "none"
@@ -77,18 +76,23 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
         : (violation("model") ?? unfinished ?? validationOutcome(facts));
     checks.push(item(`conforms to ${facts.model.name} in validated runs`, outcome));
     const rest = outcome.verdict === "holds" && runsWith(result, "inapplicable");
-    if (rest) checks.push(item(`conforms to ${facts.model.name} in the rest of the sample`, notChecked(rest)));
+    if (rest) checks.push(item(`conforms to ${facts.model.name} in the rest of the sample`, notRequested(rest)));
   }
   for (const size of result.sizes)
-    checks.push(item(`passes with ${sizeText(size)}`, skippedOutcome(size) ?? unfinished ?? sizeOutcome(size)));
+    checks.push(
+      item(
+        `passes with ${sizeText(size)}`,
+        size.skipped === undefined ? (unfinished ?? sizeOutcome(size)) : notRequested(size.skipped),
+      ),
+    );
   if (failure) return checks;
-  if (!isModelDriven && facts.model.variables.some(({ role }) => role === "timer"))
-    checks.push(item("restarts and durations of timers", { verdict: "not checked", reason: "use `compare`" }));
+  const hasTimers = !isModelDriven && facts.model.variables.some(({ role }) => role === "timer");
   const design = uncheckedDesign(facts);
   return [
     ...checks,
-    ...assumptionChecks({ ...scope, merged: result.merged }, item),
+    ...assumptionChecks({ ...scope, merged: result.merged }, suite),
     ...omissions(suite, [
+      hasTimers && ["restarts and durations of timers", "use `compare`"],
       design.length > 0 && [design.join(", "), "check the model itself"],
       cutBy.length > 0 && [`steps beyond ${cutBy.join(", ")}`, "the model's bounds cut them"],
     ]),
@@ -107,13 +111,8 @@ type SizeResult = CampaignResult["sizes"][number];
 
 const noTime = "the time limit left no time for it";
 
-function skippedOutcome({ skipped, isUnsuited }: SizeResult): CheckOutcome | undefined {
-  if (skipped === undefined) return undefined;
-  return isUnsuited ? notRequested(skipped) : notChecked(skipped);
-}
-
 function sizeOutcome(size: SizeResult): CheckOutcome {
-  if (size.runs === 0) return notChecked(noTime);
+  if (size.runs === 0) return notRequested(noTime);
   return cutShortOutcome(size) ?? searchLimitOutcome(size) ?? holds;
 }
 
@@ -126,7 +125,9 @@ function validationOutcome({ result, syntax }: SimulationReportInput): CheckOutc
     (isShort ? (dropped ?? `${plural(left, "run")} could not be validated`) : undefined);
   if (reason) return undecided(`${reason}; ${optionNamer("simulate", syntax)("validate", "none")} skips this check`);
   if (sumOverSizes(result, ({ validated }) => validated.events) > 0) return holds;
-  return notChecked(dropped ?? (validatedRuns(result) > 0 ? "the runs have no events that the model can see" : noTime));
+  return notRequested(
+    dropped ?? (validatedRuns(result) > 0 ? "the runs have no events that the model can see" : noTime),
+  );
 }
 
 /** Describes the first run whose validation had this result, if there is one. */

@@ -8,8 +8,7 @@ import {
   isWeakIsolation,
 } from "../../../../traces/histories/index.ts";
 import type { InputSummary } from "../../../../traces/input/index.ts";
-import type { CheckOutcome } from "../../checks/checked.ts";
-import { type Checked, omissions } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, omissions } from "../../checks/checked.ts";
 import { skippedLines } from "../logs/skipped-lines.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
 

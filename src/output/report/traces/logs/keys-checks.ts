@@ -5,8 +5,7 @@
 
 import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
-import type { Checked, CheckOutcome } from "../../checks/checked.ts";
-import { omissions } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, omissions } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { applyStrictness, type Warning } from "../../checks/warnings.ts";
 import { plural } from "../../text/numbers.ts";

@@ -15,7 +15,7 @@ import {
   type Checked,
   type CheckOutcome,
   type CheckSubject,
-  notChecked,
+  notRequested,
   type Omission,
   omissions,
 } from "../../checks/checked.ts";
@@ -61,11 +61,8 @@ export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   ];
   const missing = missingActionsOf(report);
   if (missing) checks.push({ ...subject(requiredName), verdict: "undecided", reason: missing });
-  if (path.gaps > 0)
-    checks.push({
-      ...subject(`the events in ${plural(path.gaps, "gap")}`),
-      ...notChecked("the log does not contain them, so the path uses a guess"),
-    });
+  const guess = notRequested("the log does not contain them, so the path uses a guess");
+  if (path.gaps > 0) checks.push({ ...subject(`the events in ${plural(path.gaps, "gap")}`), ...guess });
   if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
     checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
   const delays = (["pause", "partition"] as const).map((kind): Omission => {
@@ -185,7 +182,7 @@ export function invariantOutcome(
           : `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
     case "assumption ended":
-      return notChecked(
+      return notRequested(
         `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares, so properties that rely on it may not hold from there on`,
       );
     case undefined: {

@@ -1,7 +1,7 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
 import type { Conformance, GuessWarning, ReplayFindings, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
-import { type Checked, notChecked, type Suite } from "../../checks/checked.ts";
+import { type Checked, notRequested, type Suite } from "../../checks/checked.ts";
 import { isOmitted, omissionNotes } from "../../checks/conclusion.ts";
 import type { LogWarning } from "./warnings.ts";
 
@@ -21,7 +21,7 @@ export const unevaluatedChecks = ({ unevaluated, whole }: FittedModel, suite: Su
     name: `${kind} ${name}`,
     label: whole.properties.some((one) => one.name === name) ? `the rest of ${name}` : name,
     place: span,
-    ...(cause === "ignored" ? { verdict: "not requested", reason: reasons.ignored } : notChecked(reasons[cause])),
+    ...notRequested(reasons[cause]),
   }));
 
 /**
