@@ -9,6 +9,7 @@ export {
 export { asRun } from "./as-run.ts";
 export { holdsOn, type Reaching } from "./behaviours/behaviour.ts";
 export { valueOfPrefix } from "./behaviours/finite-prefix.ts";
+export { isTimelockBeyondBounds } from "./behaviours/hidden-timelock.ts";
 export { type Numbering, traceOfLasso, validateTemporalTrace } from "./behaviours/lasso.ts";
 export { reachingBySearch } from "./behaviours/reaching.ts";
 export { timelockFailure, timelockIn } from "./behaviours/timelock.ts";

@@ -165,8 +165,11 @@ export interface Verdict {
   };
   /** Empty if no violation was found. The first finding determines the verdict. */
   readonly findings: readonly Finding[];
-  /** Present if only cut steps of actions that are not urgent could end a timelock: the error that it would be. */
-  readonly timelockWithinBounds?: Failure;
+  /**
+   * Present if a bound hides a timelock: the error that it would be. Either only cut steps of actions that are not urgent
+   * could end it, or with `isUrgentCut`, an urgent action is cut and no step beyond the bounds would end it.
+   */
+  readonly timelockWithinBounds?: Failure & { readonly isUrgentCut?: true };
   /**
    * The properties, or `deadlock`, that were not checked in runs where a waiting duplicate leaves a message no room. With
    * that room they fail even without duplicates. It is `all` if the model then has an error.

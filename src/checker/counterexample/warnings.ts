@@ -302,8 +302,8 @@ function hiddenTimelock({ timelockWithinBounds: failure }: Verdict): readonly Di
     {
       rule: "held-up",
       span: failure.span,
-      message: `within the bounds, ${failure.message}`,
-      hint: "make the urgent action disable its own guard; to get a trace, replace the bounds of the other actions with guards",
+      message: `${failure.isUrgentCut ? "a bound hides that" : "within the bounds,"} ${failure.message}`,
+      hint: `make the urgent action disable its own guard${failure.isUrgentCut ? ", for example by restarting its timer" : "; to get a trace, replace the bounds of the other actions with guards"}`,
     },
   ];
 }

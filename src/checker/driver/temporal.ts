@@ -10,6 +10,7 @@ import { symmetricSwaps, type TemporalProperty } from "../../language/ir/index.t
 import {
   conditionsOf,
   type Finding,
+  isTimelockBeyondBounds,
   lastState,
   type Numbering,
   type PropertyResult,
@@ -19,22 +20,23 @@ import {
   timelockFailure,
   timelockIn,
   traceOfLasso,
+  type Verdict,
   validateTemporalTrace,
   valueOfPrefix,
 } from "../counterexample/index.ts";
-import type { Failure, Machine, State } from "../interpreter/index.ts";
+import type { Machine, State } from "../interpreter/index.ts";
 import {
   FairCore,
   type FinitePrefix,
   findBehaviour,
   findDecidingPrefix,
-  firstPermanentState,
   type GraphStep,
   isSatisfiedByStates,
   type Lasso,
   type LassoSearch,
   outside,
   type ParallelCaseSearch,
+  permanentStates,
   planSearches,
   Reachability,
   StateGraph,
@@ -62,6 +64,8 @@ type Evidence =
 
 /** The maximum number of states that the interpreter explores to validate a reachability result. */
 const maxValidationStates = 500;
+/** The search for a timelock that the bound of an urgent action hides tries this many starts, with this many states each. */
+const hiddenTimelockLimits = { starts: 8, states: 2000 };
 
 interface GraphFacts {
   /** Whether any step leads out of the graph, because a bound or a limit cut it. */
@@ -150,8 +154,9 @@ export class TemporalChecker {
   /** Finds the first state in which time can never advance again. */
   timelock(): Finding | undefined {
     const { timelock } = this.#machine.model.behaviours;
-    const state =
-      timelock && firstPermanentState(this.reach.graph, timelock.blocked, (events) => events.includes(timelock.except));
+    const [state] = timelock
+      ? permanentStates(this.reach.graph, timelock.blocked, (events) => events.includes(timelock.except))
+      : [];
     if (state === undefined) return undefined;
     const trace = this.#traceTo(state);
     const last = lastState(trace);
@@ -162,20 +167,37 @@ export class TemporalChecker {
 
   /**
    * Finds a state that would be a timelock if not for cut steps of actions that are not urgent. A cut step of an urgent
-   * action still counts as a way out, because it blocks time at the bound in a correct model too.
+   * action blocks time at the bound in a correct model too, so such a state counts only if no larger bound would help.
    */
-  timelockWithinBounds(): Failure | undefined {
+  timelockWithinBounds(): Verdict["timelockWithinBounds"] {
     const { timelock } = this.#machine.model.behaviours;
     if (!timelock || !this.#isCut) return undefined;
     const { graph } = this.reach;
     const isCut = (target: number): boolean =>
       target === outside || (this.#inside !== undefined && !graph.isTrue(graph.valuation[target]!, this.#inside));
-    const state = firstPermanentState(
+    const [state] = permanentStates(
       graph,
       timelock.blocked,
       (events, target) => events.includes(timelock.except) || (!events.includes(timelock.urgent) && isCut(target)),
     );
-    return state === undefined ? undefined : timelockFailure(this.#machine, lastState(this.#traceTo(state)));
+    if (state !== undefined) return timelockFailure(this.#machine, lastState(this.#traceTo(state)));
+    const takesUrgentStep = (from: number): boolean => {
+      for (let step = graph.offsets[from]!; step < graph.offsets[from + 1]!; step++)
+        if (graph.labels[graph.label(step)]!.events.includes(timelock.urgent) && !isCut(graph.target(step)))
+          return true;
+      return false;
+    };
+    const stuck = permanentStates(
+      graph,
+      timelock.blocked,
+      (events, target) => events.includes(timelock.except) || isCut(target),
+    );
+    for (const candidate of [...stuck].filter(takesUrgentStep).slice(0, hiddenTimelockLimits.starts)) {
+      const start = lastState(this.#traceTo(candidate));
+      if (isTimelockBeyondBounds(this.#machine, start, hiddenTimelockLimits.states))
+        return { ...timelockFailure(this.#machine, start), isUrgentCut: true };
+    }
+    return undefined;
   }
 
   async #decideForAll(property: TemporalProperty): Promise<Decided> {

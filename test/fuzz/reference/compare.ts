@@ -167,7 +167,12 @@ function differing(expected: Expected, verdict: Verdict, mode: Mode): readonly s
     );
   if (!wanted.fails) same("timelock", wanted.hasTimelock, errors.includes("timelock"));
   if (!wanted.fails && !wanted.hasTimelock)
-    same("timelock within the bounds", wanted.hasTimelockWithinBounds, verdict.timelockWithinBounds !== undefined);
+    // The reference does not look beyond the bound of an urgent action.
+    same(
+      "timelock within the bounds",
+      wanted.hasTimelockWithinBounds,
+      Boolean(verdict.timelockWithinBounds && !verdict.timelockWithinBounds.isUrgentCut),
+    );
   for (const [name, allowed] of wanted.properties) {
     const found = properties.find((property) => property.name === name)?.verdict;
     if (!allowed.some((one) => one === found))

@@ -4,7 +4,7 @@
  * can validate the graph's answer.
  */
 
-import { isSystemAction } from "../../../language/ir/index.ts";
+import { type Expr, isSystemAction } from "../../../language/ir/index.ts";
 import type { Failure, Label, Machine, State } from "../../interpreter/index.ts";
 
 /**
@@ -14,19 +14,15 @@ import type { Failure, Label, Machine, State } from "../../interpreter/index.ts"
 export function timelockIn(machine: Machine, start: State, maxStates: number): Failure | "unknown" | undefined {
   const { atoms, timelock } = machine.model.behaviours;
   if (!timelock) return undefined;
-  const isTrue = (formula: (typeof atoms)[number] | undefined, state: State): boolean => {
-    const result = formula && machine.evaluate(formula, state);
-    return result !== undefined && "value" in result && result.value;
-  };
   const known = new Set([machine.key(start)]);
   const queue = [start];
   for (const state of queue) {
-    if (!isTrue(atoms[timelock.blocked], state)) return undefined;
+    if (!isTrueIn(machine, atoms[timelock.blocked], state)) return undefined;
     const { steps, cuts } = machine.expand(state);
     if (cuts.some(isSystemStep)) return "unknown";
     for (const { label, target } of steps) {
       if (!isSystemStep(label)) continue;
-      if (!machine.model.constraints.every((formula) => isTrue(formula, target))) return "unknown";
+      if (!machine.model.constraints.every((formula) => isTrueIn(machine, formula, target))) return "unknown";
       const key = machine.key(target);
       if (known.has(key)) continue;
       if (known.size >= maxStates) return "unknown";
@@ -37,7 +33,13 @@ export function timelockIn(machine: Machine, start: State, maxStates: number): F
   return timelockFailure(machine, start);
 }
 
-const isSystemStep = ({ action, forged, isAided }: Label): boolean => isSystemAction(action) && !forged && !isAided;
+export function isTrueIn(machine: Machine, formula: Expr | undefined, state: State): boolean {
+  const result = formula && machine.evaluate(formula, state);
+  return result !== undefined && "value" in result && result.value;
+}
+
+export const isSystemStep = ({ action, forged, isAided }: Label): boolean =>
+  isSystemAction(action) && !forged && !isAided;
 
 /** Builds the model error for a timelock in `state`. */
 export function timelockFailure(machine: Machine, state: State): Failure {

@@ -25,5 +25,5 @@ export { createGraphHandler, type GraphTask } from "./graph/graph-worker.ts";
 export { type RecordedPiece, Recording } from "./graph/recording.ts";
 export { subgraphWhere } from "./graph/subgraph.ts";
 export { type CasesTask, type CaseWorkers, createCaseHandler, ParallelCaseSearch } from "./parallel-cases.ts";
-export { firstPermanentState } from "./permanent-state.ts";
+export { permanentStates } from "./permanent-state.ts";
 export { type AbstractBehaviour, refinedGraph } from "./refined-graph.ts";

@@ -1,16 +1,16 @@
 /**
- * Finds the first state from which an atom holds permanently: in that state and in every state reachable from it by
+ * Finds the states from which an atom holds permanently: in the state and in every state reachable from it by
  * steps that are not ignored. A step that a bound cut off has an unknown target, so the atom is assumed to become false
  * there.
  */
 import { outside, type StateGraph } from "./graph/graph.ts";
 
-/** Returns the first such state in breadth-first order, if any. */
-export function firstPermanentState(
+/** Returns them in breadth-first order. */
+export function permanentStates(
   graph: StateGraph,
   atom: number,
   isIgnored: (events: readonly number[], target: number) => boolean,
-): number | undefined {
+): ReadonlySet<number> {
   const { size, offsets, valuation, labels } = graph;
   const isTrue = graph.valuations.map((_row, number) => graph.isTrue(number, atom));
   const lasting: number[] = [];
@@ -33,6 +33,5 @@ export function firstPermanentState(
   }
   for (let state = ended.pop(); state !== undefined; state = ended.pop())
     for (const source of sources.get(state) ?? []) if (left.delete(source)) ended.push(source);
-  const [first] = left;
-  return first;
+  return left;
 }

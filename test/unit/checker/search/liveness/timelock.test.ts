@@ -113,6 +113,63 @@ describe("a timelock", () => {
     }
   });
 
+  describe("that the bound of the urgent action hides", () => {
+    const heartbeat = ({
+      limit = "bound beats < 3",
+      number = "0",
+      restart = "",
+      answer = "",
+      more = "",
+      overflow = "drop",
+    }) => `
+model Heartbeat
+param Restarts = False
+message Beat { number: 0..3 } from Leader to Follower
+message Ack from Follower to Leader
+network unordered capacity 4 overflow ${overflow}
+process Leader as leader {
+  durable timer beat: 0..1 = 1
+  durable beats: 0..4 = 0
+  urgent action heartbeat when expired(beat) ${limit} { beats += 1; send Beat { number: ${number} } to follower; ${restart} }
+  on Ack { start beat }
+}
+process Follower as follower {
+  durable timer patience: 0..2 = 2
+  durable heard: 0..5 = 0
+  on Beat { start patience; ${answer} }
+}
+${more}
+terminal when True`;
+    const late = "heard := min(heard + 1, 5); if heard = 5 { reply Ack }";
+
+    it.each([
+      ["a timer that is never restarted", {}, true],
+      ["the same under a constraint", { limit: "", more: "constraint leader.beats < 3" }, true],
+      ["the same with numbered messages", { number: "beats" }, true],
+      ["the same beside another bounded action", { more: bounded }, true],
+      ["a restart under a false parameter", { restart: "if Restarts { start beat }" }, true],
+      ["a reply that is never sent", { answer: "if heard > 0 { reply Ack }" }, true],
+      ["a timer that is restarted", { restart: "start beat" }, false],
+      ["a reply that restarts it", { answer: "reply Ack" }, false],
+      ["a reply that needs more messages than the bound allows", { answer: late }, false],
+      [
+        "a reply to a number beyond the bound",
+        { number: "min(beats, 3)", limit: "bound beats < 2", answer: "if msg.number = 3 { reply Ack }" },
+        false,
+      ],
+      ["a restart at a count beyond the bound", { restart: "if beats = 4 { start beat }" }, false],
+      ["a full network that disables the action", { overflow: "block" }, false],
+    ])("%s", async (_name, parts, isWarned) => {
+      for (const engine of ["interpreter", "compiled"] as const) {
+        const { machine, verdict } = await check(heartbeat(parts), { engine });
+        expect(verdict.findings).toEqual([]);
+        expect(vacuityOf(machine, verdict).warnings.filter(({ rule }) => rule === "held-up")).toMatchObject(
+          isWarned ? [{ message: expect.stringContaining("a bound hides that time can never advance") }] : [],
+        );
+      }
+    });
+  });
+
   it("is found with symmetry reduction", async () => {
     const two = modelIn(alarm().replaceAll(" as clock ", " as clock[1..2] "));
     const { verdict } = await check(two, { renaming: allSymmetry(two) });

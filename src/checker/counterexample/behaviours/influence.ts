@@ -1,0 +1,68 @@
+/** Finds what the steps beyond a bound could change, so that a claim about the states within it can extend to them. */
+import {
+  type Action,
+  accessesOf,
+  allCodeIn,
+  type Message,
+  type Model,
+  type Variable,
+} from "../../../language/ir/index.ts";
+
+/** The code of an action without its bound. */
+const codeOf = ({ parameters, conditions, guard, body, rounds = [] }: Action) => [
+  parameters,
+  conditions.map(({ condition }) => condition),
+  guard,
+  body,
+  rounds,
+];
+
+/**
+ * The variables that exist only for a bound or constraint to limit them: actions read them only to update them, as in
+ * `beats += 1`. Their values change nothing else that a step does.
+ */
+export function boundCountersOf({ actions, constraints }: Model): ReadonlySet<Variable> {
+  const counters = new Set(accessesOf([actions.map(({ bound }) => bound), constraints]).reads);
+  const code = allCodeIn(actions.map(codeOf));
+  const inUpdates = new Set(
+    code.flatMap((one) => {
+      const parts = one.kind === "assign" ? allCodeIn(one.value) : [];
+      // The body of a definition may have other callers.
+      if (one.kind !== "assign" || parts.some(({ kind }) => kind === "apply" || kind === "recurse")) return [];
+      return parts.filter((part) => part.kind === "read" && part.variable === one.place.root.variable);
+    }),
+  );
+  for (const one of code) if (one.kind === "read" && !inUpdates.has(one)) counters.delete(one.variable);
+  return counters;
+}
+
+/** Whether steps of `causes` can change whether `target` is enabled, also by way of steps of `others`. */
+export function mayAffectEnabling(
+  model: Model,
+  causes: ReadonlySet<Action>,
+  others: readonly Action[],
+  target: Action,
+): boolean {
+  const [variables, messages] = [new Set<Variable>(), new Set<Message>()];
+  const isAffected = (code: Parameters<typeof accessesOf>[0]): boolean => {
+    const { reads, queried, runsActions } = accessesOf(code);
+    return runsActions || [...reads].some((one) => variables.has(one)) || [...queried].some((one) => messages.has(one));
+  };
+  const affected = new Set(causes);
+  for (const action of affected) {
+    const { writes, sent } = accessesOf(codeOf(action));
+    for (const variable of writes) variables.add(variable);
+    for (const message of sent) messages.add(message);
+    // A message that has been stuck may now be delivered, and so let others of its network pass.
+    if (causes.has(action) || action.guard)
+      for (const message of model.messages)
+        if (message.network === action.receives?.message.network) messages.add(message);
+    for (const other of others)
+      if ((other.receives && messages.has(other.receives.message)) || isAffected(codeOf(other))) affected.add(other);
+  }
+  const mayBlock = allCodeIn(target.body).some((one) => {
+    const network = one.kind === "send" ? model.networks[one.message.network] : undefined;
+    return one.kind === "require" || one.kind === "pick" || network?.overflow === "block" || network?.handshake;
+  });
+  return mayBlock || isAffected(codeOf({ ...target, body: [] }));
+}
