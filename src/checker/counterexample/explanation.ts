@@ -15,6 +15,7 @@ import {
 } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";
+import { blockingDuplicatesAdvice, movingDomainAdvice } from "./advice.ts";
 import { endsInStuttering, type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
 import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
@@ -160,6 +161,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
                 finding.trace.loop !== undefined && endsInStuttering(finding.trace)
                   ? unreadMessages(finding.trace, machine)
                   : undefined,
+              advice: finding.trace.loop === undefined ? undefined : blockingDuplicatesAdvice(finding.trace, machine),
               timedReasons: whyViolated(finding.property, finding.trace, machine),
               missingFairness: needsLoop(finding.trace, finding.property, machine)
                 ? missingFairness(finding.trace, machine, finding.cutBy)
@@ -230,6 +232,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
             : originsInProperty(failure.span, trace, machine)),
         caller: trace && !finding.label ? callerOf(failure.span, trace, machine) : undefined,
         fullNetwork: fullNetworkOf(failure, machine.model),
+        advice: finding.label ? undefined : movingDomainAdvice(failure, machine.model),
         ...(failure.kind === "error" &&
           failure.rule === "order" && {
             advice: "`pick` one member, collect the values and assign once, or declare the members `ordered`",
@@ -339,6 +342,9 @@ function traceFields(trace: Trace, machine: Machine): Pick<Explanation, "formatt
 }
 
 function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {
+  // Advice to declare `terminal` would hide what the blocked step does.
+  const blocking = blockingDuplicatesAdvice(trace, machine);
+  if (blocking) return blocking;
   const end = machine
     .expand(lastState(trace))
     .steps.map(({ label }) => label.action)

@@ -51,6 +51,7 @@ export { handshakesToByzantine } from "./byzantine/limits.ts";
 export { allCodeOf, suspectsOf } from "./byzantine/queries.ts";
 export { targetsOf } from "./code/attachments.ts";
 export { isSystemAction } from "./environment/timelock.ts";
+export { variesWithState } from "./expressions/frozen-names.ts";
 export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instance.ts";
 export { propertyUsesHistory } from "./histories/usage.ts";
 export { type IsStored, link, linkAsStored, releasedTextWarning, sourcesOf, withFallbackWarning } from "./link.ts";

@@ -3,6 +3,7 @@
  * keeps that value in other states, so `let t = x in t >= old(t)` would hold for every model.
  */
 import { spanText } from "../../../base/source/index.ts";
+import { canFail } from "../model/failing.ts";
 import { isStateRead } from "../model/mentions.ts";
 import type { Action, Define, Expr, Procedure } from "../model/model.ts";
 import {
@@ -96,14 +97,17 @@ function reportUses(reporter: Reporter, site: Code, binding: Binding, uses: read
   // A statement or a pattern plainly names a value, as in `let i = next; y := old(log[i])`.
   if (kind === "element" || site.kind === "match" || !isExpr(site)) return;
   const doubtful = uses.find((use) => !comparesWith(use, value));
-  if (doubtful)
-    reporter.warn({
-      rule: "frozen-name",
-      span: doubtful.operand.span,
-      message: `${name} keeps its value here: \`${wordOf(doubtful)}\` does not read \`${text}\` again`,
-      hint: `${howToReadAgain(site, binding, doubtful)}; to keep the value on purpose, bind it with \`forall ${kind === "let" ? local.name : "value"} in {${text}}:\``,
-      related,
-    });
+  if (!doubtful) return;
+  const keep = `to keep the value on purpose, bind it with \`forall ${kind === "let" ? local.name : "value"} in {${text}}:\``;
+  const again = howToReadAgain(site, binding, doubtful);
+  reporter.warn({
+    rule: "frozen-name",
+    span: doubtful.operand.span,
+    message: `${name} keeps its value here: \`${wordOf(doubtful)}\` does not read \`${text}\` again`,
+    // A value such as `log[i]` need not exist in other states.
+    hint: canFail(value) ? `${keep}; only if it exists in every state, ${again}` : `${again}; ${keep}`,
+    related,
+  });
 }
 
 const wordOf = ({ operator }: OtherStateUse): string => (operator.kind === "old" ? "old" : operator.operator);

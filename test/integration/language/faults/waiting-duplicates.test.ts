@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { check as checkFile } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
-import { check, expectOutcome, holds, modelError, notLive, run, violated } from "./check.ts";
+import { check, deadlocks, expectOutcome, holds, modelError, notLive, run, violated } from "./check.ts";
 
 const chargedOnce = "invariant Once: billing.charges ≤ 1";
 
@@ -150,6 +150,19 @@ ${claim}`;
   it.each([ends, "invariant CanEnd: canReach(client.phase = 2)"])("passes a strict check of %s", async (claim) => {
     expectOutcome(await run(relay("", claim + mayStop), "--strict"), holds, "more than 2 duplicates");
     expectOutcome(await check(relay("", claim + mayStop, "send Audit to client")), claim === ends ? notLive : violated);
+  });
+
+  it("is told to remove `overflow block` if duplicates make it wait", async () => {
+    const hint = "unlimited duplicates fill any capacity";
+    expectOutcome(await check(relay("overflow block", "terminal when client.phase = 2")), deadlocks, hint);
+    expectOutcome(await check(relay("overflow block", ends + mayStop)), notLive, hint);
+    expectOutcome(
+      await check(relay("overflow block", "terminal when client.phase = 2"), "duplication.total=1"),
+      deadlocks,
+      "duplicates have filled",
+    );
+    const stuckAlone = await run(relay("overflow block", "", "reply Ack; reply Ack"));
+    expect(stuckAlone).toMatchObject({ code: deadlocks, text: expect.not.stringContaining("remove `overflow") });
   });
 
   it("keeps the warning for a bound of its own", async () => {
