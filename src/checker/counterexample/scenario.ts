@@ -62,11 +62,13 @@ export function runScenario(machine: Machine, run: Run, declared: Model = machin
   let best: RunResult | undefined;
   for (const model of duplicates ? variantsForDuplicates(declared) : [declared]) {
     const result = follow(model === machine.model ? machine : createMachine(model), run);
-    if (!best || !result.failure || result.trace!.steps.length > best.trace!.steps.length) best = result;
-    if (!best.failure || !best.trace) break;
+    if (!best || !result.failure || stepsOf(result) > stepsOf(best)) best = result;
+    if (!best.failure) break;
   }
   return { ...best!, trace: best!.trace && { ...best!.trace, model: machine.model } };
 }
+
+const stepsOf = ({ trace }: RunResult): number => trace?.steps.length ?? Number.POSITIVE_INFINITY;
 
 function follow(machine: Machine, run: Run): RunResult {
   const arrivals = new WeakMap<State, { readonly from: State; readonly step: Step }>();
