@@ -177,6 +177,8 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         states: statistics.states,
         partialOrder: verdict.partialOrder,
         partialOrderUnused: verdict.partialOrderUnused,
+        queue: statistics.queue,
+        largestFinished: verdict.largestFinished,
         limit,
         ...growthFields(event.result),
       };

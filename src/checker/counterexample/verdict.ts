@@ -13,6 +13,8 @@ export interface Statistics {
   readonly transitions: number;
   /** The initial state has depth 1. */
   readonly depth: number;
+  /** Present if a limit stopped the search: the number of states that were found but not expanded. */
+  readonly queue?: number;
   readonly seconds: number;
   /** Steps cut by bounds and capacities, and states outside the constraints. */
   readonly cut: number;
@@ -162,6 +164,14 @@ export interface Verdict {
     /** The number of states in the largest part that was searched. */
     readonly states: number;
     readonly again?: { readonly maxStates?: number; readonly walks?: number; readonly engine?: "interpreter" };
+  };
+  /** Present if a limit stopped the search: the largest of the smaller configurations whose search finished. */
+  readonly largestFinished?: {
+    /** The values that are below the job's, by the name of the parameter or fault setting. */
+    readonly set: Readonly<Record<string, number>>;
+    readonly states: number;
+    /** Set if that search found a violation, which may be due to its size. */
+    readonly fails?: true;
   };
   /** Empty if no violation was found. The first finding determines the verdict. */
   readonly findings: readonly Finding[];

@@ -31,6 +31,7 @@ import {
 } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
+import { withLargestFinished } from "./largest-finished.ts";
 import { withLivenessAtLimit } from "./liveness-at-limit.ts";
 import { profile } from "./profile.ts";
 import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
@@ -134,10 +135,12 @@ async function searchOrWalk(job: Job, request: JobRequest & WalkRequest, watch: 
   const asked = planSearch(job, request, watch);
   const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
-    Partial<Pick<JobResult, "machine">> = await withLivenessAtLimit(machine, asked, watch, (own) =>
-    request.simulate
-      ? simulateModel(machine, { ...asked, sampleAbove, job }, own)
-      : searchExhaustively(job, machine, asked, own),
+    Partial<Pick<JobResult, "machine">> = await withLargestFinished(job, asked, watch, (paused) =>
+    withLivenessAtLimit(machine, asked, watch, (own) =>
+      request.simulate
+        ? simulateModel(machine, { ...asked, sampleAbove, job }, own)
+        : searchExhaustively(job, machine, paused, own),
+    ),
   );
   return { job, machine, asked, searched, verdict: searched.verdict };
 }

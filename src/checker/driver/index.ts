@@ -19,6 +19,7 @@ export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
 export { raisedJob } from "./raised-job.ts";
 export { reachesAny } from "./reachability.ts";
+export { linksProcesses } from "./reduction-plan.ts";
 export { defaultRequest, type JobRequest, memoryFor, symmetries } from "./request.ts";
 export {
   type NameMatches,

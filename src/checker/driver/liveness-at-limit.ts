@@ -33,6 +33,9 @@ const share = { startsAt: 0.6, time: 0.1, memory: 0.25 };
 /** The memory of a part and of its search for cycles, and the steps per state to assume before any part is known. */
 const cost = { bytesPerState: 100, bytesPerStep: 16, stepsPerState: 8 };
 
+/** After a search of this size, its memory is freed first, so that the parts stay within the same limit. */
+const statesWorthCollecting = 1_000_000;
+
 interface Refutation extends NonNullable<Verdict["partialGraph"]> {
   readonly findings: readonly Finding[];
 }
@@ -71,6 +74,7 @@ export async function withLivenessAtLimit<Result extends { readonly verdict: Ver
     // With marks, the search was complete, and its graph is too large.
     const size = limit === "walks" || verdict.marks ? Infinity : Math.min(maxStates, statistics.states);
     const started = clock.seconds;
+    if (limit === "memory" || statistics.states >= statesWorthCollecting) environment.computer?.collectGarbage?.();
     found = await refute(machine, request, { last: size }, watch);
     const seconds = statistics.seconds + clock.seconds - started;
     const stopped = watch.limit === "interrupted" ? watch.limit : limit;

@@ -2,6 +2,7 @@
  * Decides whether the search of a configuration may remove dead data, and may try partial-order reduction. The rules
  * follow those for symmetry.
  */
+import type { Model } from "../../language/ir/index.ts";
 import { unsupportedConstruct } from "../partial-order/index.ts";
 import { needsGraph } from "./needs-graph.ts";
 import type { JobRequest, PartialOrderPlan, SearchRequest } from "./request.ts";
@@ -42,7 +43,11 @@ export const partialOrderDefaults = {
   shortensUntil: 4_000_000,
 };
 
-/** Faults and a shared capacity link the steps of most processes. Such a model gets its attempt this much later. */
+/** Whether faults or a shared capacity link the steps of most processes. Partial-order reduction then rarely helps. */
+export const linksProcesses = ({ faults, networks }: Model): boolean =>
+  faults.length > 0 || networks.some(({ capacity, each, handshake }) => capacity && !each && !handshake);
+
+/** Such a model gets its attempt this much later. */
 const delayIfLinked = 10;
 
 /** Returns the reason instead of a plan if the reduction must not be tried. */
@@ -55,11 +60,9 @@ export function planPartialOrder(job: Job, request: JobRequest): PartialOrderPla
   if (option) return `\`${option}\` disables it`;
   const construct = unsupportedConstruct(job.model);
   if (construct) return `it does not support ${construct}`;
-  const { faults, networks } = job.model;
-  const isLinked =
-    faults.length > 0 || networks.some(({ capacity, each, handshake }) => capacity && !each && !handshake);
+  const isLinked = linksProcesses(job.model);
   const delay = isLinked ? delayIfLinked : 1;
-  const hasChannels = !isLinked && networks.some(({ each, handshake }) => each || handshake);
+  const hasChannels = !isLinked && job.model.networks.some(({ each, handshake }) => each || handshake);
   const { early, main, shortensUntil } = partialOrderDefaults;
   const expected = job.configuration.outcomes.find(({ kind }) => kind === "violates" || kind === "deadlocks");
   return {

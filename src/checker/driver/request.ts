@@ -92,10 +92,12 @@ export interface JobRequest
   /** Whether to report an overflow even if only unlimited duplication causes it. */
   readonly reportsEveryOverflow?: boolean;
   /**
-   * Set if the search serves another command, which has its own budget. It then takes no early walks, and looks for no
-   * lassos at a limit.
+   * Set if the search serves another command, which has its own budget. It then takes no early walks, and looks neither
+   * for lassos at a limit nor for a smaller configuration.
    */
   readonly isAuxiliary?: boolean;
+  /** Set if the caller has no use for `Verdict.largestFinished`, for example because it raises the limit next. */
+  readonly omitsLargestFinished?: boolean;
   /** Present for a disk-backed search. */
   readonly storageFolder?: StorageFolder;
 }

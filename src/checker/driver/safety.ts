@@ -77,6 +77,7 @@ export async function checkSafety(
         states: statistics.states,
         transitions: statistics.transitions,
         depth: statistics.depth,
+        ...(outcome.kind === "inconclusive" && statistics.queue > 0 && { queue: statistics.queue }),
         seconds: watch.seconds,
         cut: statistics.cut + statistics.constrained,
         cutBy: cutsByBound(machine.model, statistics),

@@ -3,25 +3,21 @@
  * with the least values, and raises one at a time, up to the job's own. A violation there says nothing about the job:
  * `Quorum=1` breaks most protocols.
  */
-import { type Phase, type Span, spanText, wordsOfText } from "../../base/source/index.ts";
-import {
-  type Action,
-  canEnumerate,
-  defaultSampleAbove,
-  type Model,
-  settingName,
-  withSampling,
-} from "../../language/ir/index.ts";
+import type { Action, Model } from "../../language/ir/index.ts";
 import type { Finding, Verdict } from "../counterexample/index.ts";
-import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import type { SmallerSearch } from "../search/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
-import { settingsOfMember } from "./families/members.ts";
 import { defaultRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
 import type { Job } from "./selection.ts";
-import { isLarger, type StaticSizes, staticSizesOf } from "./static-sizes.ts";
+import {
+  countInitialBatches,
+  type Dimension,
+  type LoweredValues,
+  maxInitialBatches,
+  SmallerModels,
+} from "./smaller-models.ts";
 import { limitOf } from "./stopped.ts";
 import { planSymmetry } from "./symmetry.ts";
 
@@ -29,17 +25,8 @@ import { planSymmetry } from "./symmetry.ts";
 export interface SmallerViolation {
   /** Absent for a failed assertion. */
   readonly property?: string;
-  /** The values that are below the job's, by the name of the parameter or fault setting. */
-  readonly set: Readonly<Record<string, number>>;
+  readonly set: LoweredValues;
   readonly only: readonly string[];
-}
-
-/** A parameter or a fault's total. Its levels are `least`, `raise(least)` and so on, up to `own`. */
-interface Dimension {
-  readonly name: string;
-  readonly least: number;
-  readonly own: number;
-  readonly raise: (value: number) => number;
 }
 
 interface Candidate {
@@ -56,10 +43,8 @@ interface Candidate {
 const limits = { states: 100_000, transitions: 1_500_000, memory: 2 ** 26 };
 /** The limit of states is tested between levels. This one also ends a level, and the search then has no result. */
 const maxTransitions = 4 * limits.transitions;
-/** The interpreter reports progress after each batch of 1024 candidates for an initial state. */
-const initialBatches = { max: 16, work: 30_000 };
-/** The work of lowering a model and of compiling it, in transitions. */
-const fixedWork = { lowering: 15_000, compiling: 50_000 };
+/** The work of lowering a model, of compiling it, and of one batch of initial states, in transitions. */
+const fixedWork = { lowering: 15_000, compiling: 50_000, initialBatch: 30_000 };
 /** Compiling takes longer than a search of this many states, so among such candidates the highest comes first. */
 const trivialRank = 3000;
 
@@ -69,11 +54,7 @@ export class SmallerConfigurations {
   readonly #job: Job;
   readonly #depth: number;
   readonly #watch: CheckerSupervisor;
-  readonly #dimensions: Dimension[] = [];
-  readonly #unprobed: Dimension[];
-  /** The lowest valid values that the probes have reached. */
-  #probed: SmallerViolation["set"] = {};
-  #ownSizes: StaticSizes | undefined;
+  readonly #models: SmallerModels;
   readonly #queue: Candidate[] = [];
   readonly #seen = new Set<string>();
 
@@ -82,7 +63,7 @@ export class SmallerConfigurations {
     this.#job = job;
     this.#depth = depth;
     this.#watch = watch;
-    this.#unprobed = dimensionsOf(job);
+    this.#models = new SmallerModels(job, watch);
   }
 
   /** Searches the most promising configuration. Returns undefined if none is left, or if a limit ends the work. */
@@ -90,7 +71,7 @@ export class SmallerConfigurations {
     const rankOf = ({ rank }: Candidate) => Math.max(trivialRank, rank);
     const candidate = this.#queue.sort((one, other) => rankOf(other) - rankOf(one) || one.height - other.height).pop();
     try {
-      if (this.#unprobed.length > 0) return this.#probe(this.#unprobed.shift()!);
+      if (!this.#models.isProbed) return this.#probe();
       return candidate && (await this.#search(candidate));
     } catch (error) {
       // The walks notice a time limit or an interrupt at their next poll.
@@ -99,54 +80,23 @@ export class SmallerConfigurations {
     }
   }
 
-  /**
-   * Keeps a dimension at the job's value if a lower one enlarges the model, as in `p[1..2000 div Shard]`. It descends
-   * in steps (500, 499, 62, 7, 1), because a model that has grown by much can take long even to lower.
-   */
-  #probe(dimension: Dimension): SmallerSearch {
-    const { name, least, own } = dimension;
-    let set = this.#probed;
-    let work = 0;
-    let grows = false;
-    for (let value = own; value > least && !grows; work += fixedWork.lowering) {
-      value = value === own ? own - 1 : Math.max(least, Math.floor(value / 8));
-      const model = this.#lower({ ...set, [name]: value }).value;
-      if (!model) continue;
-      set = { ...set, [name]: value };
-      grows = this.#isLarger(model);
-    }
-    if (!grows) {
-      this.#probed = set;
-      this.#dimensions.push(dimension);
-    }
-    if (this.#unprobed.length === 0) {
-      this.#seen.add(this.#dimensions.map((one) => one.own).join());
-      this.#add({ values: this.#dimensions.map((one) => one.least), rank: 0, height: 0 });
+  #probe(): SmallerSearch {
+    const work = fixedWork.lowering * this.#models.probeNext();
+    const { isProbed, dimensions } = this.#models;
+    if (isProbed) {
+      this.#seen.add(dimensions.map((one) => one.own).join());
+      this.#add({ values: dimensions.map((one) => one.least), rank: 0, height: 0 });
     }
     return { work };
   }
 
-  #lower(set: SmallerViolation["set"]): Phase<Model> {
-    const settings = settingsOfMember(Object.entries(set).map(([name, value]) => `${name}=${value}`));
-    return this.#watch.cancellable(() => this.#job.modelWith!(settings));
-  }
-
-  #isLarger(model: Model): boolean {
-    this.#ownSizes ??= staticSizesOf(this.#job.model);
-    return isLarger(staticSizesOf(model), this.#ownSizes);
-  }
-
   async #search(candidate: Candidate): Promise<SmallerSearch> {
     const { values, rank, parent } = candidate;
-    const lowered = this.#dimensions.filter(({ own }, at) => values[at]! < own);
-    const set = Object.fromEntries(lowered.map((one) => [one.name, values[this.#dimensions.indexOf(one)]!]));
-    const { value: model, diagnostics } = this.#lower(set);
-    const machine = model && !this.#isLarger(model) && isSearchable(model) ? this.#safetyMachineOf(model) : undefined;
+    const { set, lowered, model, blamed } = this.#models.modelWith(values);
+    const machine = model && this.#safetyMachineOf(model);
     const batches = machine ? this.#watch.cancellable(() => countInitialBatches(machine)) : 0;
-    const preparing = fixedWork.lowering + batches * initialBatches.work;
-    if (!machine || batches > initialBatches.max) {
-      // After `assume Servers > 1` fails, only a raise of `Servers` can help.
-      const blamed = lowered.filter(({ name }) => mentions(diagnostics[0]?.span, name));
+    const preparing = fixedWork.lowering + batches * fixedWork.initialBatch;
+    if (!machine || batches > maxInitialBatches) {
       if (blamed.length > 0) this.#raise({ ...candidate, rank: rank + 1 }, blamed);
       else this.#raise({ ...candidate, rank: 2 * rank + 1000 }, lowered);
       return { work: preparing };
@@ -201,7 +151,7 @@ export class SmallerConfigurations {
   #raise(from: Candidate, raised: readonly Dimension[]): void {
     for (const dimension of raised) {
       const { least, own, raise } = dimension;
-      const at = this.#dimensions.indexOf(dimension);
+      const at = this.#models.dimensions.indexOf(dimension);
       const value = from.values[at]!;
       let gain = 1;
       for (let below = least; below < value; below = raise(below)) gain /= 2;
@@ -214,44 +164,6 @@ export class SmallerConfigurations {
     if (!this.#seen.has(key)) this.#queue.push(candidate);
     this.#seen.add(key);
   }
-}
-
-const mentions = (span: Span | undefined, name: string): boolean =>
-  span !== undefined && wordsOfText(spanText(span)).includes(name);
-
-/** Whether the engine supports the model, and a search would not have to enumerate a range that walks sample. */
-const isSearchable = (model: Model): boolean =>
-  limitsOf(model).length === 0 && canEnumerate(model) && !withSampling(model, defaultSampleAbove).sampling;
-
-/** Enumerates the initial states, which the machine keeps. Gives up as soon as the count exceeds the maximum. */
-function countInitialBatches(machine: Machine): number {
-  let batches = 0;
-  try {
-    machine.initialStates(() => {
-      if (++batches > initialBatches.max) throw new RangeError("too many candidates for an initial state");
-    });
-  } catch (error) {
-    if (batches <= initialBatches.max) throw error;
-  }
-  return batches;
-}
-
-/** A parameter such as `Quorum = N div 2 + 1` is left out, so that it follows the others. */
-function dimensionsOf({ model, settings }: Job): Dimension[] {
-  const { parameters, networks, faults } = model;
-  const namesInValueOf = (name: string) => {
-    const setting = settings.find((one) => settingName(one) === name);
-    return setting ? wordsOfText(spanText(setting.value.span)) : (model.namesUsedBy?.(name) ?? []);
-  };
-  const count = { least: 1, raise: (value: number) => value + 1 };
-  const capacity = { least: 3, raise: (value: number) => 3 * value };
-  const isCapacity = (name: string) => networks.some((one) => one.capacity && mentions(one.span, name));
-  return [
-    ...parameters
-      .filter(({ name, shown }) => /^\d+$/.test(shown) && namesInValueOf(name).length === 0)
-      .map(({ name, shown }) => ({ ...(isCapacity(name) ? capacity : count), name, own: Number(shown) })),
-    ...faults.map(({ kind, total = 0 }) => ({ ...count, least: 0, name: `${kind}.total`, own: total })),
-  ].filter(({ least, own }) => least < own);
 }
 
 /** Returns the actions of a violation or a failed assertion, as indices into `actions`. */

@@ -6,6 +6,7 @@
 import type { Verdict } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { SearchStatistics } from "../search/index.ts";
+import { Backlog } from "./backlog.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import { mayEndSearch } from "./expectation.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
@@ -66,6 +67,7 @@ export async function withWalksAtLimit(
   const backlog = new Backlog();
   let hasUsedTimeShare = false;
   const meanwhile: SearchRequest["meanwhile"] = async (statistics) => {
+    await request.meanwhile?.(statistics);
     const left = clock.secondsLeft!;
     const isHopeless = backlog.secondsFor(statistics) > left;
     if (hasUsedTimeShare || !isHopeless || !clock.hasUsed(1 - timeShare) || left < minSeconds) return;
@@ -118,20 +120,6 @@ class EarlySchedule {
     if (!isWide || states < this.#dueAt) return undefined;
     while (states >= this.#dueAt) this.#dueAt *= earlyWalks.factor;
     return Math.min(guidedDefaults.walks, this.#dueAt / earlyWalks.factor / earlyWalks.statesPerWalk);
-  }
-}
-
-/** Estimates how long the search needs at least, from the size of its last two levels. */
-class Backlog {
-  #latest: SearchStatistics | undefined;
-  #previousLevel = 0;
-
-  secondsFor(statistics: SearchStatistics): number {
-    const { depth, queue, states, seconds } = statistics;
-    if (this.#latest && this.#latest.depth !== depth) this.#previousLevel = this.#latest.queue;
-    this.#latest = statistics;
-    const waiting = Math.max(queue, this.#previousLevel);
-    return (waiting * seconds) / Math.max(1, states - waiting);
   }
 }
 

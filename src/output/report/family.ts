@@ -89,7 +89,7 @@ export class FamilySummary {
     this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));
     this.#total.audited += verdict.audit?.states ?? 0;
     if (verdict.isRetraced) this.#total.retraced += 1;
-    for (const note of [...fallbackNotes(result), ...partialOrderNotes(verdict)]) this.#notes.add(note);
+    for (const note of [...fallbackNotes(result), ...partialOrderNotes(result)]) this.#notes.add(note);
     for (const item of omissionsOfResult(result)) this.#omissions.set(`${item.name} ${outcomeCell(item)}`, item);
     if (verdict.partialOrder) this.#notes.add("large family members were checked with partial-order reduction");
     if (result.disk?.isRestarted)

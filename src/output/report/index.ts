@@ -49,6 +49,7 @@ export {
   type Footnote,
   footnoteLines,
   footnotesOf,
+  largestFinishedNotes,
   type NoteOptions,
   partialOrderNotes,
 } from "./notes.ts";

@@ -3,8 +3,9 @@
  * appears to prove more than it does.
  */
 
+import { flagsFor } from "../../base/options/index.ts";
 import { countsRepresentatives, type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
-import { isResumable, type JobResult } from "../../checker/driver/index.ts";
+import { isResumable, type JobResult, linksProcesses, settingTexts } from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { type NoteDetail, omissionNotes } from "./checks/conclusion.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
@@ -61,7 +62,9 @@ export function footnotesOf(
     ...(job.duplicates?.kind === "shared" ? [faint(sharedSlackText)] : []),
     ...(simulation ? unreachedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
-    ...partialOrderNotes(verdict).map(faint),
+    ...(verdict.partialGraph ? [faint(partialGraphText(verdict.partialGraph))] : []),
+    ...partialOrderNotes(result).map(faint),
+    ...largestFinishedNotes(verdict).map(faint),
     ...memoryNotes(result, options),
     ...diskNotes(result),
     ...refused.map(({ type, reason }) =>
@@ -98,14 +101,29 @@ function undecidedNotes({ limit, properties, marks }: Verdict): readonly Footnot
   return [warning(`undecided: ${open.map(({ name }) => name).join(", ")}`)];
 }
 
-export function partialOrderNotes({ partialOrderUnused, findings }: Verdict): readonly string[] {
-  if (!partialOrderUnused || findings.length > 0) return [];
+/** Says what a search that stopped at a limit could be run with instead. `valuesText` formats the lowered values. */
+export function largestFinishedNotes({ largestFinished }: Verdict, valuesText = flagsText): readonly string[] {
+  if (!largestFinished) return [];
+  const { set, states, fails } = largestFinished;
+  const outcome = `${plural(states, "state")}${fails ? ", with a violation" : ""}`;
+  return [`largest smaller configuration that finished (${outcome}):`, `  ${valuesText(set)}`];
+}
+
+const flagsText = (values: Readonly<Record<string, number>>): string =>
+  flagsFor("check", settingTexts(values)).flat().join(" ");
+
+/** Says why partial-order reduction did not decide a large model, unless it is unlikely to help with that model. */
+export function partialOrderNotes({ job, verdict: { partialOrderUnused, findings } }: JobResult): readonly string[] {
+  if (!partialOrderUnused || findings.length > 0 || linksProcesses(job.model)) return [];
   const { tried, reason, nextAttemptAt } = partialOrderUnused;
   const next = nextAttemptAt
     ? `; ${tried ? "a longer attempt" : "it"} needs limits that allow more than ${plural(nextAttemptAt, "state")}`
     : "";
   return [`partial-order reduction ${tried ? "gave up" : "not tried"}: ${reason}${next}`];
 }
+
+const partialGraphText = ({ states, again }: NonNullable<Verdict["partialGraph"]>): string =>
+  `${again ? "found the violation" : "also looked for liveness violations"} in a part of the graph: ${plural(states, "state")}`;
 
 function diskNotes({ disk, verdict }: JobResult): readonly Footnote[] {
   if (!disk) return [];

@@ -1,13 +1,7 @@
 /** Formats the result of one configuration as text or JSON. */
 
 import { againLine, type OptionValues } from "../../../base/options/index.ts";
-import {
-  asRun,
-  explainFinding,
-  type Finding,
-  type Verdict,
-  verdictKind,
-} from "../../../checker/counterexample/index.ts";
+import { asRun, explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
 import {
   type Family,
   type GrowthTrial,
@@ -227,8 +221,12 @@ export function reproduceCommand(
   saved: boolean,
 ): string {
   if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
+  // The search with shared slack follows only a pass, so only the whole check repeats it.
+  if (job.duplicates?.kind === "shared") return commandOfJob(job, request, command);
+  const again = verdict.partialGraph?.again;
+  const { maxDepth, symmetry, seed } = request;
   return commandOfJob(job, request, command, {
-    ...optionsOfPartialGraph(verdict, request),
+    ...(again && { maxDepth, symmetry, seed, ...again }),
     ...(guidedWalks?.found && optionsOfWalks(job, guidedWalks, request)),
   });
 }
@@ -243,6 +241,11 @@ const commandOfJob = (job: Job, request: CheckRequest, command: string, more: Op
     set: [...job.member, ...request.set],
     seed: request.simulate ? request.seed : undefined,
     replay: undefined,
+    // These matter only to a violation in a part of the state graph.
+    maxStates: undefined,
+    maxDepth: undefined,
+    symmetry: undefined,
+    engine: undefined,
     ...more,
   });
 
@@ -282,12 +285,6 @@ function smallerCommand(result: JobResult, request: CheckRequest, command: strin
     fault: [...request.fault.filter(isKept), ...fault],
     only: smaller.only,
   });
-}
-
-/** The options that decide which part of the graph is searched. They matter only to a violation that was found there. */
-function optionsOfPartialGraph({ partialGraph }: Verdict, { maxDepth, symmetry, seed }: CheckRequest) {
-  const none = { maxStates: undefined, maxDepth: undefined, symmetry: undefined, engine: undefined };
-  return partialGraph?.again ? { ...none, maxDepth, symmetry, seed, ...partialGraph.again } : none;
 }
 
 /** The options that repeat the guided walks of an exhaustive check. */

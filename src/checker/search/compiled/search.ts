@@ -116,7 +116,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#recordEvents();
     const untraced = this.#cancelledOutcome(limit);
     if (!this.#hasProblems) return untraced;
-    const traced = this.#options.watch.runBriefly(() => this.#finish(limit, this.#statisticsSoFar(0)));
+    const traced = this.#options.watch.runBriefly(() => this.#finish(limit, this.#statisticsSoFar()));
     return "value" in traced ? traced.value : untraced;
   }
 
@@ -126,7 +126,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
    */
   #cancelledOutcome(limit: Limit): CompiledOutcome<State, Step, Label, Failure> {
     const detectedProblems = namesOfProblems(this.#machine, this.#events);
-    const statistics = this.#statisticsSoFar(0);
+    const statistics = this.#statisticsSoFar();
     const properties = this.#findings.verdicts(false);
     const found = detectedProblems.length > 0 ? { found: detectedProblems } : {};
     const outcome = { kind: "inconclusive", limit, statistics, properties, ...found } as const;
@@ -169,8 +169,8 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       const states = this.#explorer.states;
       if (reached) {
         if (reached !== "interrupted") this.#checkRest();
-        const waiting = states - before.states;
-        return this.#finish(reached, { ...this.#statisticsSoFar(waiting), depth: this.#depth + (waiting > 0 ? 1 : 0) });
+        const depth = this.#depth + (states > before.states ? 1 : 0);
+        return this.#finish(reached, { ...this.#statisticsSoFar(), depth });
       }
       size = states - before.states;
     }
@@ -309,7 +309,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   /** `waiting` is the number of states that have been discovered but not expanded. */
-  #statisticsSoFar(waiting: number): SearchStatistics {
+  #statisticsSoFar(waiting = this.#explorer.states - this.#explorer.expanded): SearchStatistics {
     const { states, transitions, cut, constrained, cutBy } = this.#explorer.instance.counts;
     return {
       states,

@@ -7,6 +7,7 @@ import {
   fewDuplicates,
   type Job,
   type JobResult,
+  type Simulation,
 } from "../../../checker/driver/index.ts";
 import type { Formula, Model } from "../../../language/ir/index.ts";
 import { type Checked, type Omission, omissions } from "../checks/checked.ts";
@@ -31,7 +32,7 @@ export function omissionsOfResult({ job, verdict, simulation, expectation }: Job
           "the search needs a bound",
         ],
       displacementOmission(verdict),
-      ...(simulation && !isViolated ? temporalOmissions(job.model, verdict) : []),
+      ...(simulation && !isViolated ? temporalOmissions(job.model, verdict, simulation) : []),
       ...auditOmissions(verdict),
       job.skippedRuns > 0 && [
         plural(job.skippedRuns, "scenario"),
@@ -57,10 +58,17 @@ export function unselectedConfigurations({ name, path, otherConfigurations }: Jo
   return omissions({ suite: name, file: path }, [names.length > 0 && [subject, "not selected"]]);
 }
 
-const temporalOmissions = ({ behaviours }: Model, { properties }: Verdict): readonly Omission[] =>
+const temporalOmissions = (
+  { behaviours }: Model,
+  { properties }: Verdict,
+  { sampled }: Simulation,
+): readonly Omission[] =>
   behaviours.properties
     .filter(({ name }) => properties.every((one) => one.name !== name || one.verdict === "unknown"))
-    .map(({ name }) => [name, "walks cannot decide temporal properties"]);
+    .map(({ name }) => [
+      name,
+      sampled ? "walks with sampled ranges cannot judge fairness" : "walks cannot decide temporal properties",
+    ]);
 
 const auditSubject = "the engine's work";
 export const auditOff: Omission = [auditSubject, "with `--audit off`, a bug in it goes unnoticed"];

@@ -67,6 +67,7 @@ export function visitedText(verdict: Verdict): string {
 export const statisticsText = (statistics: Statistics, verdict: Verdict): string =>
   [
     visitedText(verdict),
+    ...(statistics.queue && verdict.findings.length === 0 ? [`${count(statistics.queue)} in the queue`] : []),
     plural(statistics.transitions, "transition"),
     `depth ${count(statistics.depth)}`,
     duration(statistics.seconds),
