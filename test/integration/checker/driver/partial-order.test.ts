@@ -66,7 +66,7 @@ it("is tried later in a model with faults", async () => {
   const text = `${ring}fault pause { total: 1 }`;
   const before = await run(text, nodes(20, { maxStates: 50_000 }));
   expect(before.partialOrderUnused).toMatchObject({ tried: false, nextAttemptAt: 50_000 });
-  expect(before.report).toMatch(/not tried: `--max-states` is too low; it needs\D+50,000\s+states/);
+  expect(before.report).not.toContain("partial-order");
   const after = await run(text, nodes(20, { maxStates: 50_001 }));
   expect(after.partialOrderUnused).toEqual({ tried: true, reason: "too few steps are independent" });
 });
