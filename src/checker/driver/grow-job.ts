@@ -45,7 +45,7 @@ const inThisProcess: GrowthScheduler = (_selected, _raises, request) => ({
 const firstRound = { ownStates: 400_000, neighbourStates: 100_000, walks: 10_000 };
 /** So that a pass includes walks with the sizes raised by one, and by two. */
 const minRounds = 2;
-/** V8 frees the tables of a search late, so those of two large searches would add up. */
+/** V8 frees the tables of searches and walks late, so they would add to the memory of the next large search. */
 const statesWorthCollecting = 500_000;
 
 /**
@@ -228,10 +228,11 @@ class Grower {
       for (const [at, trial] of trials.entries()) {
         const part = this.#partFor(trial);
         await part.pauseOrThrow();
+        if ([this.#own, ...this.#neighbours].some(({ states }) => states >= statesWorthCollecting))
+          part.environment.computer?.collectGarbage?.();
         record(trial, await batch.check(at, trial.job!, part));
         if (this.#failure) return;
         if (trial.isOpen) part.throwIfStopped();
-        if (trial.states >= statesWorthCollecting) this.#watch.environment.computer?.collectGarbage?.();
       }
     } finally {
       batch.close();
