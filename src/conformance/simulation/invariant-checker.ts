@@ -2,7 +2,7 @@
  * Checks every step of a run against the protocol's contract, timing rules and properties, and records the first
  * violation.
  */
-import { errorText } from "../../base/support/index.ts";
+import { errorText, maxErrorLength, truncate } from "../../base/support/index.ts";
 import type { Call, NodeContext, Protocol } from "../protocol/definition/index.ts";
 import { ImplementationError, type Self, type StepCall } from "../protocol/runtime/index.ts";
 
@@ -47,7 +47,7 @@ export class InvariantChecker {
     about: readonly number[],
     at = this.#now(),
   ): void {
-    this.violation ??= { kind, rule, why, at, about };
+    this.violation ??= { kind, rule, why: truncate(String(why), maxErrorLength), at, about };
   }
 
   recordError({ message, details, isUncheckable }: ImplementationError, about: readonly number[]): void {

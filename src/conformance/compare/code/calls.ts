@@ -4,7 +4,7 @@
  * timer that is never started.
  */
 
-import { cached, errorText } from "../../../base/support/index.ts";
+import { cached, errorText, maxErrorLength, truncate } from "../../../base/support/index.ts";
 import type { Call, Protocol } from "../../protocol/definition/index.ts";
 import {
   canonicalText,
@@ -61,7 +61,7 @@ export class Calls {
   violationOf(call: Call): ContractViolation | undefined {
     for (const [rule, check] of this.#contract) {
       const why = checked(rule, () => check(call));
-      if (why !== undefined) return { rule, why };
+      if (why !== undefined) return { rule, why: truncate(why, maxErrorLength) };
     }
     return undefined;
   }

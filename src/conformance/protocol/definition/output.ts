@@ -1,4 +1,5 @@
 /** Evaluates a definition's `output` checks on a finished run. */
+import { maxErrorLength, truncate } from "../../../base/support/index.ts";
 import { type Outgoing, wrapThrown } from "../runtime/index.ts";
 import type { FinishedRun, Protocol } from "./protocol.ts";
 
@@ -17,7 +18,7 @@ export function outputViolationOf(output: Protocol["output"], run: FinishedRun):
     } catch (problem) {
       throw wrapThrown("the output check", problem, `output[${JSON.stringify(rule)}](…)`);
     }
-    if (why !== undefined) return { rule, why: String(why) };
+    if (why !== undefined) return { rule, why: truncate(String(why), maxErrorLength) };
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 /** Tests that a huge error or value from the user's code gives a short report. */
 // @module-tag slow
 import { expect, it } from "vitest";
-import { conform, explore, lockstep } from "../../../../src/index.ts";
+import { conform, explore, lockstep, simulate } from "../../../../src/index.ts";
 import { counter, counterModel, definitionOf, failureOf, rejectionOf, toured } from "./systems.ts";
 
 const huge = "x".repeat(2e7);
@@ -28,6 +28,18 @@ it.each([
   ["a condition of `explore`", () => explore({ nodes: { node: async () => {} }, atEnd: fail })],
 ])("shortens an error that is thrown by %s", async (_, check) => {
   const { message } = await rejectionOf(check());
+  expect(message).toContain("x…");
+  expect(message.length).toBeLessThan(15_000);
+});
+
+it.each([
+  ["compare", (definition) => lockstep(definition)],
+  ["simulate", (definition) => simulate(definition, { seeds: 1 })],
+])("shortens the message of a contract in %s", async (_, check) => {
+  const processes = { P: { recover: () => ({ on: false }), step: () => ({ state: { on: true } }) } };
+  const { message } = await rejectionOf(
+    check({ model: modelOf(pureModel), processes, contract: { rule: () => huge } }),
+  );
   expect(message).toContain("x…");
   expect(message.length).toBeLessThan(15_000);
 });
