@@ -2,7 +2,7 @@
 
 import { Interner } from "../../base/row-search/index.ts";
 import { closest } from "../../base/source/index.ts";
-import { tagOf } from "../../base/support/index.ts";
+import { isNativeMap, tagOf } from "../../base/support/index.ts";
 import { equal, type State } from "../../checker/interpreter/index.ts";
 import { ConversionError, type FittedMachine } from "../../traces/logs/index.ts";
 import type { TargetValue } from "../../traces/matching/index.ts";
@@ -48,9 +48,9 @@ export class ProjectionReader {
 
   /** `data` is one projection, or a Map of them. Equal data gives the same object. */
   observationOf(data: unknown): Observation {
-    const isKeyed = tagOf(data) === "Map";
+    const isKeyed = isNativeMap(data);
     const entries: (readonly [string, Projection])[] = isKeyed
-      ? this.#keyedProjections(data as Map<unknown, unknown>)
+      ? this.#keyedProjections(data)
       : [[noKey, this.#projectionOf(data, noKey)]];
     this.#isKeyed ??= isKeyed;
     if (this.#isKeyed !== isKeyed)

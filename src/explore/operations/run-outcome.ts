@@ -1,5 +1,5 @@
 /** Reads the outcome of a run from its last state: the data in all stores, the effects, and each operation's result. */
-import { cached, distinct, tagOf } from "../../base/support/index.ts";
+import { cached, distinct, isNativeMap } from "../../base/support/index.ts";
 import { type ServerKind, serverOf } from "../databases/index.ts";
 import type { DataItem, Effect, RunEnd } from "../scenario/staging.ts";
 import { type CacheHint, cacheHintOf } from "./cache-entries.ts";
@@ -238,7 +238,7 @@ export class OutcomeReader {
     const convert = kind === "redis" ? treeOfRedis : treeOfJson;
     const tree = this.#pruned(kind ? convert(value) : this.#treeOf(value, store, end), store);
     // The fields of an object store are often maps.
-    const depth = kind || tagOf(value) === "Map" ? 1 : 2;
+    const depth = kind || isNativeMap(value) ? 1 : 2;
     const expiring = end.expiriesOf(store);
     const hasOriginals = this.#kinds.size > 1 || (isFields(tree) && [...tree.keys()].some((key) => !expiring.has(key)));
     const split = (part: Tree, keys: readonly string[]): readonly Entry[] => {

@@ -1,7 +1,7 @@
 /** Validates the events that a mapping's `read` returns, and converts them to the compact form in which they are kept. */
 
 import type { EventLine } from "../../../base/log/index.ts";
-import { cached, isDate, isPromise, isRecord, tagOf } from "../../../base/support/index.ts";
+import { cached, isDate, isNativeMap, isNativeSet, isPromise, isRecord, tagOf } from "../../../base/support/index.ts";
 import type { Action, Message, Model, Type } from "../../../language/ir/index.ts";
 import { isBigInteger, parseTimestamp, showJson } from "../../input/index.ts";
 import { actionName } from "../action-text.ts";
@@ -237,8 +237,8 @@ function namedValues(field: string, given: unknown, known: Declared, problem: st
 
 /** Writes a Set or a Map as the log format does. `JSON.stringify` alone writes `{}`. */
 function withCollections(_name: string, value: unknown): unknown {
-  if (tagOf(value) === "Set") return [...(value as Set<unknown>)];
-  return tagOf(value) === "Map" ? { "#map": [...(value as Map<unknown, unknown>)] } : value;
+  if (isNativeSet(value)) return [...value];
+  return isNativeMap(value) ? { "#map": [...value] } : value;
 }
 
 function contentOf(content: unknown, replacer?: typeof withCollections): string {
