@@ -96,8 +96,8 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   const source = { file, scenario, loadTools };
   const input = { settings, source, realTime, saved, machine, createRunner };
   const withModel = (explored: ExploredSystem): ExploredSystem => {
-    if (!machine || explored.outcome.verdict !== "holds") return explored;
-    const { model } = machine.machine;
+    const model = machine?.machine.model;
+    if (!model || explored.outcome.verdict !== "holds") return { ...explored, model };
     const quorums = quorumOmissions(model).map(([, note]) => note);
     const assumptions = [...new Set([...explored.outcome.assumptions, ...quorums])];
     return { ...explored, model, outcome: { ...explored.outcome, assumptions } };

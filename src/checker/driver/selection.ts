@@ -373,7 +373,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     ),
     ...(context.isFirst && choice.only.length === 0 ? unclaimedProperties(program, unit, model, isOmitted) : []),
   ];
-  const by = choice.only.length > 0 ? "only" : configuration.checks ? "checks" : "expect";
+  const by = choice.only.length > 0 ? "only" : wanted === configuration.checks ? "checks" : "expect";
   const job = {
     path,
     configuration,

@@ -37,6 +37,7 @@ export function projectOf({
   variant = "",
   statement = "",
   definition = "",
+  mapped = "",
   logged = "",
   system = "",
   config = "default",
@@ -80,7 +81,7 @@ object Bell { state rung: Bool = False  op ring() { rung := True } }
     service: write("service.jsonl", '{"lamp":"a"}\n'),
     mapping: write(
       "mapping.mjs",
-      'export default { read: ({ lamp }) => ({ key: lamp, node: "lamp", action: "toggle" }) };',
+      `export default { read: ({ lamp }) => ({ key: lamp, node: "lamp", action: "toggle" }), ${mapped} };`,
     ),
     code: write("lamp.js", 'export function toggle() { trace("toggle"); }'),
     history: write("run.edn", "{:process 0 :type :invoke :f :ring}\n{:process 0 :type :ok :f :ring}\n"),

@@ -111,3 +111,41 @@ it("the total of several searches names the model's omission once", async () => 
   const project = projectOf({ ...sources[0], definition: "searches: { one: {}, two: {} }" });
   expect((await printed(argsOf("compare", project))).split(sources[0].text)).toHaveLength(2);
 });
+
+it("each search has the model's omission on its own page of the HTML report", async () => {
+  const project = projectOf({ ...sources[0], definition: "searches: { one: {}, two: {} }" });
+  const { run } = entryPoints.find(({ name }) => name === "the HTML report");
+  expect((await run("compare", project, true)).omissions).toContain(sources[0].text);
+});
+
+it("a `checks` clause is not blamed for a property that it lists, and an expected violation excludes", async () => {
+  const model = "invariant Dark: not lamp.lit\ncheck default { } checks Defined, Dark expect violates Dark";
+  const output = await printed([projectOf({ model }).spec, "--all"]);
+  expect(output).toContain("as expected");
+  expect(output).not.toContain("not in the configuration's");
+});
+
+it("a property that a mapping ignores has one item, with the mapping's reason", async () => {
+  const { spec, service, mapping } = projectOf({ mapped: 'properties: { Defined: { ignore: "it is known" } }' });
+  const { notChecked } = JSON.parse(
+    (await observe(["conform", spec, service, "--map", mapping, "--json"], hostOf())).output,
+  );
+  expect(notChecked.filter(({ name }) => name.includes("Defined"))).toMatchObject([{ reason: "it is known" }]);
+});
+
+describe("explore", () => {
+  const model = `${second}\nreachable Lit: lamp.lit\nproperty Dark: always not lamp.lit`;
+  const operations = `nodes: undefined, operations: { light: ({ db }) => db.set("lit", 1) },
+    as: ({ db }) => new Map([["key", { lamp: { lit: db.has("lit") } }]])`;
+
+  it.each([
+    ["a pass", "", [], 0, []],
+    ["an inconclusive search", "", ["--max-states", "1"], 3, []],
+    ["a pass of operations", operations, [], 0, ["properties across keys"]],
+  ])("names the properties that it does not evaluate in %s", async (_, system, flags, code, more) => {
+    const args = [...argsOf("explore", projectOf({ ...sources[0], model, system })), ...flags, "--json"];
+    const { exit, notChecked } = JSON.parse((await observe(args, hostOf())).output);
+    const names = expect.arrayContaining(["Second of Light (removed)", "Dark", "Lit", ...more]);
+    expect([exit, notChecked.map(({ name }) => name)]).toEqual([code, names]);
+  });
+});

@@ -128,14 +128,6 @@ invariant Charged: status = Paid => charged and status = Shipped => charged`;
   expect(result.report).toContain("warning[misleading-precedence]");
 });
 
-it("`explore` names the temporal properties of its model, which it does not check", async () => {
-  const { output } = await observe(
-    argsOf("explore", projectOf({ model: "property Dark: always not lamp.lit" })),
-    hostOf(),
-  );
-  expect(output).toContain("not checked: Dark: temporal");
-});
-
 it("the axiom table has the warnings that need a second search", async () => {
   const model = `use "../spec/live.spec"
 model Pool

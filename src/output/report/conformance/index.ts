@@ -23,7 +23,7 @@ export {
   comparisonText,
 } from "./compare/comparison.ts";
 export type { NamedSearch } from "./compare/comparison-checks.ts";
-export { type DesignResult, designWarnings } from "./compare/design.ts";
+export { type DesignResult, designOmissions, designWarnings } from "./compare/design.ts";
 export { type EmptySearch, extentOf, raiseFieldOf, type SearchExtent } from "./compare/search-extent.ts";
 export {
   hasSeveralSearches,

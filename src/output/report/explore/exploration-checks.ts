@@ -84,14 +84,22 @@ export function explorationChecks(system: ExploredSystem): readonly Checked[] {
 function searchOmissions({ name: suite, file, outcome, model, isVerbose }: ExploredSystem): readonly Checked[] {
   const { assumptions, standardAssumptions = [], statistics, mode } = outcome;
   const standard = isVerbose ? 0 : assumptions.filter((text) => standardAssumptions.includes(text)).length;
-  const followed = outcome.verdict === "holds" ? outcome.model : undefined;
-  const { temporalProperties = [], keys, seededKeys = 0 } = followed ?? {};
+  const followed = [outcome, ...(outcome.operations?.cases.map((one) => one.outcome) ?? [])].flatMap(
+    (one) => (one.verdict === "holds" && one.model) || [],
+  );
+  const seededKeys = Math.max(0, ...followed.map((one) => one.seededKeys ?? 0));
   return [
     ...(model ? modelOmissions(model, { suite, file }) : []),
     ...omissions({ suite, file }, [
-      ...temporalProperties.map((name): Omission => [name, "temporal, so check the model itself"]),
-      followed && ["that a change is the action that its request asked for", "only changes of the data are matched"],
-      keys !== undefined && ["properties across keys", "each key was checked by itself"],
+      ...(model?.behaviours.properties ?? []).map(
+        ({ name }): Omission => [name, "temporal, so check the model itself"],
+      ),
+      ...(model?.properties ?? []).map(
+        ({ kind, name }): Omission =>
+          !kind.endsWith("invariant") && [name, "not an invariant, so check the model itself"],
+      ),
+      model && ["that a change is the action that its request asked for", "only changes of the data are matched"],
+      followed.some(({ keys }) => keys !== undefined) && ["properties across keys", "each key was checked by itself"],
       seededKeys > 0 && [`the earlier steps of ${plural(seededKeys, "key")}`, "already in the initial data"],
       standard > 0 && [
         plural(standard, "standard assumption"),

@@ -19,6 +19,7 @@ import {
   type ComparisonResult,
   comparedActions,
   comparisonContent,
+  designOmissions,
   divergenceExtent,
   repairSuggestions,
   type SearchesResult,
@@ -44,7 +45,14 @@ export function comparisonData(result: ComparisonResult): ResultData {
       ? [divergenceRun(explanation, again)]
       : [];
   const name = search?.isOneOfSeveral ? `${code}, search ${search.name}` : code;
-  return { ...codeVerdict(comparisonContent(result), checks, statistics.warnings), name, path: model.path, runs };
+  // Each search has a page of its own, so it repeats the omissions that text has only in the total.
+  const shared = search?.isOneOfSeveral && !result.explanation ? designOmissions(result, checks[0]!) : [];
+  return {
+    ...codeVerdict(comparisonContent(result), [...checks, ...shared], statistics.warnings),
+    name,
+    path: model.path,
+    runs,
+  };
 }
 
 /** The total of several named searches, each of which has a result of its own. */

@@ -68,7 +68,7 @@ export function claimsOfKeys(report: KeysReport): readonly Checked[] {
     ),
     ...checksOf(assertionsName, ({ cause }) => cause.kind === "assertion"),
     ...(requiresFinish(report.mapping) ? checksOf("keys finish", isOverdue) : []),
-    ...unevaluatedChecks(fitted, subjectOf(report, "")),
+    ...unevaluatedChecks(fitted, report.mapping, subjectOf(report, "")),
     ...gaps,
     ...keysOmissions(report),
   ];

@@ -57,7 +57,7 @@ export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
       return { ...subject(name, lineOf(line) ?? property.span), ...invariantOutcome(report, invariant) };
     }),
     { ...subject(assertionsName, lineOf(path.failed?.place.via?.item?.line)), ...assertionsOutcome(report) },
-    ...unevaluatedChecks(fitted, subject("")),
+    ...unevaluatedChecks(fitted, report.mapping, subject("")),
   ];
   const missing = missingActionsOf(report);
   if (missing) checks.push({ ...subject(requiredName), verdict: "undecided", reason: missing });

@@ -97,8 +97,8 @@ export function unmapped({
 }
 
 /** What the mapping leaves out of the check. */
-export const mappingOmissions = ({ events, variables, properties }: Mapping): readonly Omission[] =>
-  Object.entries({ ...events, ...variables, ...properties }).map(
+export const mappingOmissions = ({ events, variables }: Mapping): readonly Omission[] =>
+  Object.entries({ ...events, ...variables }).map(
     ([name, meaning]) => isIgnored(meaning) && [`\`${name}\``, meaning.ignore],
   );
 

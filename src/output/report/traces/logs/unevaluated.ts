@@ -1,35 +1,44 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
-import type { Conformance, GuessWarning, ReplayFindings, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
+import type {
+  Conformance,
+  GuessWarning,
+  Mapping,
+  ReplayFindings,
+  UnevaluatedProperty,
+} from "../../../../traces/logs/index.ts";
 import { type Checked, notRequested, type Suite } from "../../checks/checked.ts";
 import { isOmitted, omissionNotes } from "../../checks/conclusion.ts";
 import type { LogWarning } from "./warnings.ts";
 
 type FittedModel = Conformance["fitted"];
 
-const reasons: Readonly<Record<UnevaluatedProperty["cause"], string>> = {
-  ignored: "the mapping ignores it",
+const reasons: Readonly<Record<Exclude<UnevaluatedProperty["cause"], "ignored">, string>> = {
   history: "use the command `history` to check the operations of a log",
   refinement: "refinements are checked only on the model",
   irrefutable: "no finite log can show a violation",
   unsupported: "of temporal formulas, only `always P` is evaluated on a log, and only if P has no `taken`",
 };
 
-export const unevaluatedChecks = ({ unevaluated, whole }: FittedModel, suite: Suite): readonly Checked[] =>
+export const unevaluatedChecks = (
+  { unevaluated, whole }: FittedModel,
+  { properties }: Mapping,
+  suite: Suite,
+): readonly Checked[] =>
   unevaluated.map(({ property: { kind, name, span }, cause }) => ({
     ...suite,
     name: `${kind} ${name}`,
     label: whole.properties.some((one) => one.name === name) ? `the rest of ${name}` : name,
     place: span,
-    ...notRequested(reasons[cause]),
+    ...notRequested(cause === "ignored" ? properties![name]!.ignore : reasons[cause]),
   }));
 
 /**
- * The notes on the omissions of a log. Unevaluated properties matter only under a pass. Even there, an ignored one has the
- * mapping's own reason, and an unsupported one has a warning.
+ * The notes on the omissions of a log. The properties that it cannot decide matter only under a pass, and even there an
+ * unsupported one has a warning instead.
  */
 export function logOmissionNotes(checks: readonly Checked[], isPass: boolean): readonly string[] {
-  const unprinted = isPass ? [reasons.ignored, reasons.unsupported] : Object.values(reasons);
+  const unprinted = isPass ? [reasons.unsupported] : Object.values(reasons);
   return omissionNotes(checks.filter((check) => isOmitted(check) && !unprinted.includes(check.reason)));
 }
 
