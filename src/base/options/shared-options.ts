@@ -41,7 +41,7 @@ export const grow: OptionSpec = {
 export const strict: OptionSpec = {
   flag: "--strict",
   library: types.boolean,
-  help: "fail on warnings that cast doubt on a pass (exit 15)",
+  help: "fail a pass on its warnings (exit 15)",
   group: "What to check",
 };
 
