@@ -57,8 +57,15 @@ export function mayAffectEnabling(
     if (causes.has(action) || action.guard)
       for (const message of model.messages)
         if (message.network === action.receives?.message.network) messages.add(message);
+    // A delivery makes room for the sends that its network has blocked or dropped, and a send takes that room.
+    const networks = [...sent, ...(action.receives ? [action.receives.message] : [])].map((one) => one.network);
+    const sharesRoom = (other: Action): boolean =>
+      [...accessesOf(codeOf(other)).sent].some(
+        (one) => networks.includes(one.network) && ["block", "drop"].includes(model.networks[one.network]!.overflow),
+      );
     for (const other of others)
-      if ((other.receives && messages.has(other.receives.message)) || isAffected(codeOf(other))) affected.add(other);
+      if ((other.receives && messages.has(other.receives.message)) || isAffected(codeOf(other)) || sharesRoom(other))
+        affected.add(other);
   }
   const mayBlock = allCodeIn(target.body).some((one) => {
     const network = one.kind === "send" ? model.networks[one.message.network] : undefined;

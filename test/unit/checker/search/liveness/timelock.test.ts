@@ -168,6 +168,27 @@ terminal when True`;
         );
       }
     });
+
+    it("is not claimed if a cut delivery would make room for a send that disables the action", async () => {
+      const { machine, verdict } = await check(`model Poll
+message Job from A to B
+network fifo capacity 1 overflow block
+process A as a {
+  durable timer due: 0..1 = 1
+  durable timer lease: 0..2 = 2
+  durable polls: 0..2 = 0
+  durable given: 0..3 = 0
+  action give when given < 3 { given += 1; send Job to b }
+  urgent action poll when expired(due) ∧ given < 3 bound polls < 2 { polls += 1 }
+}
+process B as b { durable served: 0..3 = 0  on Job bound served < 1 { served += 1 } }
+terminal when True`);
+      expect(
+        vacuityOf(machine, verdict)
+          .warnings.map(({ message }) => message)
+          .join(),
+      ).not.toContain("a bound hides");
+    });
   });
 
   it("is found with symmetry reduction", async () => {
