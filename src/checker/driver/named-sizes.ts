@@ -2,10 +2,11 @@
 import { closest, type Diagnostic, type Phase } from "../../base/source/index.ts";
 import { isFaultKind } from "../../language/ir/index.ts";
 import { budgetSettings, type Size, sizesOf } from "./neighbours.ts";
-import type { Job } from "./selection.ts";
+import { isClaim, propertiesOf } from "./raised-job.ts";
+import { checksProperty, type Job } from "./selection.ts";
 import { parseSettings } from "./settings.ts";
 
-/** Returns the job's values of `names`, or an error for each name that is not a size. */
+/** Returns the job's values of `names`, or an error for each name that is not a size, or if there is nothing to check. */
 export function namedSizes(job: Job, names: readonly string[]): Phase<readonly Size[]> {
   const known = sizesOf(job.model);
   const sizes: Size[] = [];
@@ -15,6 +16,12 @@ export function namedSizes(job: Job, names: readonly string[]): Phase<readonly S
     if (size) sizes.push(size);
     else diagnostics.push(notASize(job, name, known));
   }
+  if (!checksProperty("deadlock", job) && propertiesOf(job.model).every(isClaim))
+    diagnostics.push({
+      rule: "usage",
+      message: `cannot grow ${job.name}: it selects only \`reachable\` and \`possible\` claims, which do not apply to larger sizes`,
+      hint: "also select a property, or `deadlock`",
+    });
   return diagnostics.length > 0 ? { diagnostics } : { value: sizes, diagnostics };
 }
 

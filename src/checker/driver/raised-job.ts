@@ -32,7 +32,6 @@ export function raisedJob(selected: Job, { sizes, omitsClaims, fallback }: Raise
   const whole = select(job.isNarrowedByUser ? job.wanted! : []);
   if (!omitsClaims || !whole.value) return whole;
   const names = propertiesOf(whole.value.model).flatMap((property) => (isClaim(property) ? [] : property.name));
-  // A selection cannot be empty, so a job with nothing but claims is searched for deadlocks.
-  const deadlock = checksProperty("deadlock", whole.value) || names.length === 0 ? ["deadlock"] : [];
+  const deadlock = checksProperty("deadlock", whole.value) ? ["deadlock"] : [];
   return select([...new Set(names), ...deadlock]);
 }

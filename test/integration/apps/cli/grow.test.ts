@@ -311,6 +311,11 @@ fault pause { atOnce: 0, total: 2 }`;
     expect(errors).toContain(message);
     expect([exit, output]).toEqual([151, ""]);
   });
+
+  it("a selection with only claims is refused, because they do not apply to larger sizes", async () => {
+    const { exit, errors } = await run(`${holding}reachable Some: a = 1`, "--grow A --only Some");
+    expect([exit, errors]).toEqual([151, expect.stringContaining("also select a property")]);
+  });
 });
 
 describe("the library", () => {
