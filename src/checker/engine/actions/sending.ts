@@ -22,7 +22,7 @@ import {
 import { planOf } from "../network/envelopes.ts";
 import { check, convertInto } from "../values/conversion.ts";
 import { eachItem } from "../values/items.ts";
-import { type Code, i32, local } from "../wasm/instructions.ts";
+import { type Code, i32, local, select } from "../wasm/instructions.ts";
 import { jump, when } from "../wasm/structure.ts";
 import { markFullNetwork } from "./coverage-marks.ts";
 import { recordCause } from "./cut-counters.ts";
@@ -91,6 +91,16 @@ function recordRefusal(message: Message, { routine, trial }: Scope, flow: Flow):
 /** The slack that every send may use. */
 const sharedSlackOf = ({ sendsInSlack, slack }: Network): number => (sendsInSlack === "all" ? slack : 0);
 
+/** The slack that a send may use because of the possible duplicates that share its capacity. */
+function slackBesideCopies(scope: Scope, item: EncodedEnvelope, { copied, slack }: Network): Code {
+  const copies = scope.routine.local();
+  const isFewer = i32.ltS(local.get(copies), i32.const(slack));
+  return [
+    local.set(copies, inFlight(scope, item, false, copied)),
+    select(local.get(copies), i32.const(slack), isFewer),
+  ];
+}
+
 /** Whether a send of `message` may use slack that its step has vacated. */
 function mayReplace(message: Message, { routine }: Scope, { action }: Flow): boolean {
   const { network } = planOf(routine, message);
@@ -108,7 +118,10 @@ function canVacate({ kind, receives, process }: Action, { id, each }: Network, s
 /** Tests whether the step may send the envelope. Returns undefined if it always may. */
 function hasRoom(item: EncodedEnvelope, scope: Scope, flow: Flow): Code | undefined {
   const { message } = item.envelope;
-  const fits = hasCapacity(scope, item, sharedSlackOf(planOf(scope.routine, message).network));
+  const { network } = planOf(scope.routine, message);
+  const fits = network.copied
+    ? i32.ltS(inFlight(scope, item), i32.add(i32.const(network.capacity!), slackBesideCopies(scope, item, network)))
+    : hasCapacity(scope, item, sharedSlackOf(network));
   if (!fits || !mayReplace(message, scope, flow)) return fits;
   return when(fits, i32.const(1), i32.ltS(inFlight(scope, item), inFlightBeforeStep(scope, item)), "i32");
 }
@@ -149,10 +162,15 @@ function sendOrDrop(
   let space: Code = i32.const(0);
   const counting = each((receiver) => {
     const item = encodeFor(receiver);
+    const { network } = planOf(routine, item.envelope.message);
+    let slack = network.copied && slackBesideCopies(scope, item, network);
+    if (mayReplace(item.envelope.message, scope, flow)) {
+      // The slack is one slot.
+      const vacated = i32.gtS(inFlightBeforeStep(scope, item), i32.const(capacity));
+      slack = slack ? i32.or(slack, vacated) : vacated;
+    }
     space = i32.sub(i32.const(capacity), inFlight(scope, item, true));
-    // The slack is one slot.
-    if (mayReplace(item.envelope.message, scope, flow))
-      space = i32.add(space, i32.gtS(inFlightBeforeStep(scope, item), i32.const(capacity)));
+    if (slack) space = i32.add(space, slack);
     return [item.before, local.set(left, i32.add(local.get(left), needsSlot(item)))];
   });
   const sending = each((receiver) => {

@@ -78,9 +78,14 @@ function sameCode(plan: SlotsPlan, at: Address, cells: readonly number[]): Code 
 
 /**
  * Counts the envelopes that use up the capacity: all of them or, with `each`, those of the same message and channel (on
- * a FIFO network, of the same channel).
+ * a FIFO network, of the same channel). In a network with slots, `names` selects the messages to count.
  */
-export function inFlight(scope: Scope, { envelope, cells }: EncodedEnvelope, all = false): Code {
+export function inFlight(
+  scope: Scope,
+  { envelope, cells }: EncodedEnvelope,
+  all = false,
+  names?: readonly string[],
+): Code {
   const { routine } = scope;
   const plan = planOf(routine, envelope.message);
   const { network } = plan;
@@ -133,13 +138,21 @@ export function inFlight(scope: Scope, { envelope, cells }: EncodedEnvelope, all
   return [
     local.set(sum, i32.const(0)),
     eachSlot(routine, scope.state, plan, (at) => {
-      if (!network.each || all) return local.set(sum, i32.add(local.get(sum), i32.const(1)));
-      const difference = i32.xor(i32.load(at.base, at.offset), local.get(cells[0] ?? 0));
-      return local.set(sum, i32.add(local.get(sum), i32.eqz(i32.and(difference, mask))));
+      const code = i32.load(at.base, at.offset);
+      const shares =
+        !network.each || all ? i32.const(1) : i32.eqz(i32.and(i32.xor(code, local.get(cells[0] ?? 0)), mask));
+      return local.set(sum, i32.add(local.get(sum), names ? i32.and(shares, isOneOf(plan, code, names)) : shares));
     }),
     local.get(sum),
   ];
 }
+
+const isOneOf = (plan: SlotsPlan, code: Code, names: readonly string[]): Code =>
+  plan.messages.reduce<Code>(
+    (found, { name }, tag) =>
+      names.includes(name) ? i32.or(found, i32.eq(fieldOfCode(code, plan.tag), i32.const(tag))) : found,
+    i32.const(0),
+  );
 
 /** Tests whether one more such envelope fits. Returns undefined if it always does. */
 export function hasCapacity(scope: Scope, encoded: EncodedEnvelope, slack = 0): Code | undefined {

@@ -59,7 +59,7 @@ export function send(
   for (const item of parcels) {
     const lost = dropped.has(item);
     if (!lost) {
-      if (!hasCapacity(network, branch, item, slackOfSend(network, before, item))) {
+      if (!hasCapacity(network, branch, item, slackOfSend(network, branch, before, item))) {
         branch.full = network;
         if (network.overflow === "block") {
           branch.blocked = { reason: `no room in the network for ${message.name} to ${item.envelope.to}`, span };
@@ -105,8 +105,13 @@ function chooseDropped(
   if (network.capacity === undefined || !parcels[0]) return dropped;
   const arriving = parcels.filter((item) => usesCapacity(network, branch, item));
   if (network.each)
-    return new Set(arriving.filter((item) => !hasCapacity(network, branch, item, slackOfSend(network, before, item))));
-  let free = Math.max(0, network.capacity + slackOfSend(network, before, parcels[0]) - inFlight(network, branch));
+    return new Set(
+      arriving.filter((item) => !hasCapacity(network, branch, item, slackOfSend(network, branch, before, item))),
+    );
+  let free = Math.max(
+    0,
+    network.capacity + slackOfSend(network, branch, before, parcels[0]) - inFlight(network, branch),
+  );
   for (const [position, item] of arriving.entries()) {
     const left = arriving.length - position;
     const kept = free >= left || (free > 0 && branch.choices.choose(2) === 0);
@@ -126,11 +131,14 @@ function inFlight(network: Network, view: View, counts: (envelope: Envelope) => 
   return view.networks[network.id]!.reduce((sum, { envelope, count }) => (counts(envelope) ? sum + count : sum), 0);
 }
 
-/** The slack that a send may use in a step from `before`. */
-function slackOfSend(network: Network, before: View | undefined, item: Parcel): number {
-  const { sendsInSlack, slack } = network;
-  if (sendsInSlack === "all") return slack;
-  return sendsInSlack && before && !hasCapacity(network, before, item, slack) ? slack : 0;
+/** The slack that a send may use in `view`, during a step from `before`. */
+function slackOfSend(network: Network, view: View, before: View | undefined, item: Parcel): number {
+  const { sendsInSlack, slack, copied } = network;
+  if (sendsInSlack === "all" || (sendsInSlack && before && !hasCapacity(network, before, item, slack))) return slack;
+  if (!copied) return 0;
+  const mayBeCopy = (other: Envelope) =>
+    copied.includes(other.message.name) && sharesCapacity(network, item.envelope, other);
+  return Math.min(slack, inFlight(network, view, mayBeCopy));
 }
 
 /** Whether one more envelope fits into the capacity plus `slack`. */

@@ -30,17 +30,19 @@ export const canDisplaceSends = (network: Network): boolean =>
   isResettable(network) && network.slack > 0 && network.overflow !== "error" && network.sendsInSlack !== "all";
 
 /**
- * The model in which every send may use the slack, so that a waiting duplicate displaces none. A network that would
- * block or fail cuts the step instead: at this capacity, which the user has not chosen, that must cause no deadlock or error.
+ * The model in which a waiting duplicate displaces no send. At capacity 1, a `Write` fits beside a `Job` that may be a
+ * duplicate, but not beside another `Write` that cannot be one. A network that would block or fail cuts the step instead:
+ * with this room, which the user has not chosen, that must cause no deadlock or error.
  */
-export const withSharedSlack = (model: Model): Model => ({
-  ...model,
-  networks: model.networks.map((network): Network => {
+export function withSharedSlack(model: Model): Model {
+  const copied = model.faults.flatMap(({ kind, of }) => (kind === "duplication" ? of : []));
+  const networks = model.networks.map((network): Network => {
     if (!isResettable(network) || network.capacity === undefined) return network;
     const overflow = network.overflow === "drop" ? "drop" : "bound";
-    return { ...network, overflow, ...(network.slack > 0 && { sendsInSlack: "all" }) };
-  }),
-});
+    return { ...network, overflow, ...(network.slack > 0 && { copied }) };
+  });
+  return { ...model, networks };
+}
 
 /** The variants of the model whose runs a check can report, starting with the model itself. */
 export const variantsForDuplicates = (model: Model): readonly Model[] => [

@@ -196,9 +196,14 @@ export interface Network {
   /**
    * Which sends may use the slack. A declared model has it only for duplication without a `total`, which can fill any capacity.
    * - `replacing`: those that leave no more envelopes than their step found
-   * - `all`: every send (see `withCapacitiesAsBounds` and `withSharedSlack`)
+   * - `all`: every send (see `withCapacitiesAsBounds`)
    */
   readonly sendsInSlack?: "replacing" | "all";
+  /**
+   * The messages that may be duplicates (see `withSharedSlack`). If set, a send may also use one slot of the slack for each
+   * of them that shares its capacity.
+   */
+  readonly copied?: readonly string[];
   /** For a synchronous network: rounds 0..rounds are run. */
   readonly rounds?: number;
   readonly span: Span;

@@ -89,6 +89,27 @@ describe("a model that relies on its capacity", () => {
     );
   });
 
+  it("gets no more room for messages that cannot be duplicates", async () => {
+    const disk = `model Pressure
+message Job from Client to Server
+message Write from Server to Disk
+network fifo capacity 1 each overflow block
+fault duplication { of: Job, total: 1 }
+process Client as client { durable done: Bool = False  action submit when ¬done { done := True; send Job to server } }
+process Server as server { shared pending: 0..2 = 0  on Job { send Write to disk; pending += 1 } }
+process Disk as disk { on Write { server.pending -= 1 } }
+invariant OneAtATime: server.pending ≤ 1
+terminal when client.done`;
+    expectOutcome(await check(disk), holds);
+  });
+
+  it("has its double charge found beside messages that rely on the capacity and cannot be duplicates", async () => {
+    const logger = `message Log from App to Logger
+process App as app { shared pending: 0..2 = 0  action log { send Log to logger; pending += 1 } }
+process Logger as logger { on Log { app.pending -= 1 } }`;
+    expectOutcome(await check(shop("overflow block", ", total: 1") + logger), violated);
+  });
+
   it("still has its other properties checked", async () => {
     expectOutcome(
       await check(beside(shop("overflow block", ", total: 1"), window(inOrder))),
