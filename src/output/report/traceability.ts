@@ -74,7 +74,7 @@ export function omissionsOfTheory({
 export function exampleLines(theory: TracedTheory): readonly string[] {
   const text = (example: Example | undefined) =>
     !example ? "no model yet" : "because" in example ? `no model: ${example.because}` : nameOf(example);
-  const others = omissionNotes(omissionsOfTheory(theory));
+  const others = omissionNotes(omissionsOfTheory(theory), "full");
   return [`satisfied by ${text(theory.satisfiedBy)}`, `violated by ${text(theory.violatedBy)}`, ...others];
 }
 
