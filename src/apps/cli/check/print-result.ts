@@ -253,7 +253,7 @@ const commandOfJob = (job: Job, request: CheckRequest, command: string, more: Op
 const secondsToGrow = 60;
 
 /** Returns the command that grows the sizes that cut a pass, if there are any. */
-function growCommand(result: JobResult, { set, fault }: CheckRequest, command: string): string | undefined {
+function growCommand(result: JobResult, { set, fault, strict }: CheckRequest, command: string): string | undefined {
   const { job } = result;
   const grow = result.growth ? [] : sizesThatCut(result);
   if (grow.length === 0) return undefined;
@@ -261,7 +261,7 @@ function growCommand(result: JobResult, { set, fault }: CheckRequest, command: s
   const hasOthers = job.program().units.filter(({ kind }) => kind === "model").length > 1;
   const selection = { model: hasOthers ? job.model.name : undefined, config: configOf(job), only: onlyOf(job) };
   const line = againLine(command, "check", [job.path], { ...selection, set: [...job.member, ...set], fault, grow });
-  return `${line} --max-time ${secondsToGrow}`;
+  return `${line} --max-time ${secondsToGrow}${strict ? " --strict" : ""}`;
 }
 
 /** Of the names that the user gave, a command for one result repeats those that concern it. */
