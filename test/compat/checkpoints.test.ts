@@ -83,6 +83,13 @@ describe.each(releases.slice(2))("the searches of bundled models by %s", (releas
   );
 });
 
+it("continues a search of engine version 6, with the full network that it had found", async () => {
+  const root = "next/checkpoint-networks";
+  const [result] = JSON.parse((await resume(`${root}/burst`, `${fixtures}/${root}/burst.spec`)).output).results;
+  const fullNetworks = [{ bound: "InFlight = 1" }];
+  expect(result).toMatchObject({ verdict: "holds", states: 83, disk: { resumedFrom: 30 }, fullNetworks });
+});
+
 describe("a search of an earlier text", () => {
   const root = "587ab68e/bundled-checkpoints";
   const recorded = `test/compat/${root}`;
