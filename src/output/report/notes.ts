@@ -105,7 +105,7 @@ function undecidedNotes({ limit, properties, marks }: Verdict): readonly Footnot
 export function largestFinishedNotes({ largestFinished }: Verdict, valuesText = flagsText): readonly string[] {
   if (!largestFinished) return [];
   const { set, states, fails } = largestFinished;
-  const outcome = `${plural(states, "state")}${fails ? ", with a violation" : ""}`;
+  const outcome = `${plural(states, "state")}${fails ? "; it fails, perhaps only because it is too small" : ""}`;
   return [`largest smaller configuration that finished (${outcome}):`, `  ${valuesText(set)}`];
 }
 
