@@ -181,10 +181,10 @@ export interface Verdict {
    */
   readonly timelockWithinBounds?: Failure & { readonly isUrgentCut?: true };
   /**
-   * The properties, or `deadlock`, that were not checked in runs where a waiting duplicate leaves a message no room. With
-   * that room they fail even without duplicates. It is `all` if the model then has an error.
+   * The checks that are open in runs where a waiting duplicate leaves a message no room. The search for those runs found only
+   * a counterexample that exceeds a capacity without a duplicate.
    */
-  readonly reliesOnCapacity?: readonly string[] | "all" | undefined;
+  readonly reliesOnCapacity?: readonly string[] | undefined;
   /** True if no search ran, because replaying another family member's counterexample produced the finding. */
   readonly isRetraced?: boolean;
   /** The limit that stopped the search before everything was explored. */

@@ -123,7 +123,7 @@ export async function searchJob(
 
 const planSearch = (job: Job, request: JobRequest, watch: CheckerSupervisor): JobRequest & SearchRequest => ({
   ...request,
-  continue: continuesAfterViolation(job, request),
+  continue: continuesAfterViolation(job, request) || job.duplicates?.continues === true,
   deadlock: checksProperty("deadlock", job),
   renaming: watch.cancellable(() => planSymmetry(job, request)),
   removesDeadData: planRemoval(job, request),

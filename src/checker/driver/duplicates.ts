@@ -9,12 +9,11 @@
  * **A waiting duplicate can displace a message** on a network with an `overflow` clause. At capacity 2, a shop that answers
  * an order with two messages is blocked while a copy of that order waits, so it never charges twice. After a pass, the
  * check is therefore repeated with sends that may use the room for duplicates. A model may rely on its capacity, as a
- * sliding window does, so a violation counts only if that model lacks it without duplicates.
+ * sliding window does, so a violation counts only if `keepsCapacities` confirms it.
  */
 
 import type { Span } from "../../base/source/index.ts";
 import {
-  bool,
   canDisplaceSends,
   canOverflowWithCopies,
   hasUnlimitedDuplication,
@@ -26,6 +25,8 @@ import {
   withSharedSlack,
 } from "../../language/ir/index.ts";
 import { type Finding, type PropertyResult, type Verdict, verdictKind } from "../counterexample/index.ts";
+import { createMachine } from "../interpreter/index.ts";
+import { keepsCapacities } from "./real-duplicates.ts";
 import type { DuplicatesVariant, Job } from "./selection.ts";
 import { parseSettings } from "./settings.ts";
 
@@ -53,9 +54,7 @@ export function jobOfVariant(job: Job, duplicates: DuplicatesVariant): Job {
     case "bounded":
       return { ...job, duplicates, model: withCapacitiesAsBounds(model) };
     case "shared":
-      return { ...job, duplicates, model: withoutClaims(withSharedSlack(model), duplicates.omitted) };
-    case "shared, none":
-      return { ...unexpected, model: withoutClaims(withoutDuplicates(withSharedSlack(model)), duplicates.omitted) };
+      return { ...job, duplicates, model: withoutClaims(withSharedSlack(model)) };
     case "few":
       return { ...unexpected, model: withoutClaims(withRoomForCopies(model, fewDuplicates)) };
     case "none": {
@@ -71,18 +70,11 @@ export function withFewDuplicates(job: Job): Job | undefined {
   return model && jobOfVariant({ ...job, model }, { kind: "few" });
 }
 
-/** Removes the claims that something can happen, which the first search has decided, and the `omitted` checks. */
-function withoutClaims(model: Model, omitted: readonly string[] = []): Model {
-  const isKept = ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
-    kind !== "reachable" && kind !== "possible" && !omitted.includes(name);
-  return {
-    ...model,
-    properties: model.properties.filter(isKept),
-    behaviours: { ...model.behaviours, properties: model.behaviours.properties.filter(isKept) },
-    ...(omitted.includes("deadlock") && {
-      terminal: [{ kind: "literal", value: true, type: bool, span: model.networks[0]!.span }],
-    }),
-  };
+/** Removes the claims that something can happen, which the first search has decided. */
+function withoutClaims(model: Model): Model {
+  const isKept = ({ kind }: { readonly kind: string }): boolean => kind !== "reachable" && kind !== "possible";
+  const behaviours = { ...model.behaviours, properties: model.behaviours.properties.filter(isKept) };
+  return { ...model, properties: model.properties.filter(isKept), behaviours };
 }
 
 async function withoutFalseOverflow<Result extends Searched>(
@@ -145,37 +137,37 @@ function mayHideViolation({ job, verdict }: Searched): boolean {
   );
 }
 
-/** Returns `passed`, unless the search with shared slack finds a violation that needs a duplicate, or stops at a limit. */
+/** Returns `passed`, unless the search with shared slack finds a real violation, or stops at a limit. */
 async function withDisplacedSends<Result extends Searched>(
   job: Job,
   passed: Result,
   search: (job: Job) => Promise<Result>,
 ): Promise<Result> {
   let { seconds } = passed.verdict.statistics;
-  const passedExcept = (reliesOnCapacity: Verdict["reliesOnCapacity"]): Result => ({
-    ...passed,
-    verdict: { ...passed.verdict, reliesOnCapacity, statistics: { ...passed.verdict.statistics, seconds } },
-  });
-  // Each round omits more, so this ends.
-  for (let omitted: readonly string[] = []; ; ) {
-    const found = await search(jobOfVariant(job, { kind: "shared", omitted }));
-    seconds += found.verdict.statistics.seconds;
-    if (found.verdict.findings.length === 0)
-      return isStopped(found.verdict) ? found : passedExcept(omitted.length > 0 ? omitted : undefined);
-    const { verdict: control } = await search(jobOfVariant(job, { kind: "shared, none", omitted }));
-    seconds += control.statistics.seconds;
-    if (control.findings.length === 0) return isStopped(control) ? { ...found, verdict: control } : found;
-    const subjects = control.findings.map(subjectOf);
-    if (subjects.some((one) => one === undefined || omitted.includes(one))) return passedExcept("all");
-    omitted = [...new Set([...omitted, ...(subjects as string[])])];
+  // After a false violation, the search is repeated so that it goes on to the other properties.
+  for (let continues = false; ; continues = true) {
+    const found = await search(jobOfVariant(job, { kind: "shared", continues }));
+    const { verdict } = found;
+    seconds += verdict.statistics.seconds;
+    const declared = verdict.findings.length > 0 && createMachine(job.model);
+    const findings = verdict.findings.filter((one) => declared && keepsCapacities(one, declared));
+    const doubted = verdict.findings.filter((one) => !findings.includes(one)).map(subjectOf);
+    if (findings.length === 0 && doubted.length > 0 && !continues) continue;
+    const properties = verdict.properties.map(
+      (one): PropertyResult => (doubted.includes(one.name) ? { name: one.name, verdict: "unknown" } : one),
+    );
+    if (findings.length > 0 || isStopped(verdict)) return { ...found, verdict: { ...verdict, findings, properties } };
+    const open = properties.flatMap((one) => (one.verdict === "holds" ? [] : one.name));
+    const reliesOnCapacity = doubted.length > 0 ? [...new Set([...doubted, ...open])] : undefined;
+    const statistics = { ...passed.verdict.statistics, seconds };
+    return { ...passed, verdict: { ...passed.verdict, reliesOnCapacity, statistics } };
   }
 }
 
 /** What only a cut leaves open in a further search, the first one has decided. */
 const isStopped = ({ limit }: Verdict): boolean => limit !== undefined && limit !== "bounds";
 
-/** Undefined for an error, which a search cannot leave out. */
-function subjectOf(finding: Finding): string | undefined {
+function subjectOf(finding: Finding): string {
   if (finding.kind === "deadlock") return "deadlock";
-  return finding.kind === "error" ? undefined : finding.property.name;
+  return finding.kind === "error" ? "assertions and model errors" : finding.property.name;
 }

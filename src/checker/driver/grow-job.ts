@@ -277,7 +277,9 @@ class Grower {
       trial.problem = { message: first.failure.message, span: first.failure.span };
     } else if (limit === undefined || limit === "walks") {
       trial.outcome = "passed";
-      if (trial.method === "search") this.#warnings.push(...warningsAt(trial, result));
+      if (trial.method === "walks") return;
+      trial.pass = { job: result.job, verdict: result.verdict };
+      this.#warnings.push(...warningsAt(trial, result));
     } else Object.assign(trial, { limit, found });
   }
 

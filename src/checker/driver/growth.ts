@@ -19,6 +19,8 @@ export interface GrowthTrial {
   readonly outcome: "passed" | "violated" | "unfinished" | "skipped" | "error";
   /** Absent until it has been lowered, and if that fails. */
   readonly job?: Job;
+  /** The job and the verdict of its search, if that has passed. They say what the pass leaves out. */
+  readonly pass?: { readonly job: Job; readonly verdict: Verdict };
   /** The most states that one of its searches has visited. */
   readonly states: number;
   /** The number of walks in all rounds. */

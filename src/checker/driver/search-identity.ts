@@ -33,7 +33,7 @@ export function identityOf(job: Job, request: JobRequest): SearchIdentity {
       // The sources and the settings determine imported parameters, and stored identities do not list them.
       ...model.parameters.filter(({ isImported }) => !isImported).map(({ name, shown }) => [name, shown]),
       ...(job.duplicates
-        ? [["the duplicates", [job.duplicates.kind, ...(job.duplicates.omitted ?? [])].join(", no ")]]
+        ? [["the duplicates", job.duplicates.kind + (job.duplicates.continues ? ", continued" : "")]]
         : []),
     ]),
     properties: checksProperty("deadlock", job) ? [...declared, "deadlock"] : declared,

@@ -46,9 +46,9 @@ import type { StoredSearches } from "./storage-folder.ts";
 
 /** One of the further searches in `duplicates.ts`. Only the results of `bounded` and `shared` are reported. */
 export interface DuplicatesVariant {
-  readonly kind: "bounded" | "few" | "none" | "shared" | "shared, none";
-  /** The names of the properties that it leaves out, which may include `deadlock`. */
-  readonly omitted?: readonly string[] | undefined;
+  readonly kind: "bounded" | "few" | "none" | "shared";
+  /** Whether it goes on after a violation. */
+  readonly continues?: boolean | undefined;
 }
 
 /** One configuration of one model, ready to be explored. */

@@ -92,8 +92,8 @@ export const checkResultSchema = z.union([
     fallback,
     duplicates: z
       .object({
-        kind: z.enum(["bounded", "few", "none", "shared", "shared, none"]),
-        omitted: z.array(z.string()).readonly().optional(),
+        kind: z.enum(["bounded", "few", "none", "shared"]),
+        continues: z.boolean().optional(),
       })
       .optional(),
     graph: objectGraphSchema,

@@ -1,4 +1,5 @@
 /** What the check of one configuration leaves out: the model's own omissions, and those of its search. */
+
 import { type Verdict, verdictKind } from "../../../checker/counterexample/index.ts";
 import {
   checksProperty,
@@ -9,31 +10,32 @@ import {
   type JobResult,
   type Simulation,
 } from "../../../checker/driver/index.ts";
-import type { Formula, Model } from "../../../language/ir/index.ts";
+import { canDisplaceSends, type Formula, type Model } from "../../../language/ir/index.ts";
 import { type Checked, type Omission, omissions } from "../checks/checked.ts";
 import { firstItems } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
+import { raisedText } from "./growth-checks.ts";
 import { exclusionReasons, modelOmissions } from "./model-omissions.ts";
 
-export function omissionsOfResult({ job, verdict, simulation, expectation }: JobResult): readonly Checked[] {
+export function omissionsOfResult({ job, verdict, simulation, expectation, growth }: JobResult): readonly Checked[] {
   const suite = { suite: job.name, file: job.path };
   const isViolated = verdict.findings.length > 0;
   // If the expected violation was found, there is no need to mention that the other properties were skipped.
   const excluded = isViolated && job.model.excluded?.by === "expect" ? undefined : job.model.excluded;
   const proofs = isViolated && expectation?.met !== true ? 0 : (job.proofsNotRun?.length ?? 0);
+  const own = omissions(suite, omissionsOfSearch(job, verdict));
+  const atLargerSizes = (growth?.trials ?? []).flatMap((trial) =>
+    omissions(suite, trial.pass ? omissionsOfSearch(trial.pass.job, trial.pass.verdict) : [])
+      .filter(({ name }) => !own.some((one) => one.name === name))
+      .map((one) => ({ ...one, name: `${one.name} for ${raisedText(trial)}`, label: undefined })),
+  );
   return [
     ...omissions(suite, [excluded && !checksProperty("deadlock", job) && ["deadlock", exclusionReasons[excluded.by]]]),
     ...modelOmissions({ ...job.model, excluded }, suite),
+    ...own,
+    ...atLargerSizes,
     ...omissions(suite, [
-      livelockOmission(job.model, verdict),
-      job.duplicates?.kind === "bounded" &&
-        verdictKind(verdict) === "holds" && [
-          `runs with more than ${fewDuplicates} duplicates beyond the network's capacity`,
-          "the search needs a bound",
-        ],
-      displacementOmission(verdict),
       ...(simulation && !isViolated ? temporalOmissions(job.model, verdict, simulation) : []),
-      ...auditOmissions(verdict),
       job.skippedRuns > 0 && [
         plural(job.skippedRuns, "scenario"),
         "scenarios run only with the file's default settings",
@@ -45,10 +47,26 @@ export function omissionsOfResult({ job, verdict, simulation, expectation }: Job
   ];
 }
 
-function displacementOmission({ reliesOnCapacity: names }: Verdict): Omission {
-  const runs = "runs in which a waiting duplicate leaves another message no room";
-  if (names === "all") return [runs, "with that room, the model has an error even without duplicates"];
-  return names && [`${names.join(", ")} in ${runs}`, "with that room, the check fails even without duplicates"];
+function omissionsOfSearch(job: Job, verdict: Verdict): readonly Omission[] {
+  const { reliesOnCapacity: names, findings, properties } = verdict;
+  const displacing = "runs in which a waiting duplicate leaves another message no room";
+  const holdsBesideViolation = findings.length > 0 && properties.some((one) => one.verdict === "holds");
+  return [
+    livelockOmission(job.model, verdict),
+    job.duplicates?.kind === "bounded" &&
+      verdictKind(verdict) === "holds" && [
+        `runs with more than ${fewDuplicates} duplicates beyond the network's capacity`,
+        "the search needs a bound",
+      ],
+    names && [
+      `${names.join(", ")} in ${displacing}`,
+      "the model relies on its capacity, which the search for such runs can exceed",
+    ],
+    holdsBesideViolation &&
+      job.duplicates?.kind !== "shared" &&
+      job.model.networks.some(canDisplaceSends) && [displacing, "they are searched only after a pass"],
+    ...auditOmissions(verdict),
+  ];
 }
 
 /** One item for the model's other configurations, if it has any. */

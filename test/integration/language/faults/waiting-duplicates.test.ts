@@ -53,6 +53,11 @@ it.each([
   expectOutcome(await check(shop("overflow block", ", total: 1", claim, charge)), exit);
 });
 
+it("says that a property which holds beside a violation has had only the first search", async () => {
+  const text = shop("overflow block", ", total: 1", `${chargedOnce}\ninvariant Never: billing.charges = 0`);
+  expectOutcome(await run(text, "--continue"), violated, "not checked: runs in which a waiting duplicate");
+});
+
 it("meets the `expect` clause of a configuration, and runs its scenarios at the declared capacity", async () => {
   const scenario = "run waits { client.order\nduplicate Order\nexpect disabled deliver Order }";
   const text = `${shop("overflow block")}${scenario}\ncheck default { } expect violates Once`;
@@ -85,7 +90,7 @@ describe("a model that relies on its capacity", () => {
     expectOutcome(
       await check(beside(fixed, window("", 'assert msg.number ≥ latest, "out of order"'))),
       holds,
-      `not checked: ${omission}`,
+      "not checked: assertions and model errors in runs",
     );
   });
 
@@ -110,12 +115,35 @@ process Logger as logger { on Log { app.pending -= 1 } }`;
     expectOutcome(await check(shop("overflow block", ", total: 1") + logger), violated);
   });
 
-  it("still has its other properties checked", async () => {
-    expectOutcome(
-      await check(beside(shop("overflow block", ", total: 1"), window(inOrder))),
-      violated,
-      "Once violated",
-    );
+  it.each([
+    ["an invariant", window(inOrder)],
+    ["an assertion", window("", 'assert msg.number ≥ latest, "out of order"')],
+  ])("still has its other properties checked beside %s", async (_, other) => {
+    expectOutcome(await check(beside(shop("overflow block", ", total: 1"), other)), violated, "Once violated");
+  });
+
+  it.each(["block", "drop"])(
+    "passes if only a duplicate on another network starts its sends: overflow %s",
+    async (overflow) => {
+      const text = beside(fixed, window(inOrder))
+        .replace("overflow block carries", `overflow ${overflow} carries`)
+        .replace(
+          "process Shop as shop { on Order {",
+          "process Shop as shop { shared orders: 0..2 = 0  on Order { orders += 1;",
+        )
+        .replace("put when next ≤ 2", "put when next ≤ 2 ∧ shop.orders = 2")
+        .replace("capacity 2", "capacity 4");
+      expectOutcome(await check(text), holds, "not checked: InOrder");
+    },
+  );
+
+  it("names what was left out at a larger size", { tags: "slow" }, async () => {
+    const text = beside(fixed, window(inOrder)).replace("total: 1", "total: 0");
+    const { exit, notChecked } = JSON.parse((await run(text, "--grow", "duplication.total", "--json")).text);
+    expect([exit, notChecked[0].name]).toEqual([
+      0,
+      expect.stringMatching(/^InOrder in runs .* for duplication.total=1$/),
+    ]);
   });
 });
 
