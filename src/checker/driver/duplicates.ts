@@ -21,6 +21,7 @@ import {
   markAccepted,
   withCapacitiesAsBounds,
   withoutDuplicates,
+  withReplacingSends,
   withRoomForCopies,
   withSharedSlack,
 } from "../../language/ir/index.ts";
@@ -149,7 +150,7 @@ async function withDisplacedSends<Result extends Searched>(
     const found = await search(jobOfVariant(job, { kind: "shared", continues }));
     const { verdict } = found;
     seconds += verdict.statistics.seconds;
-    const declared = verdict.findings.length > 0 && createMachine(job.model);
+    const declared = verdict.findings.length > 0 && createMachine(withReplacingSends(job.model));
     const findings = verdict.findings.filter((one) => declared && keepsCapacities(one, declared));
     const doubted = verdict.findings.filter((one) => !findings.includes(one)).map(subjectOf);
     if (findings.length === 0 && doubted.length > 0 && !continues) continue;

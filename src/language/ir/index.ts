@@ -68,6 +68,7 @@ export {
   variantsForDuplicates,
   withCapacitiesAsBounds,
   withoutDuplicates,
+  withReplacingSends,
   withRoomForCopies,
   withSharedSlack,
 } from "./model/duplication.ts";

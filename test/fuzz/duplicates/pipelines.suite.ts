@@ -1,6 +1,7 @@
 /**
  * A generated pipeline has the same verdict at the least capacity that it needs without duplicates, as in a network
- * that is never full. Its counterexample replays, and passes as a scenario.
+ * that is never full. Its counterexample replays, and passes as a scenario. A repeated order that is broadcast beside the
+ * jobs of the first needs more room, however little the duplicate takes, so such a pipeline gets that room.
  */
 import { expect, it } from "vitest";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
@@ -10,6 +11,7 @@ import { type Dice, rolled } from "../soundness/dice.ts";
 
 function pipeline(dice: Dice) {
   const workers = dice.one([1, 1, 2]);
+  const guard = dice.one(["¬seen", "True"]);
   const body = `model Pipeline
 message Order from Client to Shop
 message Ack from Shop to Client
@@ -24,7 +26,7 @@ process Shop as shop {
   durable seen: Bool = False
   durable count: 0..${workers + 1} = 0
   durable who: Set<Worker> = {}
-  on Order { if ${dice.one(["¬seen", "True"])} { broadcast Job }; seen := True; ${dice.one(["reply Ack", ""])} }
+  on Order { if ${guard} { broadcast Job }; seen := True; ${dice.one(["reply Ack", ""])} }
   on Done from worker {
     if ${dice.one(["worker ∉ who", `count ≤ ${workers}`])} { count += 1 }
     insert worker into who
@@ -46,6 +48,7 @@ terminal when True`;
   const of = dice.one(["Order", "Job", "{Order, Job}", "Done"]);
   return {
     overflow: `overflow ${dice.one(["block", "drop", "bound"])}`,
+    roomForRepeat: guard === "True" && of.includes("Order") && body.includes("p.runs > 0") ? workers - 1 : 0,
     total: dice.chance(66) ? 1 : undefined,
     text: (capacity: number, overflow: string, total: number | undefined) => `${body}
 network ${discipline} capacity ${capacity} ${each} ${overflow}
@@ -55,7 +58,7 @@ fault duplication { of: ${of}${total === undefined ? "" : `, total: ${total}`} }
 }
 
 async function comparePipeline(seed: number, run: number): Promise<boolean> {
-  const { overflow, total, text } = rolled(pipeline, seed, run);
+  const { overflow, total, roomForRepeat, text } = rolled(pipeline, seed, run);
   const session = createSession(300);
   const check = (model: string, ...flags: string[]) => {
     session.files.set("m.spec", model);
@@ -66,7 +69,7 @@ async function comparePipeline(seed: number, run: number): Promise<boolean> {
   while ((await check(text(capacity, "", 0), ...plain)).code === 75) capacity++;
   const expected = (await check(text(20, "", total ?? 2), ...plain)).code;
   if (expected === 3) throw new NothingCompared("the model is too large");
-  const model = text(capacity, overflow, total);
+  const model = text(capacity + roomForRepeat, overflow, total);
   const options = run % 3 === 0 ? ["--engine", "interpreter"] : ["--reduce", "auto", "--symmetry", "auto"];
   const { code, output } = await check(model, ...options, "--as-run", "--trace-out", "m.itf.json");
   expect(code, model).toBe(expected);

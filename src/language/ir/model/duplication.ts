@@ -44,6 +44,15 @@ export function withSharedSlack(model: Model): Model {
   return { ...model, networks };
 }
 
+/** The model in which a step may reuse the slot of a duplicate that it receives, as under unlimited duplication. */
+export const withReplacingSends = (model: Model): Model => ({
+  ...model,
+  networks: model.networks.map(
+    (network): Network =>
+      network.slack > 0 && isResettable(network) ? { ...network, slack: 1, sendsInSlack: "replacing" } : network,
+  ),
+});
+
 /** The variants of the model whose runs a check can report, starting with the model itself. */
 export const variantsForDuplicates = (model: Model): readonly Model[] => [
   model,
