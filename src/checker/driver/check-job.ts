@@ -130,13 +130,15 @@ const planSearch = (job: Job, request: JobRequest, watch: CheckerSupervisor): Jo
   partialOrder: planPartialOrder(job, request),
 });
 
+type Searched = Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
+  Partial<Pick<JobResult, "machine">>;
+
 async function searchOrWalk(job: Job, request: JobRequest & WalkRequest, watch: CheckerSupervisor) {
   const machine = watch.cancellable(() => createMachine(job.model));
   const asked = planSearch(job, request, watch);
   const { sampleAbove = defaultSampleAbove } = request;
-  const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
-    Partial<Pick<JobResult, "machine">> = await withLargestFinished(job, asked, watch, (paused) =>
-    withLivenessAtLimit(machine, asked, watch, (own) =>
+  const searched = await withLargestFinished(job, asked, watch, (paused) =>
+    withLivenessAtLimit<Searched>(machine, asked, watch, (own) =>
       request.simulate
         ? simulateModel(machine, { ...asked, sampleAbove, job }, own)
         : searchExhaustively(job, machine, paused, own),
