@@ -41,6 +41,7 @@ export { isTraced, minimize, minimizeQuickly, type Traced } from "./minimize.ts"
 export { ModelTraffic, messagesOn } from "./model-traffic.ts";
 export type { LastWrite, Origins } from "./origins.ts";
 export { type Closure, stateReads } from "./reads.ts";
+export { keepsCapacities } from "./real-duplicates.ts";
 export { reorder } from "./reorder.ts";
 export { modelToReplay, replay, replaySteps } from "./replay.ts";
 export { extendedTrace, retraceOn } from "./retrace.ts";

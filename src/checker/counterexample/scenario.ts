@@ -25,6 +25,7 @@ import {
 import type { Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
+import { keepsCapacities } from "./real-duplicates.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText, actor, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -62,6 +63,8 @@ export function runScenario(machine: Machine, run: Run, declared: Model = machin
   let best: RunResult | undefined;
   for (const model of duplicates ? variantsForDuplicates(declared) : [declared]) {
     const result = follow(model === machine.model ? machine : createMachine(model), run);
+    const usesRoom = model.networks.some(({ copied }) => copied);
+    if (usesRoom && result.trace && !keepsCapacities(declared, result.trace)) continue;
     if (!best || !result.failure || stepsOf(result) > stepsOf(best)) best = result;
     if (!best.failure) break;
   }

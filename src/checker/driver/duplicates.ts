@@ -21,13 +21,16 @@ import {
   markAccepted,
   withCapacitiesAsBounds,
   withoutDuplicates,
-  withReplacingSends,
   withRoomForCopies,
   withSharedSlack,
 } from "../../language/ir/index.ts";
-import { type Finding, type PropertyResult, type Verdict, verdictKind } from "../counterexample/index.ts";
-import { createMachine } from "../interpreter/index.ts";
-import { keepsCapacities } from "./real-duplicates.ts";
+import {
+  type Finding,
+  keepsCapacities,
+  type PropertyResult,
+  type Verdict,
+  verdictKind,
+} from "../counterexample/index.ts";
 import type { DuplicatesVariant, Job } from "./selection.ts";
 import { parseSettings } from "./settings.ts";
 
@@ -150,8 +153,10 @@ async function withDisplacedSends<Result extends Searched>(
     const found = await search(jobOfVariant(job, { kind: "shared", continues }));
     const { verdict } = found;
     seconds += verdict.statistics.seconds;
-    const declared = verdict.findings.length > 0 && createMachine(withReplacingSends(job.model));
-    const findings = verdict.findings.filter((one) => declared && keepsCapacities(one, declared));
+    const findings = verdict.findings.filter(
+      (one) =>
+        !("trace" in one && one.trace) || keepsCapacities(job.model, one.trace, one.kind === "error" ? one : undefined),
+    );
     const doubted = verdict.findings.filter((one) => !findings.includes(one)).map(subjectOf);
     if (findings.length === 0 && doubted.length > 0 && !continues) continue;
     const properties = verdict.properties.map(

@@ -82,6 +82,7 @@ export function send(
     ? arriving.filter((envelope) => room(envelope) > 0)
     : arriving.slice(0, Math.max(0, arriving[0] ? room(arriving[0]) : 0));
   if (fits.length === arriving.length) return [sending(arriving)];
+  env.notes.wasFull = true;
   switch (network.overflow) {
     case "error":
       return [{ ...env, flow: "failed" }];

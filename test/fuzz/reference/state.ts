@@ -36,6 +36,8 @@ export interface Notes {
    * The number of statements that may still run. Nested loops with choices can otherwise take minutes for one state.
    */
   readonly budget?: { left: number };
+  /** A network had no room for a message. */
+  wasFull?: boolean;
 }
 
 /**

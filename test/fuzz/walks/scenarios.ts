@@ -31,8 +31,12 @@ export function scenarios(
   const { dice } = gen;
   const found: { text: string; passes: boolean }[] = [];
   const [lines, known]: [string[], string[]] = [[], []];
-  const end = (line: string, passes: boolean) =>
-    found.push({ text: `run ${gen.fresh("story")} { ${[...lines, line].join("; ")} }`, passes });
+  notes.wasFull = false;
+  const end = (line: string, passes: boolean) => {
+    const text = `run ${gen.fresh("story")} { ${[...lines, line].join("; ")} }`;
+    // A scenario that duplicates a message may also pass with more room in its networks, which the reference lacks.
+    if (passes || !notes.wasFull || !/[{;] duplicate /.test(text)) found.push({ text, passes });
+  };
   for (let states = starts(); lines.length < 5 && states.length > 0 && states.length < 10; ) {
     const enabled = states.flatMap((state) => steps(state, notes));
     const all = enabled.filter(({ kind }) => kind !== "cut");

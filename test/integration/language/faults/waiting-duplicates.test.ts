@@ -137,6 +137,13 @@ process Logger as logger { on Log { app.pending -= 1 } }`;
     },
   );
 
+  it("gives a scenario no room beside a message that was not duplicated", async () => {
+    const scenario = (copy) =>
+      `${beside(fixed, window(""))}run full { client.order\nproducer.put\nduplicate ${copy}\ndeliver Item\nproducer.put }`;
+    expectOutcome(await run(scenario("Item"), "--scenario", "full"), holds);
+    expectOutcome(await run(scenario("Order").replace("deliver Item\n", ""), "--scenario", "full"), 1, "no room");
+  });
+
   it("names what was left out at a larger size", { tags: "slow" }, async () => {
     const text = beside(fixed, window(inOrder)).replace("total: 1", "total: 0");
     const { exit, notChecked } = JSON.parse((await run(text, "--grow", "duplication.total", "--json")).text);

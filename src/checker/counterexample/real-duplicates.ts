@@ -1,16 +1,33 @@
 /**
- * Confirms a counterexample of `withSharedSlack`. That model gives a send room beside any message that may be a duplicate,
+ * Confirms a trace of `withSharedSlack`. That model gives a send room beside any message that may be a duplicate,
  * because a state does not say which are. A trace does: if `Begin` was never duplicated, `End` cannot pass it at capacity 1.
  */
-import type { Finding } from "../counterexample/index.ts";
-import { type Envelope, is, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
+import { type Model, withReplacingSends } from "../../language/ir/index.ts";
+import {
+  createMachine,
+  type Envelope,
+  type Failure,
+  is,
+  type Label,
+  type Machine,
+  type State,
+  type Step,
+} from "../interpreter/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
 
-/** Whether the `declared` model allows each step of the finding, once the waiting duplicates are taken out of its networks. */
-export function keepsCapacities(finding: Finding, declared: Machine): boolean {
-  if (!("trace" in finding) || !finding.trace) return true;
-  let state = finding.trace.initial;
+/**
+ * Whether the declared `model` allows each step of the trace, once the waiting duplicates are taken out of its networks.
+ * `failing` is a step that has to fail after them.
+ */
+export function keepsCapacities(
+  model: Model,
+  trace: Trace,
+  failing?: { readonly label?: Label; readonly failure: Failure },
+): boolean {
+  const declared = createMachine(withReplacingSends(model));
+  let state = trace.initial;
   let copies: readonly Envelope[] = [];
-  for (const step of finding.trace.steps) {
+  for (const step of trace.steps) {
     const { label, target, sent } = step;
     if (sent.length > 0 && !attempt(declared, state, copies, label).steps.some((one) => sendsAllOf(one, step)))
       return false;
@@ -19,9 +36,9 @@ export function keepsCapacities(finding: Finding, declared: Machine): boolean {
     // Of equal messages, the duplicate is the last to leave.
     copies = without(copies, without(copies, envelopesOf(declared, state).flat()));
   }
-  if (finding.kind !== "error" || !finding.label) return true;
-  const { refusals } = attempt(declared, state, copies, finding.label);
-  return refusals.some(({ failure }) => failure?.span.start === finding.failure.span.start);
+  if (!failing?.label) return true;
+  const { refusals } = attempt(declared, state, copies, failing.label);
+  return refusals.some(({ failure }) => failure?.span.start === failing.failure.span.start);
 }
 
 function attempt(machine: Machine, state: State, copies: readonly Envelope[], label: Label) {
