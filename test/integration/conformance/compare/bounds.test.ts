@@ -217,7 +217,9 @@ describe("a search that its bounds stop before every claim", () => {
         never reached by the code: LeaderElected, EntryCommitted, EveryoneApplied, FollowerCaughtUp,
           SecondLeader
         undecided: conforms to Raft: steps were cut, and the code reaches no \`reachable\` claim; raise
-          InFlight with \`set: { InFlight: 2 }\`"
+          InFlight with \`set: { InFlight: 2 }\`
+        not checked: Termination of Consensus: elections can fail indefinitely (Fischer, Lynch &
+          Paterson, 1985), and the model bounds their number"
     `);
     const set = { ...error.raise.set, MaxElections: 1, "restart.total": 0 };
     // SecondLeader holds trivially with one election.

@@ -177,7 +177,7 @@ it.each([{}, { partial: true }, { replay: [] }])("finds a deep violation in a wi
 
 it("warns although `partialDesign` is inherited, if the model is not the bundled one", { tags: "slow" }, async () => {
   const original = { ...wide(), partialDesign: true };
-  expect((await lockstep(original)).notChecked).toMatchObject([{ name: "Vacancy" }]);
+  expect((await lockstep(original)).notChecked).toMatchObject([{ name: "Vacancy" }, { name: "some states" }]);
   const adapted = { ...original, ...wide(), [Symbol.for("lockstep.bundledProtocol")]: original };
   await expect(lockstep(adapted)).rejects.toThrow("are undecided");
   await expect(lockstep({ ...adapted, maxStates: 100_000 })).rejects.toThrow("Vacancy violated");
