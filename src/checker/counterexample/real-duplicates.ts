@@ -2,6 +2,7 @@
  * Confirms a trace of `withSharedSlack`. That model gives a send room beside any message that may be a duplicate,
  * because a state does not say which are. A trace does: if `Begin` was never duplicated, `End` cannot pass it at capacity 1.
  */
+import { cached } from "../../base/support/index.ts";
 import { type Model, withReplacingSends } from "../../language/ir/index.ts";
 import {
   createMachine,
@@ -24,7 +25,9 @@ export function keepsCapacities(
   trace: Trace,
   failing?: { readonly label?: Label; readonly failure: Failure },
 ): boolean {
-  const declared = createMachine(withReplacingSends(model));
+  const machines = new Map<number | undefined, Machine>();
+  const declared: MachineFor = (received) =>
+    cached(machines, received, () => createMachine(withReplacingSends(model, received)));
   let state = trace.initial;
   let copies: readonly Envelope[] = [];
   for (const step of trace.steps) {
@@ -34,24 +37,29 @@ export function keepsCapacities(
     state = target;
     if (label.action.kind === "duplication") copies = [...copies, label.envelope!];
     // Of equal messages, the duplicate is the last to leave.
-    copies = without(copies, without(copies, envelopesOf(declared, state).flat()));
+    copies = without(copies, without(copies, envelopesOf(model, state).flat()));
   }
   if (!failing?.label) return true;
   const { refusals } = attempt(declared, state, copies, failing.label);
   return refusals.some(({ failure }) => failure?.span.start === failing.failure.span.start);
 }
 
-function attempt(machine: Machine, state: State, copies: readonly Envelope[], label: Label) {
+/** Returns the machine for a step that handles a duplicate of the network `received`, or none. */
+type MachineFor = (received?: number) => Machine;
+
+function attempt(machineFor: MachineFor, state: State, copies: readonly Envelope[], label: Label) {
   const { action, self, envelope } = label;
-  const values = machine.model.variables.map((one) =>
+  const { model } = machineFor();
+  const values = model.variables.map((one) =>
     (one.process?.members ?? [undefined]).map((owner) => state.get(one, owner)),
   );
-  const envelopes = envelopesOf(machine, state).map((all) => {
-    const rest = without(all, copies);
-    // The message that the step receives has to stay, and frees its room anyway.
-    const isLost = envelope && all.some((one) => isSame(one, envelope)) && !rest.some((one) => isSame(one, envelope));
-    return isLost ? [envelope, ...rest] : rest;
-  });
+  const inFlight = envelopesOf(model, state);
+  const rest = inFlight.map((all) => without(all, copies));
+  const has = (networks: typeof inFlight): boolean => networks.flat().some((one) => isSame(one, envelope!));
+  // A duplicate that the step receives has to stay.
+  const received = envelope && has(inFlight) && !has(rest) ? envelope.message.network : undefined;
+  const envelopes = rest.map((all, network) => (network === received ? [envelope!, ...all] : all));
+  const machine = machineFor(received);
   return machine.take(machine.stateWith(values, envelopes), {
     action,
     self,
@@ -66,7 +74,7 @@ const sendsAllOf = (step: Step, wanted: Step): boolean => {
   return without(kept(wanted), kept(step)).length === 0;
 };
 
-const envelopesOf = ({ model }: Machine, state: State): readonly (readonly Envelope[])[] =>
+const envelopesOf = (model: Model, state: State): readonly (readonly Envelope[])[] =>
   model.networks.map(({ id }) =>
     state.envelopes(id).flatMap(({ envelope, count }) => Array<Envelope>(count).fill(envelope)),
   );

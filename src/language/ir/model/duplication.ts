@@ -44,12 +44,17 @@ export function withSharedSlack(model: Model): Model {
   return { ...model, networks };
 }
 
-/** The model in which a step may reuse the slot of a duplicate that it receives, as under unlimited duplication. */
-export const withReplacingSends = (model: Model): Model => ({
+/**
+ * The model in which a step may reuse the slot of a duplicate, as under unlimited duplication. On the network `received`,
+ * whose duplicate the step handles, every send may use that slot.
+ */
+export const withReplacingSends = (model: Model, received?: number): Model => ({
   ...model,
   networks: model.networks.map(
     (network): Network =>
-      network.slack > 0 && isResettable(network) ? { ...network, slack: 1, sendsInSlack: "replacing" } : network,
+      network.slack > 0 && isResettable(network)
+        ? { ...network, slack: 1, sendsInSlack: network.id === received ? "all" : "replacing" }
+        : network,
   ),
 });
 

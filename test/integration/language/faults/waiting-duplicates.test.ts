@@ -58,6 +58,13 @@ it("says that a property which holds beside a violation has had only the first s
   expectOutcome(await run(text, "--continue"), violated, "not checked: runs in which a waiting duplicate");
 });
 
+it("finds an order that is handled twice, although any message may be duplicated", async () => {
+  const text = shop("overflow block", ", total: 1", "invariant Once: shop.orders ≤ 1")
+    .replace("of: Order ,", "")
+    .replace("as shop { on Order {", "as shop { durable orders: 0..2 = 0  on Order { orders += 1;");
+  expectOutcome(await check(text), violated, "Once violated");
+});
+
 it("meets the `expect` clause of a configuration, and runs its scenarios at the declared capacity", async () => {
   const scenario = "run waits { client.order\nduplicate Order\nexpect disabled deliver Order }";
   const text = `${shop("overflow block")}${scenario}\ncheck default { } expect violates Once`;
