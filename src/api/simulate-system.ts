@@ -30,8 +30,7 @@ export async function simulateSystem(
   if (result.kind !== "holds") {
     const repeated = {
       config,
-      seed: result.system!.coverage.seed,
-      seeds: 1,
+      ...(result.system!.coverage.overlaps ? { seed, seeds } : { seed: result.system!.coverage.seed, seeds: 1 }),
       set: walked.length > 1 ? { ...size, ...set } : set,
     };
     const again = `simulate(…, ${valueText(againValues("simulate", repeated))})`;

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { isMainThread, Worker } from "node:worker_threads";
 import type { Supervisor } from "../base/support/index.ts";
 import { isError } from "../base/support/index.ts";
-import type { CallGuard, CallOptions, CallResult } from "../conformance/system/index.ts";
+import type { CallGuard, CallOptions, CallResult, GuardedWork } from "../conformance/system/index.ts";
 import { cancellable } from "./cancellable.ts";
 import { terminateMainThread } from "./deadline.ts";
 import { displayPath } from "./display-paths.ts";
@@ -19,6 +19,8 @@ const { setTimeout, clearTimeout, setImmediate } = timers;
 const now = (): number => process.uptime() * 1000;
 
 const tickMilliseconds = 100;
+/** A timer may be this late, so `wait` polls for the rest. */
+const timerSlackMilliseconds = 1.5;
 /** After an interrupt, a pending call gets this long, so that `stop` finds whatever that call creates. */
 const graceMilliseconds = 2000;
 /** The thread stops a call that is still running this long after its time limit. */
@@ -76,18 +78,39 @@ export class NodeCallGuard implements CallGuard {
   /** A closed terminal must stop the system too. */
   readonly #hangUp = (): void => void process.kill(process.pid, "SIGTERM");
 
-  async call<T>(work: () => T | PromiseLike<T>, options: CallOptions = {}): Promise<CallResult<T>> {
+  async wait(milliseconds: number, other: Promise<unknown>): Promise<void> {
+    let end = now() + milliseconds;
+    const ended = other.then(() => (end = 0));
+    if (milliseconds > timerSlackMilliseconds) {
+      let timer: NodeJS.Timeout | undefined;
+      await Promise.race([
+        ended,
+        new Promise((resolve) => (timer = setTimeout(resolve, milliseconds - timerSlackMilliseconds))),
+      ]);
+      clearTimeout(timer);
+    }
+    while (now() < end) await new Promise((resolve) => setImmediate(resolve));
+  }
+
+  async call<T>(work: GuardedWork<T>, options: CallOptions = {}): Promise<CallResult<T>> {
     const result = await this.#race(work, options);
     const uncaught = this.#uncaught;
     this.#uncaught = undefined;
     return uncaught ?? result;
   }
 
-  #race<T>(work: () => T | PromiseLike<T>, { mustFinish, delay = 0 }: CallOptions): Promise<CallResult<T>> {
-    const call = (this.#calls++ % 2 ** 30) + 1;
-    const deadline = now() + delay + this.#timeout;
+  #race<T>(work: GuardedWork<T>, { mustFinish, delay = 0 }: CallOptions): Promise<CallResult<T>> {
+    const nextNumber = (): number => (this.#calls++ % 2 ** 30) + 1;
+    let [call, deadline] = [nextNumber(), now() + delay + this.#timeout];
     let abandonAt = Infinity;
     let isOver = false;
+    const renew = (): boolean => {
+      const next = nextNumber();
+      if (isOver || now() > deadline || Atomics.compareExchange(this.#running, 0, call, next) !== call) return false;
+      [call, deadline] = [next, now() + this.#timeout];
+      return true;
+    };
+    const start = () => work(renew);
     return new Promise((resolve) => {
       const finish = (result: CallResult<T>): void => {
         if (isOver) return;
@@ -117,7 +140,7 @@ export class NodeCallGuard implements CallGuard {
       Atomics.store(this.#running, 0, call);
       // The call gets a microtask of its own, so that terminating it does not unwind the caller.
       new Promise<void>((resolve) => (delay > 0 ? setTimeout(resolve, delay) : resolve()))
-        .then(isMainThread ? work : () => this.#inScript(work))
+        .then(isMainThread ? start : () => this.#inScript(start))
         // Signals and unhandled rejections arrive only between tasks.
         .finally(() => new Promise((resolve) => setImmediate(resolve)))
         .then(

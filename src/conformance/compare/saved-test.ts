@@ -24,18 +24,21 @@ export interface SavedTest {
 /** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have version 1. */
 const replayVersion = 1;
 const replayFormat = `lockstep/replay/${replayVersion}`;
-/** The format of the calls of a definition with `system`. */
-const callsFormat = "lockstep/calls/1";
+/** The same for the calls of a definition with `system`. Plain calls keep version 1, which earlier releases read. */
+const callsVersion = 2;
+const callsFormatOf = (steps: readonly string[]): string =>
+  `lockstep/calls/${steps.every((step) => /^[^+]\S* \{/.test(step)) ? 1 : callsVersion}`;
 /** A real system may need longer than a test runner allows by default. Each of its calls has a limit of its own. */
 const systemTestMilliseconds = 600_000;
 
 /** Returns an error message if a saved test with this `replayFormat` cannot be run. */
 export function validateReplayFormat(format: unknown = replayFormat): string | undefined {
-  const version = typeof format === "string" ? /^lockstep\/(?:replay|calls)\/([1-9]\d*)$/.exec(format)?.[1] : undefined;
+  const [, kind, version] = (typeof format === "string" && /^lockstep\/(replay|calls)\/([1-9]\d*)$/.exec(format)) || [];
   if (version === undefined)
     return `\`${String(format)}\` is not a format of saved tests; this version of Lockstep reads \`${replayFormat}\``;
-  if (Number(version) <= replayVersion) return undefined;
-  const known = String(format).replace(/\d+$/, String(replayVersion));
+  const latest = kind === "calls" ? callsVersion : replayVersion;
+  if (Number(version) <= latest) return undefined;
+  const known = `lockstep/${kind}/${latest}`;
   return `this test was saved in the format \`${format}\` by a newer version of Lockstep, and this version reads \`${known}\`; upgrade Lockstep, or save the test again with \`--test-out\``;
 }
 
@@ -68,7 +71,7 @@ import { test } from ${text(runner)};
 ${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}
 test(${text(title)}, ${system ? `{ timeout: ${systemTestMilliseconds} }, ` : ""}() =>
   lockstep(${isDefinition ? whole : model}, {${entries.length > 0 ? ` ${entries.join(", ")} ` : ""}}, {
-${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(system ? callsFormat : replayFormat)},
+${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(system ? callsFormatOf(replaySteps) : replayFormat)},
     replay: [
 ${replaySteps.map((step) => `      ${text(step)},\n`).join("")}    ],
   }));

@@ -19,6 +19,11 @@ export interface StepRow {
   readonly who: string;
   /** For example `receives Request from c1` or `crashes`. */
   readonly what: string;
+  /**
+   * Set for calls that overlap, which share a `number`. `start` and `end` count the starts and ends of these calls, from 0.
+   * `end` is absent if the call has not returned, or if its outcome is unknown.
+   */
+  readonly overlap?: { readonly name: string; readonly start: number; readonly end?: number };
   /** The model actions that the step corresponds to. */
   readonly actions: readonly string[];
   readonly changes: readonly string[];

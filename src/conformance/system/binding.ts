@@ -12,6 +12,7 @@ export interface HandledAction {
   readonly handler: string;
   readonly passesSelf: boolean;
   readonly isAssumedValid: boolean;
+  readonly mayOverlap: boolean;
   /** The variable that the handler's result is compared with. */
   readonly answer: Variable | undefined;
 }
@@ -63,11 +64,14 @@ export function bindSystem(model: Model, system: System, declaredFaults: readonl
     "action",
   );
 
+  const overlapping = system.overlap === true ? model.actions : listedOverlaps(system.overlap || [], model, isOfFault);
+
   const handled = model.actions.flatMap((action): readonly HandledAction[] => {
     const handler = [qualifiedName(action), action.name].find((name) => keys.includes(name));
     if (handler === undefined) return [];
     const [passesSelf, isAssumedValid] = [needsOwner(action, model.actions), assumed.includes(action)];
-    return [{ action, handler, passesSelf, isAssumedValid, answer: answerOf(action, answers) }];
+    const mayOverlap = overlapping.includes(action) && !isTime(action);
+    return [{ action, handler, passesSelf, isAssumedValid, mayOverlap, answer: answerOf(action, answers) }];
   });
   const automatic = model.actions.filter((action) => !handled.some((one) => one.action === action));
   const missing = automatic.filter(({ urgent }) => !urgent);
@@ -117,6 +121,23 @@ function resolve<T extends Action | Variable>(
     );
   });
   return [...new Set(found)];
+}
+
+export const isTime = ({ kind }: Action): boolean => kind === "tick" || kind === "drift";
+
+/** A fault may be listed although a budget of 0 has removed it. */
+function listedOverlaps(
+  names: readonly string[],
+  { actions }: Model,
+  isOfFault: (name: string) => boolean,
+): readonly Action[] {
+  const exists = (name: string): boolean => actions.some((one) => one.name === name || qualifiedName(one) === name);
+  const present = names.filter((name) => exists(name) || !isOfFault(name));
+  const listed = resolve(present, actions, "overlap", "action");
+  const time = listed.find(isTime);
+  if (time)
+    throw new SetupError(`\`overlap\` names \`${time.name}\`, but time never passes during a call`, "remove it");
+  return listed;
 }
 
 function answerOf(action: Action, answers: readonly Variable[]): Variable | undefined {

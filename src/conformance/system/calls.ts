@@ -1,10 +1,9 @@
-/** The calls of a system: listing them in a state, drawing one at random, and saving one as text. */
+/** The calls of a system: listing them in a state, and drawing one at random. */
 import { cached } from "../../base/support/index.ts";
 import { valueFormatter } from "../../checker/counterexample/index.ts";
-import { isEvaluatorLimit, type Machine, type State, type Value } from "../../checker/interpreter/index.ts";
+import { equal, isEvaluatorLimit, type Machine, type State, type Value } from "../../checker/interpreter/index.ts";
 import { type Binder, isFixed } from "../../language/ir/index.ts";
-import { ConversionError } from "../../traces/logs/index.ts";
-import { type DomainScope, excludedArguments, Values } from "../compare/index.ts";
+import { type DomainScope, excludedArguments, type Values } from "../compare/index.ts";
 import type { Random } from "../simulation/index.ts";
 import { type HandledAction, SetupError } from "./binding.ts";
 
@@ -13,17 +12,33 @@ export interface Call {
   readonly handled: HandledAction;
   readonly self: string | undefined;
   readonly args: readonly Value[];
+  /** The one or two calls that overlap this one. */
+  readonly partners?: readonly Partner[];
 }
+
+export interface Partner {
+  readonly call: Call;
+  /** In milliseconds from the start of the previous call, but at most until its end. `after` waits for that end. */
+  readonly delay: number | "after";
+}
+
+/** A call and its partners. Each is a new object, by which it is told from an equal call. */
+export const membersOf = ({ partners = [], ...first }: Call): readonly Call[] => [
+  first,
+  ...partners.map(({ call }) => ({ ...call })),
+];
 
 /** A tour makes every call at every position, so more would not finish. */
 const maxCallsPerAction = 10_000;
 /** A larger range is sampled without listing it. */
 const maxListedRange = 256;
 
-const fieldsOf = ({ action }: HandledAction) => action.parameters.map(({ local }) => local);
-const actorsOf = ({ action }: HandledAction): readonly (string | undefined)[] => action.process?.members ?? [undefined];
-const nameOf = ({ action }: HandledAction, self: string | undefined): string =>
-  self === undefined ? action.name : `${self}.${action.name}`;
+export const fieldsOf = ({ action }: HandledAction) => action.parameters.map(({ local }) => local);
+export const actorsOf = ({ action }: HandledAction): readonly (string | undefined)[] =>
+  action.process?.members ?? [undefined];
+
+export const callKey = ({ handled, self, args }: Call, machine: Machine): string =>
+  `${handled.action.id} ${self} ${args.map((value) => machine.show(value)).join(" ")}`;
 
 export const argumentsOf = ({ handled, self, args }: Call, values: Values): object => ({
   ...values.writeFields(fieldsOf(handled), args),
@@ -35,18 +50,17 @@ export function callText({ handled, args }: Call, machine: Machine): string {
   return `${handled.action.name}${texts.length === 0 ? "" : `(${texts.join(", ")})`}`;
 }
 
-/** The form in a saved test: `broker.reserve {"w":1}`. */
-export const savedCall = ({ handled, self, args }: Call): string =>
-  `${nameOf(handled, self)} ${JSON.stringify(new Values().writeFields(fieldsOf(handled), args))}`;
-
 export class Calls {
   readonly handled: readonly HandledAction[];
+  /** Those that are not faults. */
+  readonly actions: readonly HandledAction[];
   readonly #machine: Machine;
   readonly #interned = new Map<string, Call>();
 
   constructor(machine: Machine, handled: readonly HandledAction[]) {
     this.#machine = machine;
     this.handled = handled.filter((one) => actorsOf(one).length > 0);
+    this.actions = this.handled.filter(({ action }) => action.kind === "action" || action.kind === "tick");
   }
 
   /** Lists the calls for any of these states. A domain such as `id in paid` is a guard, so other ids are included. */
@@ -57,13 +71,11 @@ export class Calls {
         (isConstant ? states.slice(0, 1) : states).flatMap((state) => this.#list({ handled, self, args: [] }, state)),
       );
     });
-    const keyOf = ({ handled, self, args }: Call): string =>
-      `${handled.action.id} ${self} ${args.map((value) => this.#machine.show(value)).join(" ")}`;
-    return [...new Set(calls.map((call) => cached(this.#interned, keyOf(call), () => call)))];
+    return [...new Set(calls.map((call) => cached(this.#interned, callKey(call, this.#machine), () => call)))];
   }
 
-  /** Returns undefined if a parameter has no value. */
-  draw(handled: HandledAction, state: State, random: Random): Call | undefined {
+  /** Returns undefined if a parameter has no value. With `like`, it favours the arguments of that call, such as its key. */
+  draw(handled: HandledAction, state: State, random: Random, like?: Call): Call | undefined {
     const call = {
       handled,
       self: actorsOf(handled)[random.between(0, actorsOf(handled).length - 1)],
@@ -71,28 +83,17 @@ export class Calls {
     };
     for (const parameter of handled.action.parameters) {
       const scope = this.#scope(call, state);
-      const included = this.#sampleOfRange(parameter, scope, random) ?? this.#domain(parameter, scope);
+      const sample = this.#sampleOfRange(parameter, scope, random);
+      const included = sample ?? this.#domain(parameter, scope);
       const isValid = included.length > 0 && random.chance(0.5);
       const values = isValid ? included : this.#withExcluded(call, parameter, included, scope);
       if (values.length === 0) return undefined;
-      call.args.push(random.pick(values));
+      const shared = like && sharedArgument(parameter, like, random);
+      const isInRange = sample && typeof shared === "number" && sample[0]! <= shared && shared <= sample[1]!;
+      const isShared = shared !== undefined && (isInRange || values.some((value) => equal(value, shared)));
+      call.args.push(isShared ? shared : random.pick(values));
     }
     return call;
-  }
-
-  /** Returns the calls that a saved text can mean. The faults `crash` and `restart` both have an action `restart`. */
-  parse(text: string): readonly Call[] {
-    const [, name, data] = /^(\S+) (.*)$/s.exec(text) ?? [];
-    try {
-      return this.handled.flatMap((handled) =>
-        actorsOf(handled)
-          .filter((self) => nameOf(handled, self) === name)
-          .map((self) => ({ handled, self, args: [...new Values().readFields(fieldsOf(handled), JSON.parse(data!))] })),
-      );
-    } catch (error) {
-      if (error instanceof ConversionError || error instanceof SyntaxError) return [];
-      throw error;
-    }
   }
 
   /** Lists the calls that begin with the arguments of `call`. */
@@ -127,7 +128,7 @@ export class Calls {
   }
 
   /** The ends of a large range, a value near its start, and any other. */
-  #sampleOfRange({ domain }: Binder, scope: DomainScope, random: Random): readonly Value[] | undefined {
+  #sampleOfRange({ domain }: Binder, scope: DomainScope, random: Random): readonly number[] | undefined {
     const { machine, state, locals, self } = scope;
     const [low, high] =
       domain.kind === "range"
@@ -143,6 +144,14 @@ export class Calls {
     const locals = new Map(args.map((value, at) => [handled.action.parameters[at]!.local.id, value]));
     return { machine: this.#machine, state, self, locals };
   }
+}
+
+/** Half of the time the argument with the same name, and a quarter of the time any, as for a transfer back. */
+function sharedArgument({ local }: Binder, { handled, args }: Call, random: Random): Value | undefined {
+  const roll = random.fraction();
+  const named = args[fieldsOf(handled).findIndex(({ name }) => name === local.name)];
+  if (roll < 0.5 && named !== undefined) return named;
+  return roll < 0.75 && args.length > 0 ? random.pick(args) : undefined;
 }
 
 const tooManyArguments = ({ local, domain }: Binder): SetupError =>

@@ -4,16 +4,19 @@ import { Cancelled, millisecondsBetweenPauses, type Stop, type Supervisor } from
 import type { Property } from "../../language/ir/index.ts";
 import type { Values } from "../compare/index.ts";
 import type { System, SystemCoverage } from "../protocol/definition/index.ts";
-import { createRandom } from "../simulation/index.ts";
-import { SetupError } from "./binding.ts";
-import { type Call, Calls, savedCall } from "./calls.ts";
-import { AbandonedCall, type Cause, Driver, type FailedRun, type Script } from "./driver.ts";
+import { createRandom, type Random } from "../simulation/index.ts";
+import { type HandledAction, isTime, SetupError } from "./binding.ts";
+import { type Call, Calls } from "./calls.ts";
+import { AbandonedCall, type Cause, Driver, type FailedRun, type Leftovers, type Script } from "./driver.ts";
 import { explainFailure, type SystemFailure } from "./explanation.ts";
-import type { CallGuard } from "./guarded-call.ts";
-import { type Move, type Outcome, type Positions, TooManyCandidates } from "./positions.ts";
-import { repetitions, shrink } from "./shrink.ts";
+import { type CallGuard, defaultTimeout } from "./guarded-call.ts";
+import { drawDelay, Overlaps } from "./overlaps.ts";
+import type { Move, Outcome, Positions } from "./positions.ts";
+import { readSavedCalls, savedTexts } from "./saved-calls.ts";
+import { repetitions, savedRunsOf, shrink } from "./shrink.ts";
 import { Tally } from "./tally.ts";
 import { Tours } from "./tours.ts";
+import { type Candidate, pathTo, TooManyCandidates } from "./transitions.ts";
 import { walkScript } from "./walks.ts";
 
 export type Method =
@@ -46,14 +49,15 @@ export interface SystemOutcome {
   readonly unfinished?: Unfinished | undefined;
   /** The actions with outcomes that the tours never saw. */
   readonly partlySeen?: readonly string[] | undefined;
-  /** Set if the system could not be stopped after a limit. */
-  readonly stopError?: string | undefined;
+  /** What the run that a limit has ended left behind. */
+  readonly leftovers?: Leftovers;
   readonly failure?: SystemFailure;
   readonly savedCalls?: readonly string[];
 }
 
 const defaultRandomCalls = 2000;
-const shrinkMilliseconds = 30_000;
+/** With `overlap`, one walk in this many is a long one without overlaps. */
+const walksPerPlainWalk = 8;
 
 /** Throws `SetupError`. */
 export const checkSystem = (input: SystemCheckInput): Promise<SystemOutcome> => new SystemCheck(input).run();
@@ -63,6 +67,9 @@ class SystemCheck {
   readonly #driver: Driver;
   readonly #calls: Calls;
   readonly #tally: Tally;
+  readonly #overlaps: Overlaps | undefined;
+  /** Varies the delays of replayed overlaps. */
+  readonly #jitter = createRandom(0);
   #tours: Tours | undefined;
   #seed: number;
   #shownAt = 0;
@@ -73,6 +80,7 @@ class SystemCheck {
     this.#driver = new Driver(system, positions, values, guard, supervisor);
     this.#calls = new Calls(positions.machine, positions.binding.handled);
     this.#tally = new Tally(positions.machine);
+    if (system.overlap) this.#overlaps = new Overlaps(positions, this.#calls, this.#driver.handlers.durationOf);
     this.#seed = "seed" in method ? method.seed : 0;
   }
 
@@ -83,26 +91,47 @@ class SystemCheck {
       if (error instanceof TooManyCandidates) return { kind: "maxMatchStates" };
       throw error;
     });
-    const tally = this.#tally;
-    const coverage: SystemCoverage = {
-      ...{ method: method.kind, seed: this.#seed, runs: tally.runs, calls: tally.calls },
-      answered: [...new Set(positions.binding.handled.flatMap(({ answer, handler }) => (answer ? handler : [])))],
-      ...(this.#tours && { tours: this.#tours.coverage }),
-    };
+    const [tally, coverage] = [this.#tally, this.#coverage()];
     if (!ending || "kind" in ending)
       return {
         coverage,
         tally,
         unfinished: ending,
         partlySeen: this.#tours?.partlySeen,
-        stopError: this.#driver.stopError,
+        leftovers: this.#driver.leftovers,
       };
     const shrunk =
       method.kind === "replay"
         ? { run: ending, repeats: 0, failures: 0, isFinished: true }
         : await this.#shrink(ending);
-    const savedCalls = shrunk.run.calls.map(({ call }) => savedCall(call));
-    return { coverage, tally, failure: explainFailure(shrunk, positions, system), savedCalls };
+    const calls = shrunk.run.calls.map(({ call }) => call);
+    const runs = method.kind === "replay" ? readSavedCalls(method.calls, []).runs : savedRunsOf(shrunk);
+    return { coverage, tally, failure: explainFailure(shrunk, positions, system), savedCalls: savedTexts(calls, runs) };
+  }
+
+  #coverage(): SystemCoverage {
+    const [{ method, system }, { handled }, tally, tours] = [this.#input, this.#calls, this.#tally, this.#tours];
+    const namesOf = (test: (one: HandledAction) => unknown, among = handled): readonly string[] => [
+      ...new Set(among.filter(test).map(({ handler }) => handler)),
+    ];
+    const overlapped = namesOf((one) => tally.overlapped.has(one));
+    const overlaps = {
+      ...tally.overlaps,
+      omitted: namesOf(({ mayOverlap, action }) => !mayOverlap && !isTime(action)),
+      never: namesOf(({ mayOverlap, handler }) => mayOverlap && !overlapped.includes(handler)),
+    };
+    const unknown = {
+      calls: [...tally.unknown.values()].reduce((sum, count) => sum + count, 0),
+      pairs: tours?.unknownPairs ?? 0,
+      always: namesOf((one) => tally.unknown.has(one) && !tally.known.has(one)),
+    };
+    return {
+      ...{ method: method.kind, seed: this.#seed, runs: tally.runs, calls: tally.calls },
+      answered: namesOf(({ answer }) => answer, this.#input.positions.binding.handled),
+      ...(tours && { tours: tours.coverage }),
+      ...(system.overlap && { overlaps }),
+      ...(system.unknown && { unknown }),
+    };
   }
 
   #search(): Promise<FailedRun | Unfinished | undefined> {
@@ -112,7 +141,7 @@ class SystemCheck {
   }
 
   async #tour(maxPositions = Infinity): Promise<FailedRun | Unfinished | undefined> {
-    const { positions, system, supervisor } = this.#input;
+    const { positions, supervisor } = this.#input;
     const random = createRandom(this.#seed);
     const tours = new Tours(positions, this.#calls, this.#tally, random);
     this.#tours = tours;
@@ -122,27 +151,40 @@ class SystemCheck {
       if (tours.coverage.positions > maxPositions) return { kind: "maxStates" };
       if (supervisor.memory?.exceeded()) return { kind: "stop", stop: { limit: "memory", isForced: false } };
     }
+    const overlaps = this.#overlaps;
+    return (
+      (await this.#randomCalls((maxLength) => walkScript(positions, this.#calls, random, { maxLength }))) ??
+      (overlaps && (await this.#randomCalls(() => overlaps.script(random)))) ??
+      (tours.coverage.untried > 0 ? { kind: "unreachable" } : undefined)
+    );
+  }
+
+  async #randomCalls(scriptOf: (left: number) => Script): Promise<FailedRun | undefined> {
     const tally = this.#tally;
     // A model may allow only short runs, and a start costs more than a call.
-    for (let left = system.randomCalls ?? defaultRandomCalls; left > 0; ) {
+    for (let left = this.#input.system.randomCalls ?? defaultRandomCalls; left > 0; ) {
       const before = tally.calls;
-      const failed = await this.#run(walkScript(positions, this.#calls, random, { maxLength: left }));
+      const failed = await this.#run(scriptOf(left));
       if (failed) return failed;
       left -= Math.max(20, tally.calls - before);
     }
-    return tours.coverage.untried > 0 ? { kind: "unreachable" } : undefined;
+    return undefined;
   }
 
   async #walk(seeds = Infinity): Promise<FailedRun | undefined> {
     for (let seed = this.#seed; seed < this.#seed + seeds; seed++) {
-      const script = walkScript(this.#input.positions, this.#calls, createRandom(seed), { onCut: this.#tally.addCut });
+      const [random, isPlain] = [createRandom(seed), (seed - this.#seed + 1) % walksPerPlainWalk === 0];
+      const script =
+        this.#overlaps && !isPlain
+          ? this.#overlaps.script(random)
+          : walkScript(this.#input.positions, this.#calls, random, { onCut: this.#tally.addCut });
       try {
         const failed = await this.#run(script);
         if (!failed) continue;
         this.#seed = seed;
         return failed;
       } catch (error) {
-        if (error instanceof AbandonedCall || this.#driver.stopError) throw error;
+        if (error instanceof AbandonedCall || this.#driver.leftovers.stopError) throw error;
         if (error instanceof Cancelled && error.limit === "time" && seeds === Infinity && seed > this.#seed) break;
         throw error;
       }
@@ -151,26 +193,30 @@ class SystemCheck {
   }
 
   async #replay(texts: readonly string[]): Promise<FailedRun | Unfinished | undefined> {
-    const calls = texts.map((text) => this.#calls.parse(text));
+    const { steps, runs: wanted = repetitions } = readSavedCalls(texts, this.#calls.handled);
+    const calls = steps.map(({ meanings }) => meanings);
     let [completed, stale] = [0, 0];
     // A system that makes random choices may take a path on which a call is impossible.
-    for (let runs = 0; completed < repetitions && runs < 4 * repetitions; runs++) {
+    for (let runs = 0; completed < wanted && runs < (completed > 0 ? 4 * wanted : 4 * repetitions); runs++) {
       const skipped: number[] = [];
       const failed = await this.#run(this.#scriptOf(calls, skipped));
       if (failed) return failed;
       if (skipped[0] === undefined) completed++;
       else stale = skipped[0];
     }
-    return completed > 0 ? undefined : { kind: "stale", call: texts[stale]! };
+    return completed > 0 ? undefined : { kind: "stale", call: steps[stale]!.text };
   }
 
   /** Makes the first possible call of each list. If there is none, it adds the index to `skipped`. */
   #scriptOf(calls: readonly (readonly Call[])[], skipped: number[] = []): Script {
     const { positions } = this.#input;
+    const varied = (call: Call): Call => withVariedDelays(call, this.#driver.handlers.durationOf, this.#jitter);
     return function* (start) {
       let position = start;
       for (const [at, meanings] of calls.entries()) {
-        const move = meanings.map((call) => positions.move(position, call)).find((one): one is Move => "call" in one);
+        const move = meanings
+          .map((call) => positions.move(position, varied(call)))
+          .find((one): one is Move => "call" in one);
         if (move) position = yield move;
         else skipped.push(at);
       }
@@ -186,7 +232,7 @@ class SystemCheck {
         return this.#violationIn(outcome);
       });
       if (failed) await this.#driver.ruleOutInterrupt();
-      if (failed?.calls.length) this.#tally.calls++;
+      if (failed?.calls[0] && failed.cause.kind !== "property") this.#tally.addCalls(failed.calls.at(-1)!.made);
       return failed;
     } catch (error) {
       if (error instanceof SetupError) await this.#driver.ruleOutInterrupt();
@@ -195,16 +241,16 @@ class SystemCheck {
   }
 
   #shrink(failed: FailedRun): ReturnType<typeof shrink> {
-    const { guard, supervisor } = this.#input;
-    const end = guard.now() + shrinkMilliseconds;
-    return shrink(failed, async (calls) => {
-      if (guard.now() > end) throw new Cancelled("time");
-      supervisor.show(`shrinking a failure, ${calls.length} calls`);
+    const { positions, system, supervisor } = this.#input;
+    let runs = 0;
+    const replay = async (calls: readonly Call[]): Promise<FailedRun | undefined> => {
+      supervisor.show(`shrinking a failure, ${calls.length} calls, run ${++runs}`);
       const script = this.#scriptOf(calls.map((call) => [call]));
       const again = await this.#driver.run(script, (outcome) => this.#violationIn(outcome));
       if (again && again.cause.kind !== "difference") await this.#driver.ruleOutInterrupt();
       return again;
-    });
+    };
+    return shrink(failed, { positions, timeout: system.timeout ?? defaultTimeout, replay });
   }
 
   #violationIn({ candidates }: Outcome): Cause | undefined {
@@ -215,8 +261,9 @@ class SystemCheck {
         const includesStart = !candidate.previous!.previous && property.kind !== "step invariant";
         for (let at = includesStart ? 0 : 1; at < states.length; at++) {
           const result = positions.machine.property(property, states[at]!, states[at - 1]);
+          if (("value" in result && result.value) || isOutsideModel(candidate)) continue;
           if ("failure" in result) return { kind: "model", failure: result.failure };
-          if (!result.value) return { kind: "property", property, candidate };
+          return { kind: "property", property, candidate };
         }
       }
     return undefined;
@@ -230,4 +277,17 @@ class SystemCheck {
     const tours = this.#tours?.coverage;
     supervisor.showCounts({ calls, runs, ...(tours && { positions: tours.positions, "pairs left": tours.untried }) });
   }
+}
+
+/** The model's properties need not hold after a step that a process took while it was down. */
+const isOutsideModel = (candidate: Candidate): boolean =>
+  pathTo(candidate).some(({ effects }) => effects.some(({ step, isForced }) => step && isForced));
+
+/** A replay keeps each delay that once failed, or draws a new one, since the system's speed varies too. */
+function withVariedDelays(call: Call, durationOf: (call: Call) => number, random: Random): Call {
+  const partners = call.partners?.map((one, at, all) => {
+    if (one.delay === "after" || random.chance(1 / 3)) return one;
+    return { ...one, delay: drawDelay(durationOf(all[at - 1]?.call ?? call), random) };
+  });
+  return partners ? { ...call, partners } : call;
 }

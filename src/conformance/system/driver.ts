@@ -6,55 +6,85 @@ import type { Property } from "../../language/ir/index.ts";
 import { parametersOf, type Values } from "../compare/index.ts";
 import type { System } from "../protocol/definition/index.ts";
 import { SetupError } from "./binding.ts";
-import { argumentsOf, type Call } from "./calls.ts";
-import { type CallError, type CallGuard, type CallResult, callErrorText } from "./guarded-call.ts";
+import { type Call, callText } from "./calls.ts";
+import { type CallError, type CallGuard, type CallResult, callErrorText, type GuardedWork } from "./guarded-call.ts";
+import { Handlers } from "./handlers.ts";
 import { agrees, type Observation, ObservationReader, type Observed, showsView } from "./observation.ts";
-import type { Move, Outcome, Position, Positions } from "./positions.ts";
+import { type MadeCall, maxPending, wrongAnswerIn, wrongTimingIn } from "./orders.ts";
+import { type Move, type Outcome, type Position, type Positions, pendingCalls } from "./positions.ts";
+import type { Candidate } from "./transitions.ts";
+
+/** The outcome that the system has shown. `isUnknown` is set if the outcome of one of the calls is unknown. */
+export type Reached = Outcome & { readonly isUnknown?: boolean };
 
 /** Chooses the calls of a run. It is resumed with the outcome that the system showed. */
-export type Script = (start: Outcome) => Generator<Move, void, Outcome>;
+export type Script = (start: Outcome) => Generator<Move, void, Reached>;
 
 export type Cause =
-  | { readonly kind: "difference"; readonly observation: Observation; readonly expected: readonly Outcome[] }
+  | {
+      readonly kind: "difference";
+      readonly observation: Observation;
+      readonly expected: readonly Outcome[];
+      /** Set if calls overlap or are pending: the end of each of their orders. */
+      readonly ends?: readonly Candidate[];
+    }
   | { readonly kind: "handler" | "shows"; readonly result: CallError }
   | { readonly kind: "model"; readonly failure: Failure }
-  | { readonly kind: "property"; readonly property: Property; readonly candidate: Position["candidates"][number] };
+  | { readonly kind: "property"; readonly property: Property; readonly candidate: Candidate };
 
-export interface FailedRun {
-  /** Each call, with the position before it. The last one fails, or else the start does. */
-  readonly calls: readonly { readonly call: Call; readonly from: Position }[];
+/** A call with its partners, the position before it, and how they were made. */
+export interface RunStep {
+  readonly call: Call;
+  readonly from: Position;
+  readonly made: readonly MadeCall[];
+}
+
+/** What a run has left behind. */
+export interface Leftovers {
+  /** Set if the system could not be stopped. */
+  readonly stopError?: string | undefined;
+  /** Set if a function of the definition was still running after `stop`. */
+  readonly runningCall?: string | undefined;
+}
+
+export interface FailedRun extends Leftovers {
+  /** The last step fails, or else the start does. */
+  readonly calls: readonly RunStep[];
   readonly cause: Cause;
-  readonly stopError?: string;
+  /** Whether the previous run ended with a pending call, which may have reached this run's system. */
+  readonly followsPending: boolean;
 }
 
 /** Sees the start and each call that the model explains. It can fail the run. */
-export type RunListener = (
-  outcome: Outcome,
-  last?: { readonly move: Move; readonly from: Position },
-) => Cause | undefined;
+export type RunListener = (outcome: Outcome, last?: RunStep) => Cause | undefined;
 
 /** Ctrl-C also kills a server that the system has started, and that failure may be noticed before the signal. */
 const signalMilliseconds = 50;
+/** `stop` usually ends the calls that are still running, for example by closing their sockets. */
+const millisecondsAfterStop = 250;
 const unstartedHint = "the cause may be in the definition, in its environment, or in the system itself";
 
 /** A limit was reached during a call, which may never have returned. */
 export class AbandonedCall extends Cancelled {}
 
 export class Driver {
-  /** Set if the latest run could not stop its system. */
-  stopError: string | undefined;
+  /** Those of the latest run. */
+  leftovers: Leftovers = {};
+  readonly handlers: Handlers;
   readonly #system: System;
   readonly #positions: Positions;
-  readonly #values: Values;
   readonly #reader: ObservationReader;
   readonly #guard: CallGuard;
   readonly #supervisor: Supervisor;
+  /** The latest call of a handler or of `shows`, until it ends. */
+  #running: { readonly subject: () => string; readonly ended: Promise<unknown> } | undefined;
+  #hasPending = false;
 
   constructor(system: System, positions: Positions, values: Values, guard: CallGuard, supervisor: Supervisor) {
     this.#system = system;
     this.#positions = positions;
-    this.#values = values;
     this.#reader = new ObservationReader(positions.machine.model, positions.binding, values);
+    this.handlers = new Handlers(system, values, this.#reader, guard);
     this.#guard = guard;
     this.#supervisor = supervisor;
   }
@@ -63,15 +93,15 @@ export class Driver {
   async run(script: Script, listener: RunListener): Promise<FailedRun | undefined> {
     this.#supervisor.throwIfStopped();
     const { instance } = await this.#start();
-    const calls: FailedRun["calls"][number][] = [];
+    const [calls, followsPending]: [RunStep[], boolean] = [[], this.#hasPending];
     let cause: Cause | undefined;
     try {
       cause = await this.#follow(instance, script, listener, calls);
     } finally {
-      this.stopError = await this.#stop(instance);
+      this.leftovers = { stopError: await this.#stop(instance), runningCall: await this.#runningCall() };
     }
-    const { stopError } = this;
-    if (cause) return { calls, cause, ...(stopError && { stopError }) };
+    const { stopError } = this.leftovers;
+    if (cause) return { calls, cause, followsPending, ...this.leftovers };
     if (stopError)
       throw new SetupError(stopError, "the run had passed until then; check whether the system is still running");
     return undefined;
@@ -99,47 +129,90 @@ export class Driver {
     return "value" in result ? undefined : callErrorText("`stop`", result, this.#system);
   }
 
+  async #runningCall(): Promise<string | undefined> {
+    const ended = this.#running?.ended;
+    if (ended) await this.#guard.call(() => this.#guard.wait(millisecondsAfterStop, ended), { mustFinish: true });
+    const subject = this.#running?.subject();
+    this.#running = undefined;
+    return subject && `${subject} was still running after \`stop\`, and may disturb what follows`;
+  }
+
   async #follow(
     instance: unknown,
     script: Script,
     listener: RunListener,
-    calls: FailedRun["calls"][number][],
+    calls: RunStep[],
   ): Promise<Cause | undefined> {
     const { initial } = this.#positions;
     const first = await this.#observe(instance, initial, undefined, initial.length === 1 ? "match" : "end");
     if ("result" in first)
       throw new SetupError(`after \`start\`, ${callErrorText("`shows`", first.result, this.#system)}`, unstartedHint);
     if ("kind" in first) return first;
-    let here = first;
+    let here: Reached = first;
+    this.#hasPending = false;
     let cause = listener(here);
     const moves = script(here);
     for (let next = moves.next(); !cause && !next.done; next = moves.next(here)) {
       const [move, from] = [next.value, here];
-      calls.push({ call: move.call, from });
-      const outcome = await this.#make(instance, move, from);
+      if (move.failure) calls.push({ call: move.call, from, made: [] });
+      if (move.failure) return { kind: "model", failure: move.failure };
+      const { made, result } = await this.#make(instance, move);
+      const step = { call: move.call, from, made };
+      calls.push(step);
+      if (!("value" in result)) return { kind: "handler", result };
+      const isUnknown = made.some((one) => one.isUnknown);
+      const outcome = await (move.orders || isUnknown
+        ? this.#compareOrders(instance, move, step)
+        : this.#compare(instance, move, step));
       if ("kind" in outcome) return outcome;
-      here = outcome;
-      cause = listener(here, { move, from });
+      here = isUnknown ? { ...outcome, isUnknown } : outcome;
+      this.#hasPending = pendingCalls(here) > 0;
+      cause = listener(here, step);
+      if (pendingCalls(here) >= maxPending) break;
     }
-    if (cause || !this.#system.settle) return cause;
+    if (cause || !this.#system.settle || this.#hasPending) return cause;
     // No later call would notice if the last one had a second, late effect.
     const last = await this.#observe(instance, [here], here.answer, "end");
     return "kind" in last ? last : undefined;
   }
 
-  async #make(
+  async #make(instance: unknown, { call, orders }: Move) {
+    const [made, calls]: [MadeCall[], readonly Call[]] = [[], orders?.calls ?? [call]];
+    const subject = (): string => {
+      const open = made
+        .filter(({ end }) => end === undefined)
+        .map((one) => callText(one.call, this.#positions.machine));
+      return `the handler of ${open.join(" and ")}`;
+    };
+    const result = await this.#call(subject, (renew) =>
+      this.handlers.make(instance, { calls, partners: call.partners }, made, renew),
+    );
+    // A call that hangs may still end later.
+    return { made: [...made], result };
+  }
+
+  async #compareOrders(instance: unknown, move: Move, { from, made }: RunStep): Promise<Outcome | Cause> {
+    const ends = this.#positions.endsOf(from, move, made);
+    // With `settle`, an effect may come after its call has returned, so the times prove no order.
+    const possible = ends.filter(
+      (end) => !wrongAnswerIn(end, made) && (this.#system.settle || !wrongTimingIn(end, made)),
+    );
+    const expected = this.#positions.outcomesOf(possible);
+    if (expected.length === 0) return { kind: "difference", observation: { answer: undefined }, expected, ends };
+    // `shows` need not be atomic, and each pending call may take effect in the middle of it.
+    for (let retries = Math.max(...expected.map(pendingCalls)); ; retries--) {
+      const seen = await this.#observe(instance, expected, undefined, "end");
+      if (!("kind" in seen) || seen.kind !== "difference") return seen;
+      if (retries === 0) return { ...seen, ends };
+    }
+  }
+
+  async #compare(
     instance: unknown,
-    { call, outcomes, isEnabled, failure, mustLast }: Move,
-    from: Position,
+    { outcomes, isEnabled, mustLast }: Move,
+    { from, made }: RunStep,
   ): Promise<Outcome | Cause> {
-    if (failure) return { kind: "model", failure };
-    const { handler, answer: variable } = call.handled;
-    const result = await this.#call(async () => {
-      const returned = await this.#system.actions[handler]!(instance, argumentsOf(call, this.#values));
-      return variable && this.#reader.value(variable.type, returned);
-    });
-    if (!("value" in result)) return { kind: "handler", result };
-    const answer = result.value;
+    const { answer } = made[0]!;
     const expected = outcomes.filter((outcome) => agrees(answer, outcome.answer));
     if (expected.length === 0) return { kind: "difference", observation: { answer }, expected: outcomes };
     const mustChange = expected.length === 1 && !showsView(from.view, expected[0]!);
@@ -168,7 +241,11 @@ export class Driver {
     const isHidden = visible.every((value) => value === undefined);
     const read = async () => this.#reader.view(await this.#system.shows!(instance), visible);
     for (let [delay, isLast] = [0, settle === 0]; ; ) {
-      const result = await this.#call(() => (isHidden ? visible : read()), delay);
+      const result = await this.#call(
+        () => "`shows`",
+        () => (isHidden ? visible : read()),
+        delay,
+      );
       if ("value" in result) {
         const view = result.value;
         const outcome = expected.find((one) => showsView(view, one));
@@ -181,9 +258,18 @@ export class Driver {
     }
   }
 
-  async #call<T>(work: () => T | PromiseLike<T>, delay = 0): Promise<CallResult<T>> {
+  async #call<T>(subject: () => string, work: GuardedWork<T>, delay = 0): Promise<CallResult<T>> {
     this.#supervisor.throwIfStopped();
-    const result = await this.#guard.call(work, { delay });
+    const tracked: GuardedWork<T> = (renew) => {
+      const promise = Promise.resolve(work(renew));
+      const forget = (): void => {
+        if (this.#running === running) this.#running = undefined;
+      };
+      const running = { subject, ended: promise.then(forget, forget) };
+      this.#running = running;
+      return promise;
+    };
+    const result = await this.#guard.call(tracked, { delay });
     if ("error" in result && result.error instanceof SetupError) throw result.error;
     if ("ended" in result && result.ended === "abandoned") throw new AbandonedCall(this.#supervisor.limit!);
     return result;

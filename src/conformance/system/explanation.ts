@@ -1,18 +1,21 @@
 /** Explains a failed run of a system: its calls, the values that differ, and the line of the model that decides them. */
 
 import type { Span } from "../../base/source/index.ts";
-import { actionText, actor, differences, valueFormatter } from "../../checker/counterexample/index.ts";
-import { equal, type Machine, type Slot, type State, type Value } from "../../checker/interpreter/index.ts";
+import { valueFormatter } from "../../checker/counterexample/index.ts";
+import type { Machine, Slot, State, Value } from "../../checker/interpreter/index.ts";
 import { blameVariable, type DivergenceExplanation, lineOf } from "../compare/index.ts";
 import type { System } from "../protocol/definition/index.ts";
 import { slotsOf } from "./binding.ts";
-import { type Call, callText } from "./calls.ts";
-import type { Cause, FailedRun } from "./driver.ts";
+import { type Call, callText, membersOf } from "./calls.ts";
+import type { Cause, FailedRun, RunStep } from "./driver.ts";
 import { callErrorText } from "./guarded-call.ts";
-import { declaredVariables, needsOwner } from "./model-interface.ts";
-import { agrees, type Observation, type Observed, Unreadable } from "./observation.ts";
-import type { Candidate, Outcome, Positions } from "./positions.ts";
-import type { ShrunkRun } from "./shrink.ts";
+import { slotName } from "./model-interface.ts";
+import { agrees, type Observation, type Observed, observedText, Unreadable } from "./observation.ts";
+import { orderReasons } from "./order-explanation.ts";
+import type { Outcome, Positions } from "./positions.ts";
+import { hasOverlap, type ShrunkRun } from "./shrink.ts";
+import { rowsOf } from "./trace-rows.ts";
+import { type Candidate, continuing, pathTo } from "./transitions.ts";
 
 export interface SystemFailure {
   readonly rule: "rejected-code" | "safety" | "assertion" | "model-error";
@@ -22,11 +25,14 @@ export interface SystemFailure {
   /** How often the calls were made again, and how often they failed again. */
   readonly repeats: number;
   readonly failures: number;
-  /** The model at the start and after each call. The last state has the values that the system showed. */
+  /** Whether the failure needs calls that overlap. */
+  readonly isRace: boolean;
+  /** The model at the start and after each step. The last state has the values that the system showed. */
   readonly path: readonly Candidate[];
   readonly machine: Machine;
 }
 
+type Difference = Extract<Cause, { kind: "difference" }>;
 type Note = DivergenceExplanation["notes"][number];
 
 /** The explanation of the last call. */
@@ -45,36 +51,68 @@ interface Mismatch extends Slot {
 const uncaughtNote =
   "its cause may be an earlier call or run, or other code in this process; with `settle`, each call waits for its own errors";
 
+const pendingNote =
+  "the previous run ended with a call of unknown outcome, which may have taken effect in this one; give each run its own data";
+const overlapHints = {
+  error:
+    "if a correct system may ask for a retry, retry in the handler; if the error leaves the outcome open, accept it in `unknown`",
+  hang: "this may be a deadlock, or handlers that share a connection; a call that a fault may block needs a time limit of its own, and `unknown`",
+};
+
 export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: System): SystemFailure {
   const { run, repeats, failures } = shrunk;
   const { rule, span, title, notes, candidate, differences = [] } = endingOf(run, positions, system);
-  const path: Candidate[] = [];
-  for (let at = candidate; at.previous; at = at.previous) path.unshift(at);
-  const rows = run.calls.map(({ call }, at) =>
-    rowOf(call, path[at + 1]!, at + 1, positions, at + 1 === run.calls.length ? run.cause : undefined),
+  const [path, isRace] = [pathTo(candidate), hasOverlap(run)];
+  // A race that does not repeat cannot be shrunk, and only the end of its long run is worth reading.
+  const skipped = isRace && repeats > 0 && failures === 0 ? run.calls.findLastIndex(({ call }) => call.partners) : 0;
+  const rows = run.calls.flatMap((step, at) =>
+    at < skipped
+      ? []
+      : rowsOf(step, path[at + 1]!, at + 1, positions, at + 1 === run.calls.length ? run.cause : undefined),
   );
-  const stopNotes = run.stopError ? [{ label: "also", text: run.stopError }] : [];
-  const all = [...notes, ...repetitionNotes(shrunk), ...stopNotes];
+  const all = [
+    ...(skipped > 0
+      ? [{ label: "before", text: `after step ${skipped}, ${stateText(path[skipped]!, positions)}` }]
+      : []),
+    ...notes,
+    ...repetitionNotes(shrunk),
+    ...[run.stopError, run.runningCall].flatMap((text) => (text ? { label: "also", text } : [])),
+  ];
   const explanation: DivergenceExplanation = { kind: "model", title, rows, notes: all, differences };
-  return { rule, span, repeats, failures, path, machine: positions.machine, explanation };
+  return { rule, span, repeats, failures, isRace, path, machine: positions.machine, explanation };
 }
 
-function repetitionNotes({ repeats, failures, isFinished }: ShrunkRun): readonly Note[] {
+function stateText({ state }: Candidate, { machine, binding }: Positions): string {
+  const slots = [...binding.compared, ...binding.uncompared.flatMap(slotsOf)];
+  const textOf = ({ variable, owner }: Slot): string =>
+    valueFormatter(machine)(state.get(variable, owner), variable.type);
+  return slots.map((slot) => `${slotName(slot, machine.model)} = ${textOf(slot)}`).join(", ");
+}
+
+/** One observation of a race is a failure, however rarely it repeats, so it is never called flaky. */
+function repetitionNotes({ run, repeats, failures, isFinished }: ShrunkRun): readonly Note[] {
+  const further = `${repeats} further run${repeats === 1 ? "" : "s"} of these calls`;
   const result =
+    failures === 0 ? `the failure did not repeat in ${further}` : `the failure repeated in ${failures} of ${further}`;
+  const race =
     failures === 0
-      ? `the failure did not repeat in ${repeats} further runs of these calls`
-      : `the failure repeated in only ${failures} of ${repeats} further runs of these calls`;
-  const causes = "it may depend on timing, on random values, or on what an earlier run left behind";
+      ? `${result}, so a saved test may miss it`
+      : `${result}${isFinished ? ", but not when they were made one at a time" : ""}`;
+  const flaky = `${result.replace("repeated in", "repeated in only")}; it may depend on timing, on random values, or on what an earlier run left behind`;
+  const isUnrepeated = repeats > 0 && failures === 0;
   return [
-    ...(failures < repeats ? [{ label: "flaky", text: `${result}; ${causes}` }] : []),
+    ...(hasOverlap(run) && repeats > 0 ? [{ label: "race", text: race }] : []),
+    ...(!hasOverlap(run) && failures < repeats ? [{ label: "flaky", text: flaky }] : []),
+    ...(run.followsPending && (isUnrepeated || failures < repeats) ? [{ label: "note", text: pendingNote }] : []),
     ...(isFinished ? [] : [{ label: "note", text: "shrinking was cut short, so fewer calls may fail too" }]),
   ];
 }
 
 function endingOf({ calls, cause }: FailedRun, positions: Positions, system: System): Ending {
-  const { machine } = positions;
+  const { machine, transitions } = positions;
   const last = calls.at(-1);
-  if (cause.kind === "difference") return differenceEnding(cause, last?.call, positions, system);
+  if (cause.kind === "difference")
+    return cause.ends ? orderEnding(cause, last!, positions) : differenceEnding(cause, last?.call, positions, system);
   const why = (text: string, span: Span): Note => ({ label: "why", text: `${text} (${lineOf(span, machine.model)})` });
   if (cause.kind === "property") {
     const { kind, name, span } = cause.property;
@@ -82,42 +120,95 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
     return { rule: "safety", span, title: `${kind} ${name} violated`, notes, candidate: cause.candidate };
   }
   const previous = (last?.from ?? positions.initial[0]!).candidates[0]!;
-  const steps = last ? positions.take(previous.state, last.call).steps.slice(0, 1) : [];
-  const candidate = last ? { state: previous.state, steps, previous } : previous;
-  const name = last ? callText(last.call, machine) : "start";
+  const isAlone = last && !last.call.partners;
+  const [step] = isAlone ? transitions.take(previous.state, last.call).steps : [];
+  const effects = isAlone ? [{ call: last.made[0]?.call ?? last.call, step, answer: undefined }] : [];
+  const candidate = last ? { ...continuing(previous), steps: step ? [step] : [], effects } : previous;
+  const name = last ? namesOf(membersOf(last.call), machine) : "start";
   if (cause.kind === "model") {
     const { kind, message, span } = cause.failure;
     const hint = { label: "hint", text: "fix the model, or exclude the step with `bound`" };
     const rule = kind === "assertion" ? "assertion" : "model-error";
     return { rule, span, title: `the model fails at ${name}`, notes: [why(message, span), hint], candidate };
   }
+  const { result } = cause;
+  const blamed = last?.made.filter(({ end, error, isUnknown }) => ("error" in result ? error && !isUnknown : !end));
+  const culprits = blamed?.[0] ? blamed.slice(0, "error" in result ? 1 : undefined).map(({ call }) => call) : undefined;
   const title =
     cause.kind === "handler"
-      ? callErrorText(`the handler of ${name}`, cause.result, system)
-      : `after ${name}, ${callErrorText("`shows`", cause.result, system)}`;
-  const notes = "uncaught" in cause.result ? [{ label: "note", text: uncaughtNote }] : [];
-  if (!last || steps.length > 0 || cause.kind === "shows" || !("error" in cause.result))
-    return { rule: "rejected-code", span: last?.call.handled.action.span, title, notes, candidate };
+      ? callErrorText(`the handler of ${culprits ? namesOf(culprits, machine) : name}`, result, system)
+      : `after ${name}, ${callErrorText("`shows`", result, system)}`;
+  const ending = {
+    rule: "rejected-code",
+    span: (culprits?.[0] ?? last?.call)?.handled.action.span,
+    title,
+    candidate,
+  } as const;
+  if ("uncaught" in result) return { ...ending, notes: [{ label: "note", text: uncaughtNote }] };
+  if (!last || cause.kind === "shows") return { ...ending, notes: [] };
+  if (!isAlone)
+    return { ...ending, notes: [{ label: "hint", text: overlapHints["error" in result ? "error" : "hang"] }] };
+  if (step || !("error" in result)) return { ...ending, notes: [] };
   const { text, span } = refusalOf(last.call, previous.state, positions);
   const hint = `if this is how the system refuses a call, handle that in the handler; if the call must not be made, list \`${last.call.handled.action.name}\` in \`assumeValid\``;
-  return { rule: "rejected-code", span, title, notes: [why(text, span), { label: "hint", text: hint }], candidate };
+  return { ...ending, span, notes: [why(text, span), { label: "hint", text: hint }] };
 }
+
+function namesOf(calls: readonly Call[], machine: Machine): string {
+  const names = calls.map((call) => callText(call, machine));
+  return [names.slice(0, -1).join(", "), names.at(-1)].filter(Boolean).join(" and ");
+}
+
+function orderEnding({ observation, ends }: Difference, { from, made }: RunStep, positions: Positions): Ending {
+  const calls = made.map(({ call }) => call);
+  const names = namesOf(calls, positions.machine);
+  const previous = from.candidates[0]!;
+  return {
+    rule: "rejected-code",
+    span: calls[0]!.handled.action.span,
+    title:
+      calls.length > 1
+        ? `no order of ${names} explains what the system did`
+        : `at ${names}, the system differs from the model, whatever the unknown outcomes were`,
+    notes: orderReasons(ends!, made, observation, positions).map((text) => ({ label: "order", text })),
+    candidate: {
+      ...continuing(previous),
+      state: shownState(observation, undefined, previous.state, previous.state, positions),
+    },
+  };
+}
+
+/** The state that the system showed. What it does not show is as in `before`, except for the flags and timers of `after`. */
+const shownState = (
+  { view, answer }: Observation,
+  call: Call | undefined,
+  before: State,
+  after: State,
+  { binding }: Positions,
+): State => ({
+  get(variable, owner) {
+    if (variable.role !== "field") return after.get(variable, owner);
+    const at = binding.compared.findIndex((one) => one.variable === variable && one.owner === owner);
+    return modelValue(variable === call?.handled.answer ? answer : view?.[at]) ?? before.get(variable, owner);
+  },
+  envelopes: () => [],
+});
 
 function refusalOf(call: Call, state: State, positions: Positions): { readonly text: string; readonly span: Span } {
   const { action } = call.handled;
-  const [refusal] = positions.take(state, call).refusals;
+  const [refusal] = positions.transitions.take(state, call).refusals;
   const isOutside = refusal && !refusal.formula && refusal.label.parameters.length < call.args.length;
   const reason = isOutside ? "an argument is outside its domain" : (refusal?.reason ?? "no branch completes");
   return { text: `${action.name} is disabled: ${reason.replace(/\s+/g, " ")}`, span: refusal?.span ?? action.span };
 }
 
 function differenceEnding(
-  { observation, expected }: Extract<Cause, { kind: "difference" }>,
+  { observation, expected }: Difference,
   call: Call | undefined,
   positions: Positions,
   { settle }: System,
 ): Ending {
-  const { machine, binding } = positions;
+  const { machine } = positions;
   const show = valueFormatter(machine);
   const { outcome, mismatches } = expected
     .map((outcome) => ({ outcome, mismatches: mismatchesOf(observation, outcome, call, positions) }))
@@ -134,7 +225,7 @@ function differenceEnding(
         ? `after ${name}, the system differs from the model`
         : `${name} is disabled, but the system changes`;
   const unreadable = mismatches.flatMap((one) =>
-    one.observed instanceof Unreadable ? `${slotName(one, machine)}: ${one.observed.reason}` : [],
+    one.observed instanceof Unreadable ? `${slotName(one, machine.model)}: ${one.observed.reason}` : [],
   );
   const remarks = [
     ...unreadable,
@@ -144,34 +235,26 @@ function differenceEnding(
       ? []
       : ["`start` must create a new system for each run, without the data of earlier runs"]),
   ];
-  const state: State = {
-    get(variable, owner) {
-      if (variable.role !== "field") return nearest.state.get(variable, owner);
-      const at = binding.compared.findIndex((one) => one.variable === variable && one.owner === owner);
-      const observed = variable === call?.handled.answer ? observation.answer : observation.view?.[at];
-      return modelValue(observed) ?? nearest.previous!.state.get(variable, owner);
-    },
-    envelopes: () => [],
-  };
+  const state = shownState(observation, call, nearest.previous!.state, nearest.state, positions);
   return {
     ...{ rule: "rejected-code", span, title },
-    candidate: { ...nearest, state, answer: modelValue(observation.answer) },
+    candidate: { ...nearest, state },
     notes: [
       { label: "why", text: `${text} (${lineOf(span, machine.model)})` },
       ...remarks.map((text) => ({ label: "note", text })),
     ],
     differences: mismatches.map((one) => {
       const [{ observed }, { type }] = [one, one.variable];
-      const code = observed instanceof Unreadable ? observed.text : show(observed!, type);
-      return { what: slotName(one, machine), code, model: show(one.expected, type) };
+      return {
+        what: slotName(one, machine.model),
+        code: observedText(observed, type, machine),
+        model: show(one.expected, type),
+      };
     }),
   };
 }
 
 const modelValue = (observed: Observed): Value | undefined => (observed instanceof Unreadable ? undefined : observed);
-
-const slotName = ({ variable, owner }: Slot, { model }: Machine): string =>
-  owner !== undefined && needsOwner(variable, declaredVariables(model)) ? `${owner}.${variable.name}` : variable.name;
 
 function mismatchesOf(
   { view, answer }: Observation,
@@ -200,36 +283,4 @@ function reasonFor(
   if (!call) return { text: `the model gives ${variable.name} another initial value`, span: variable.span };
   const { name, span } = call.handled.action;
   return { text: `${name} does not change ${variable.name} in this way`, span };
-}
-
-/** The changes of uncompared variables are only the model's, and are marked so. `cause` is set for the last call. */
-function rowOf(
-  call: Call,
-  { state, steps, previous, answer }: Candidate,
-  number: number,
-  { machine, binding }: Positions,
-  cause: Cause | undefined,
-): DivergenceExplanation["rows"][number] {
-  const show = valueFormatter(machine);
-  const changesOf = (slot: Slot): readonly string[] => {
-    const [before, after] = [previous!.state, state].map((one) => one.get(slot.variable, slot.owner)) as [Value, Value];
-    return equal(before, after) ? [] : differences(slot.variable.type, before, after, slotName(slot, machine), show);
-  };
-  const { action } = call.handled;
-  const taken = steps.map(({ label }) => actionText(label, show));
-  return {
-    number,
-    who:
-      action.kind === "action" && !action.process
-        ? "system"
-        : actor({ action, self: call.self, parameters: [], picks: [], forged: false }),
-    what: callText(call, machine),
-    actions: cause?.kind === "model" ? ["fails"] : taken.length > 0 ? taken : ["disabled"],
-    changes: [
-      ...(answer === undefined ? [] : [`answers ${show(answer, call.handled.answer!.type)}`]),
-      ...binding.compared.flatMap(changesOf),
-      ...binding.uncompared.flatMap(slotsOf).flatMap((slot) => changesOf(slot).map((text) => `${text} (model)`)),
-    ],
-    sent: [],
-  };
 }

@@ -19,10 +19,15 @@ export interface CallOptions {
   readonly delay?: number;
 }
 
+/** `renew` starts the time limit again. It returns false if the guard has given up the call, or is about to. */
+export type GuardedWork<T> = (renew: () => boolean) => T | PromiseLike<T>;
+
 /** The real clock, and calls with a time limit. */
 export interface CallGuard {
-  call<T>(work: () => T | PromiseLike<T>, options?: CallOptions): Promise<CallResult<T>>;
+  call<T>(work: GuardedWork<T>, options?: CallOptions): Promise<CallResult<T>>;
   now(): number;
+  /** Waits more exactly than a timer does, but at most until `other` is fulfilled. */
+  wait(milliseconds: number, other: Promise<unknown>): Promise<void>;
 }
 
 export const defaultTimeout = 10_000;
@@ -34,7 +39,7 @@ export function callErrorText(subject: string, result: CallError, { timeout = de
   return `${"error" in result ? `${subject} threw` : `while ${subject} ran, there was an unhandled`} ${thrownText(error)}${cause}${result.place ? ` at ${result.place}` : ""}`;
 }
 
-function thrownText(error: unknown): string {
+export function thrownText(error: unknown): string {
   try {
     if (isError(error)) return errorText(`${error.name}: ${error.message}`);
     return errorText(JSON.stringify(abridged(error, maxErrorLength)) ?? error);

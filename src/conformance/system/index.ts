@@ -2,9 +2,10 @@
 export { type Binding, bindSystem, SetupError } from "./binding.ts";
 export { checkSystem, type Method, type SystemOutcome, type Unfinished } from "./check.ts";
 export type { SystemFailure } from "./explanation.ts";
-export { type CallGuard, type CallOptions, type CallResult, defaultTimeout } from "./guarded-call.ts";
+export { type CallGuard, type CallOptions, type CallResult, defaultTimeout, type GuardedWork } from "./guarded-call.ts";
 export { qualifiedName, undrivableConstruct } from "./model-interface.ts";
-export { Positions, TooManyCandidates } from "./positions.ts";
+export { Positions } from "./positions.ts";
 export { systemSkeleton } from "./skeleton.ts";
 export { statisticsOf } from "./statistics.ts";
+export { TooManyCandidates } from "./transitions.ts";
 export { systemTypes } from "./type-writer.ts";

@@ -1,5 +1,6 @@
 /** What a model asks of a real system, whatever its definition says: the actions to handle, and the variables to show. */
 import type { Diagnostic, Span } from "../../base/source/index.ts";
+import type { Slot } from "../../checker/interpreter/index.ts";
 import { type Action, allCodeIn, type Model, type Variable } from "../../language/ir/index.ts";
 
 /** Returns an error for the first construct that handlers cannot drive, if there is one. */
@@ -32,6 +33,9 @@ export const qualifiedName = ({ name, process }: Action | Variable): string =>
 /** Whether a name alone does not identify the process. A handler then gets `self`, and `shows` nests the variable. */
 export const needsOwner = <T extends Action | Variable>({ name, process }: T, all: readonly T[]): boolean =>
   process !== undefined && (!process.single || all.some((one) => one.name === name && one.process !== process));
+
+export const slotName = ({ variable, owner }: Slot, model: Model): string =>
+  owner !== undefined && needsOwner(variable, declaredVariables(model)) ? `${owner}.${variable.name}` : variable.name;
 
 export const assigns = ({ body }: Action, variable: Variable): boolean =>
   allCodeIn(body).some((code) => code.kind === "assign" && code.place.root.variable === variable);

@@ -1,12 +1,15 @@
 /** Converts what a system shows and answers to values of the model. */
 import { isRecord } from "../../base/support/index.ts";
-import { equal, type Value } from "../../checker/interpreter/index.ts";
+import { valueFormatter } from "../../checker/counterexample/index.ts";
+import { equal, type Machine, type Value } from "../../checker/interpreter/index.ts";
 import type { Model, Type, Variable } from "../../language/ir/index.ts";
 import { ConversionError, dataText } from "../../traces/logs/index.ts";
 import type { Values } from "../compare/index.ts";
 import { type Binding, SetupError, suggestion } from "./binding.ts";
 import { declaredVariables, needsOwner } from "./model-interface.ts";
-import type { Outcome, View } from "./positions.ts";
+
+/** The value of each compared variable. It is undefined while its process is down or paused. */
+export type View = readonly (Value | undefined)[];
 
 /** Data that is no value of its type, and so differs from every value of the model. */
 export class Unreadable {
@@ -27,10 +30,13 @@ export interface Observation {
   readonly answer: Observed;
 }
 
+export const observedText = (observed: Observed, type: Type, machine: Machine): string =>
+  observed instanceof Unreadable ? observed.text : valueFormatter(machine)(observed!, type);
+
 export const agrees = (observed: Observed, expected: Value | undefined): boolean =>
   expected === undefined || (observed !== undefined && !(observed instanceof Unreadable) && equal(observed, expected));
 
-export const showsView = (observed: readonly Observed[], { view }: Pick<Outcome, "view">): boolean =>
+export const showsView = (observed: readonly Observed[], { view }: { readonly view: View }): boolean =>
   view.every((value, at) => agrees(observed[at], value));
 
 export class ObservationReader {

@@ -7,35 +7,23 @@
  *
  * The successors that look the same from outside form an *outcome*, and the system must show one of the outcomes. For
  * example, if `toss` picks a hidden side, it has one outcome with two states. `reveal` then has two with one state each.
+ * `orders.ts` extends the rule to calls that overlap.
  */
-import { cached } from "../../base/support/index.ts";
-import type { Attempt, Failure, Machine, Slot, State, Step, Value } from "../../checker/interpreter/index.ts";
+import { assert, cached, distinct, groupBy } from "../../base/support/index.ts";
+import type { Failure, Machine, State, Value } from "../../checker/interpreter/index.ts";
+import type { Bound } from "../../language/ir/index.ts";
+import { type Binding, SetupError } from "./binding.ts";
+import { type Call, membersOf } from "./calls.ts";
+import type { View } from "./observation.ts";
+import { endsOfOrders, type MadeCall } from "./orders.ts";
 import {
-  type Action,
-  type Bound,
-  BoundNames,
-  conjunctsOf,
-  type Expr,
-  eachStatement,
-  expressionsOf,
-  type Model,
-  type Variable,
-} from "../../language/ir/index.ts";
-import { variablesOf } from "../../traces/matching/index.ts";
-import { type Binding, SetupError, slotsOf } from "./binding.ts";
-import type { Call } from "./calls.ts";
-
-/** A model state, and how the last call led to it. */
-export interface Candidate {
-  readonly state: State;
-  readonly steps: readonly Step[];
-  /** The candidate before that call. The chain ends with an initial state. */
-  readonly previous?: Candidate;
-  readonly answer?: Value | undefined;
-}
-
-/** The value of each compared variable. It is undefined while its process is down or paused. */
-export type View = readonly (Value | undefined)[];
+  type Candidate,
+  continuing,
+  type NoMove,
+  type Obstacle,
+  TooManyCandidates,
+  Transitions,
+} from "./transitions.ts";
 
 export interface Position {
   readonly candidates: readonly Candidate[];
@@ -46,9 +34,12 @@ export interface Position {
 }
 
 export interface Outcome extends Position {
+  /** The answer of a call that is made alone. */
   readonly answer: Value | undefined;
   /** Identifies the view and the answer. */
   readonly appearance: string;
+  /** The candidates, and those that other orders of the calls have made equal to one of them. */
+  readonly explanations: readonly Candidate[];
 }
 
 /** A call that can be made at a position. */
@@ -56,197 +47,152 @@ export interface Move {
   readonly call: Call;
   readonly isEnabled: boolean;
   readonly outcomes: readonly Outcome[];
+  /** Set if calls overlap or are pending: the calls to make, and the end of each of their orders. */
+  readonly orders?: { readonly calls: readonly Call[]; readonly ends: readonly Candidate[] };
   /** Set if the model itself fails. There are no outcomes then. */
   readonly failure?: Failure;
   /** Whether to wait the whole settling time even after the expected change, which might be undone or repeated. */
   readonly mustLast?: boolean;
 }
 
-/** A call that is not made, because of a bound, or else because it is impossible, like a restart of a running process. */
-export interface NoMove {
-  readonly cut: Bound | undefined;
-}
-
 export const keepsPosition = ({ outcomes, failure }: Move, { key }: Position): boolean =>
   !failure && outcomes.every((outcome) => outcome.key === key);
 
-export class TooManyCandidates extends Error {}
+export const pendingCalls = ({ candidates }: Position): number =>
+  candidates.reduce((most, { pending }) => Math.max(most, pending.length), 0);
 
-type Obstacle = { readonly cut: Bound } | { readonly failure: Failure };
+/** A candidate in which no urgent action is enabled, with its key. */
+interface Final {
+  readonly key: string;
+  readonly candidate: Candidate;
+}
 
 export class Positions {
   readonly machine: Machine;
   readonly binding: Binding;
+  readonly transitions: Transitions;
   readonly initial: readonly Outcome[];
   readonly #maxCandidates: number;
-  readonly #names: BoundNames;
-  readonly #slots: readonly Slot[];
-  /** The variables that can affect what the system must do. */
-  readonly #relevant: readonly Slot[];
-  /** The flags `up` and `paused` of all process types. */
-  readonly #flags: readonly Variable[];
 
   constructor(machine: Machine, binding: Binding, maxCandidates: number) {
-    const { model } = machine;
     this.machine = machine;
     this.binding = binding;
+    this.transitions = new Transitions(machine, binding);
     this.#maxCandidates = maxCandidates;
-    this.#names = new BoundNames(model);
-    this.#slots = model.variables.flatMap(slotsOf);
-    this.#flags = model.variables.filter(({ role }) => role === "up" || role === "paused");
-    const keepsGhosts = dependsOnGhosts(model, binding);
-    this.#relevant = this.#slots.filter(
-      ({ variable }) => !binding.answers.includes(variable) && (keepsGhosts || variable.storage !== "ghost"),
-    );
     const { states, failures } = machine.initialStates();
     const start = failures[0]
       ? { failure: failures[0] }
-      : this.#outcomesOf(states.map((state) => ({ state, steps: [], previous: { state, steps: [] } })));
+      : this.#settled(states.map((state) => continuing({ state, steps: [], effects: [], pending: [] })));
     if ("failure" in start)
       throw new SetupError(`the model fails at its start: ${start.failure.message}`, undefined, start.failure.span);
-    if ("cut" in start) throw new SetupError(`the model's first urgent actions are cut by ${start.cut.text}`);
+    if ("cut" in start) throw new SetupError(`the model's first urgent actions are cut by ${start.cut!.text}`);
     this.initial = start;
   }
 
-  move({ candidates, bound }: Position, call: Call): Move | NoMove {
-    if (bound) return { cut: bound };
-    const failed = (obstacle: Obstacle): Move | NoMove =>
-      "cut" in obstacle ? obstacle : { call, isEnabled: true, outcomes: [], ...obstacle };
+  move(position: Position, call: Call): Move | NoMove {
+    if (position.bound) return { cut: position.bound };
+    const isAlone = !call.partners && pendingCalls(position) === 0;
+    const move = isAlone ? this.#moveAlone(position, call) : this.#moveInAnyOrder(position, call);
+    return "call" in move || "cut" in move ? move : { call, isEnabled: true, outcomes: [], ...move };
+  }
+
+  /** The end of each order of the calls that a move has made, whatever their answers and times. */
+  endsOf({ candidates }: Position, { orders }: Move, made: readonly MadeCall[]): readonly Candidate[] {
+    const unknown = made.flatMap(({ call, isUnknown }) => (isUnknown ? call : []));
+    if (orders && unknown.length === 0) return orders.ends;
+    const calls = made.map(({ call }) => call);
+    const ends = endsOfOrders(this.transitions, candidates, { calls, unknown }, this.#maxCandidates);
+    assert("length" in ends, "a move has tried every step that its calls can take");
+    return ends;
+  }
+
+  /** Groups the ends of orders by their view. */
+  outcomesOf(ends: readonly Candidate[]): readonly Outcome[] {
+    const finals = ends.map((candidate) => ({ key: this.transitions.keyOf(candidate), candidate }));
+    return this.#grouped(finals, () => undefined);
+  }
+
+  #moveAlone({ candidates }: Position, call: Call): Move | Obstacle {
     const successors: Candidate[] = [];
-    let [isEnabled, isPossible] = [false, true];
+    let isPossible = true;
     for (const previous of candidates) {
-      const attempt = this.take(previous.state, call);
-      const obstacle = this.#obstacleOf(attempt, call.handled.action);
-      if (obstacle) return failed(obstacle);
-      const answers = this.#answersOf(previous.state, call);
-      for (const [at, step] of attempt.steps.entries())
-        successors.push({ state: step.target, steps: [step], previous, answer: answers[at] });
-      if (attempt.steps.length > 0) isEnabled = true;
-      else if (!this.#mayBeRefused(previous.state, call)) isPossible = false;
-      else successors.push({ state: previous.state, steps: [], previous, answer: answers[0] });
+      const effects = this.transitions.effectsOf(previous.state, call);
+      if (!("length" in effects)) return effects;
+      for (const effect of effects) successors.push(this.transitions.afterEffect(continuing(previous), effect));
+      isPossible &&= effects.length > 0;
     }
+    const isEnabled = successors.some(({ steps }) => steps.length > 0);
     if (!isPossible) {
       const text = `uncompared variables, which leave open whether ${call.handled.action.name} may be called`;
       return { cut: isEnabled ? { text, settings: [] } : undefined };
     }
-    const outcomes = this.#outcomesOf(successors);
-    return "length" in outcomes ? { call, isEnabled, outcomes } : failed(outcomes);
+    const outcomes = this.#settled(successors);
+    return "length" in outcomes ? { call, isEnabled, outcomes } : outcomes;
   }
 
-  take(state: State, { handled: { action }, self, args }: Call): Attempt {
-    const parameters = new Map(args.map((value, at) => [action.parameters[at]!.local.name, value]));
-    return this.machine.take(state, { action, self, parameters });
-  }
-
-  #obstacleOf({ refusals, cuts = [] }: Attempt, action: Action): Obstacle | undefined {
-    const failure = refusals.find((one) => one.failure)?.failure;
-    return failure ? { failure } : cuts[0] && { cut: this.#names.ofObstacle(cuts[0], action) };
-  }
-
-  /** Whether a call is made although it is disabled. Time also passes without a timer, unless an urgent action is due. */
-  #mayBeRefused(state: State, { handled: { action, isAssumedValid }, self }: Call): boolean {
-    if (isAssumedValid) return false;
-    if (action.kind === "action") return this.#isRunning(state, action, self);
-    const urgent: Expr = { kind: "urgent", type: { kind: "bool" }, span: action.span };
-    return action.kind === "tick" && !this.machine.value(urgent, state);
-  }
-
-  #isRunning(state: State, { process }: Action | Variable, owner: string | undefined): boolean {
-    return this.#flags.every((flag) => flag.process !== process || state.get(flag, owner) === (flag.role === "up"));
-  }
-
-  /**
-   * Returns the answer of each step, or the one answer of a disabled call. The steps are taken again from the variable's
-   * initial value. No action reads it, so they come in the same order.
-   */
-  #answersOf(state: State, call: Call): readonly Value[] {
-    const { answer } = call.handled;
-    if (!answer) return [];
-    const initial = this.machine.value(answer.initial.value, state)!;
-    const values = this.#slots.map(({ variable, owner }) =>
-      variable === answer ? initial : state.get(variable, owner),
-    );
-    const { steps } = this.take(
-      this.machine.assemble(
-        values,
-        this.machine.model.networks.map(() => []),
-      ),
-      call,
-    );
-    const owner = answer.process && (answer.process.single ? answer.process.members[0] : call.self);
-    return steps.length === 0 ? [initial] : steps.map(({ target }) => target.get(answer, owner));
+  #moveInAnyOrder({ candidates }: Position, call: Call): Move | Obstacle {
+    const calls = membersOf(call);
+    const ends = endsOfOrders(this.transitions, candidates, { calls, unknown: [] }, this.#maxCandidates);
+    if (!("length" in ends)) return ends;
+    if (ends.length === 0) throw this.#endlessActions(candidates[0]!.state);
+    // A call may wait for its process to come back, but is not sent to one that stays away.
+    const hasProcess = ({ handled: { action }, self }: Call): boolean =>
+      action.kind !== "action" ||
+      [candidates[0]!, ends[0]!].some(({ state }) => this.transitions.isRunning(state, action, self));
+    if (!calls.every(hasProcess)) return { cut: undefined };
+    const outcomes = this.outcomesOf(ends);
+    return { call, isEnabled: true, outcomes, orders: { calls, ends } };
   }
 
   /** Takes the automatic actions in every order, and groups the states in which they end. */
-  #outcomesOf(successors: readonly Candidate[]): readonly Outcome[] | Obstacle {
-    const { automatic, compared } = this.binding;
-    const found = new Map<string, { readonly key: string; readonly candidate: Candidate }>();
+  #settled(successors: readonly Candidate[]): readonly Outcome[] | Obstacle {
+    const { transitions } = this;
+    const answerOf = ({ effects }: Candidate): Value | undefined => effects[0]?.answer;
+    const found = new Map<string, Final>();
     const add = (candidate: Candidate): void => {
-      const key = this.#textOf(this.#relevant.map(({ variable, owner }) => candidate.state.get(variable, owner)));
-      cached(found, `${key}|${this.#textOf([candidate.answer])}`, () => ({ key, candidate }));
+      const key = transitions.keyOf(candidate);
+      cached(found, `${key}|${transitions.textOf([answerOf(candidate)])}`, () => ({ key, candidate }));
       if (found.size > this.#maxCandidates) throw new TooManyCandidates();
     };
     successors.forEach(add);
-    const groups = new Map<string, { readonly view: View; readonly members: Map<string, Candidate> }>();
-    for (const { key, candidate } of found.values()) {
-      const { state } = candidate;
-      let isFinal = true;
-      for (const action of automatic) {
-        const attempt = this.machine.take(state, { action });
-        const obstacle = this.#obstacleOf(attempt, action);
-        if (obstacle) return obstacle;
-        for (const step of attempt.steps) add({ ...candidate, state: step.target, steps: [...candidate.steps, step] });
-        isFinal &&= attempt.steps.length === 0;
-      }
-      const cut = isFinal ? undefined : this.#constraintOf([candidate]);
+    const finals: Final[] = [];
+    for (const one of found.values()) {
+      const steps = transitions.automaticSteps(one.candidate.state);
+      if (!("length" in steps)) return steps;
+      for (const step of steps) add(transitions.afterStep(one.candidate, step));
+      const cut = steps.length > 0 && transitions.constraintOf([one.candidate]);
       if (cut) return { cut };
-      if (!isFinal) continue;
-      const view = compared.map(({ variable, owner }) =>
-        this.#isRunning(state, variable, owner) ? state.get(variable, owner) : undefined,
-      );
-      const group = cached(groups, this.#textOf([...view, candidate.answer]), () => ({ view, members: new Map() }));
-      group.members.set(key, candidate);
+      if (steps.length === 0) finals.push(one);
     }
-    if (groups.size === 0) throw this.#endlessActions([...found.values()].at(-1)!.candidate.state);
-    return Array.from(groups, ([appearance, { view, members }]) => {
-      const [candidates, key] = [[...members.values()], [...members.keys()].sort().join("\n")];
+    if (finals.length === 0) throw this.#endlessActions([...found.values()].at(-1)!.candidate.state);
+    return this.#grouped(finals, answerOf);
+  }
+
+  #grouped(finals: readonly Final[], answerOf: (candidate: Candidate) => Value | undefined): readonly Outcome[] {
+    const { transitions, binding } = this;
+    const viewOf = ({ state }: Candidate): View =>
+      binding.compared.map(({ variable, owner }) =>
+        transitions.isRunning(state, variable, owner) ? state.get(variable, owner) : undefined,
+      );
+    const seen = finals.map((one) => ({ ...one, view: viewOf(one.candidate), answer: answerOf(one.candidate) }));
+    const groups = groupBy(seen, ({ view, answer }) => transitions.textOf([...view, answer]));
+    return Array.from(groups, ([appearance, group]) => {
+      const members = group.length === 1 ? group : distinct(group, ({ key }) => key);
+      const [candidates, keys] = [members.map(({ candidate }) => candidate), members.map(({ key }) => key)];
+      const { view, answer } = group[0]!;
       return {
-        candidates,
-        key,
-        view,
-        bound: this.#constraintOf(candidates),
-        answer: candidates[0]!.answer,
-        appearance,
+        ...{ candidates, view, answer, appearance },
+        key: keys.sort().join("\n"),
+        bound: transitions.constraintOf(candidates),
+        explanations: group.map(({ candidate }) => candidate),
       };
     });
   }
 
   #endlessActions(state: State): SetupError {
-    const { name, span } = this.machine.expand(state, this.binding.automatic).steps[0]!.label.action;
+    const { automatic } = this.binding;
+    const { name, span } = this.machine.expand(state, automatic).steps[0]?.label.action ?? automatic[0]!;
     const message = `the urgent action \`${name}\` never ends, so the system has no state to settle in`;
     return new SetupError(message, "give it a guard that becomes false, or a handler", span);
   }
-
-  #constraintOf(candidates: readonly Candidate[]): Bound | undefined {
-    const violated = this.machine.model.constraints
-      .flatMap(conjunctsOf)
-      .find((conjunct) => candidates.some(({ state }) => !this.machine.value(conjunct, state)));
-    return violated && this.#names.ofExpression(violated);
-  }
-
-  #textOf(values: View): string {
-    return values.map((value) => (value === undefined ? "" : this.machine.show(value))).join(";");
-  }
-}
-
-/** Whether a constraint or an answer may depend on a ghost. Otherwise, states that differ only in ghosts are one. */
-function dependsOnGhosts({ constraints }: Model, { handled }: Binding): boolean {
-  const read: Expr[] = [...constraints];
-  for (const { action, answer } of handled)
-    eachStatement(answer ? action.body : [], (statement) => {
-      if (statement.kind === "assert" || (statement.kind === "assign" && statement.place.root.variable !== answer))
-        return;
-      read.push(...expressionsOf(statement));
-    });
-  return [...variablesOf(read)].some(({ storage }) => storage === "ghost");
 }

@@ -1,9 +1,14 @@
-/** Repeats a failed run on new systems, and removes the calls that the failure does not need. */
+/**
+ * Repeats a failed run on new systems, and removes the calls that the failure does not need. The work is limited by a
+ * number of runs, so that a slow server gets as short a trace as a fast class.
+ */
 import { Cancelled } from "../../base/support/index.ts";
 import { SetupError } from "./binding.ts";
 import type { Call } from "./calls.ts";
 import type { FailedRun } from "./driver.ts";
-import { TooManyCandidates } from "./positions.ts";
+import type { Positions } from "./positions.ts";
+import { removeRanges, shortcutsOf, simplerOverlaps, withoutCycles } from "./simpler-runs.ts";
+import { TooManyCandidates } from "./transitions.ts";
 
 export interface ShrunkRun {
   readonly run: FailedRun;
@@ -14,62 +19,152 @@ export interface ShrunkRun {
   readonly isFinished: boolean;
 }
 
+export interface ShrinkInput {
+  readonly positions: Positions;
+  /** The time limit of a call, in milliseconds. */
+  readonly timeout: number;
+  /** Skips the calls that have become impossible. */
+  replay(calls: readonly Call[]): Promise<FailedRun | undefined>;
+}
+
 /** A system may make random choices, so one pass does not show that some calls never fail. */
 export const repetitions = 5;
+const maxRuns = 1000;
+/** A run that hangs counts as one run for each of these in its time limit, so the default limit allows two. */
+const millisecondsPerRun = 20;
+/** A failure that depends on timing is repeated at least `runs` times, and up to `maxRuns` until it has `failures`. */
+const sample = { runs: 20, maxRuns: 300, failures: 3 };
 /** A run of at most this many calls also loses calls that belong together, such as `lock` and a later `unlock`. */
 const maxCallsForPairs = 16;
 
-/** `replay` skips the calls that have become impossible, and throws `Cancelled` when the time for shrinking is up. */
-export async function shrink(
-  found: FailedRun,
-  replay: (calls: readonly Call[]) => Promise<FailedRun | undefined>,
-): Promise<ShrunkRun> {
-  let [run, repeats, failures] = [found, 0, 0];
-  const attempt = async (calls: FailedRun["calls"]): Promise<FailedRun | undefined> => {
-    const again = await replay(calls.map(({ call }) => call));
-    // A failure at the start is another one, such as data that an earlier run has left behind.
-    const isSame = again?.cause.kind === found.cause.kind && again.calls.length > 0 === found.calls.length > 0;
-    return isSame ? again : undefined;
-  };
-  const repeat = async (): Promise<void> => {
-    if (await attempt(run.calls)) failures++;
-    repeats++;
-  };
-  const keepIfFailing = async (calls: FailedRun["calls"]): Promise<boolean> => {
-    const smaller = calls.length < run.calls.length && calls.length > 0 ? await attempt(calls) : undefined;
-    if (smaller) [run, repeats, failures] = [smaller, 0, 0];
-    return smaller !== undefined;
-  };
-  try {
-    while (failures === 0 && repeats < repetitions) await repeat();
-    for (let before = failures > 0 ? Infinity : 0; run.calls.length < before; ) {
-      before = run.calls.length;
-      await keepIfFailing(withoutCycles(run.calls));
-      for (let size = run.calls.length >> 1; size > 0; size = size > 6 ? size >> 1 : size - 1)
-        for (let at = 0; at + size <= run.calls.length; )
-          if (!(await keepIfFailing(run.calls.toSpliced(at, size)))) at += size > 6 ? size : 1;
-      if (run.calls.length < before || before > maxCallsForPairs) continue;
-      for (let first = 0; first < run.calls.length; first++)
-        for (let second = first + 2; second < run.calls.length - 1; second++)
-          await keepIfFailing(run.calls.filter((_, at) => at !== first && at !== second));
-    }
-    // Each repetition of a call that hangs takes the whole time limit.
-    const hangs = "result" in run.cause && "ended" in run.cause.result;
-    while (!hangs && repeats < repetitions) await repeat();
-    return { run, repeats, failures, isFinished: true };
-  } catch (error) {
-    if (![Cancelled, SetupError, TooManyCandidates].some((type) => error instanceof type)) throw error;
-    return { run, repeats, failures, isFinished: false };
-  }
-}
+export const hasOverlap = ({ calls }: FailedRun): boolean => calls.some(({ call }) => call.partners);
+const hasUnknown = ({ calls }: FailedRun): boolean => calls.some(({ made }) => made.some((one) => one.isUnknown));
+const dependsOnTiming = (run: FailedRun): boolean => hasOverlap(run) || hasUnknown(run);
+const hangs = ({ cause }: FailedRun): boolean => "result" in cause && "ended" in cause.result;
+const callsOf = (calls: FailedRun["calls"]): readonly Call[] => calls.map(({ call }) => call);
+/** An overlap is harder to read than its calls in a row. */
+const sizeOf = (calls: readonly Call[]): number =>
+  calls.reduce((sum, one) => sum + 1 + 2 * (one.partners?.length ?? 0), 0);
 
-/** Removes the calls between two visits of a position. */
-function withoutCycles(calls: FailedRun["calls"]): FailedRun["calls"] {
-  const lastVisits = new Map(calls.map(({ from }, at) => [from.key, at]));
-  const kept: FailedRun["calls"][number][] = [];
-  for (let at = 0; at < calls.length; at++) {
-    at = lastVisits.get(calls[at]!.from.key)!;
-    kept.push(calls[at]!);
+/** How many runs should have this many failures. Without a failure, it assumes that the next few runs had one. */
+const runsFor = (wanted: number, { repeats, failures }: Pick<ShrunkRun, "repeats" | "failures">): number =>
+  Math.ceil((wanted * Math.max(repeats, 1)) / Math.max(failures, 0.5));
+
+/**
+ * How often a saved test makes its calls, if the failure depends on timing. A race that failed in one run of ten gets 200.
+ * The test then misses it once in 20,000 times on a machine that halves the rate.
+ */
+export const savedRunsOf = (shrunk: ShrunkRun): number | undefined =>
+  dependsOnTiming(shrunk.run) ? Math.min(Math.max(runsFor(20, shrunk), 50), 2000) : undefined;
+
+export const shrink = (found: FailedRun, input: ShrinkInput): Promise<ShrunkRun> => new Shrinker(found, input).shrink();
+
+class OutOfRuns extends Error {}
+
+class Shrinker {
+  readonly #found: FailedRun;
+  readonly #input: ShrinkInput;
+  #best: Omit<ShrunkRun, "isFinished">;
+  #runsLeft = maxRuns;
+  /** How often to try calls whose failure depends on timing. */
+  #tries = 1;
+
+  constructor(found: FailedRun, input: ShrinkInput) {
+    this.#found = found;
+    this.#input = input;
+    this.#best = { run: found, repeats: 0, failures: 0 };
   }
-  return kept;
+
+  async shrink(): Promise<ShrunkRun> {
+    try {
+      const isFinished = await this.#minimize().then(
+        () => true,
+        (error: unknown) => (error instanceof OutOfRuns ? false : Promise.reject(error)),
+      );
+      this.#runsLeft = Infinity;
+      await this.#measure();
+      return { ...this.#best, isFinished };
+    } catch (error) {
+      if (![Cancelled, SetupError, TooManyCandidates].some((type) => error instanceof type)) throw error;
+      return { ...this.#best, isFinished: false };
+    }
+  }
+
+  get #calls(): readonly Call[] {
+    return callsOf(this.#best.run.calls);
+  }
+
+  async #minimize(): Promise<void> {
+    const isTimed = dependsOnTiming(this.#found);
+    if (isTimed || hangs(this.#found)) await this.#tryShortcuts();
+    while (this.#best.failures === 0 && this.#best.repeats < (isTimed ? sample.runs : repetitions))
+      await this.#repeat();
+    if (this.#best.failures === 0) return;
+    if (isTimed) await this.#measure();
+    if (isTimed) this.#tries = Math.min(Math.max(runsFor(3, this.#best), 3), 100);
+    for (let before = Infinity; sizeOf(this.#calls) < before; ) {
+      before = sizeOf(this.#calls);
+      await this.#keepIfFailing(callsOf(withoutCycles(this.#best.run.calls)));
+      await removeRanges(() => this.#calls, this.#keepIfFailing);
+      for (let at = this.#calls.length - 1; at >= 0; at--)
+        for (const form of simplerOverlaps(this.#calls[at]))
+          if (await this.#keepIfFailing(this.#calls.toSpliced(at, 1, ...form))) break;
+      if (sizeOf(this.#calls) < before || before > maxCallsForPairs) continue;
+      for (let first = 0; first < this.#calls.length; first++)
+        for (let second = first + 2; second < this.#calls.length - 1; second++)
+          await this.#keepIfFailing(this.#calls.filter((_, at) => at !== first && at !== second));
+    }
+  }
+
+  /** Short runs are cheap, so they get many tries, in turn. */
+  async #tryShortcuts(): Promise<void> {
+    const shortcuts = await shortcutsOf(this.#found, this.#input.positions);
+    const rounds = dependsOnTiming(this.#found) ? sample.maxRuns / shortcuts.length : 1;
+    for (let round = 1; round <= rounds && shortcuts.length > 0; round++)
+      for (const calls of shortcuts) {
+        const run = await this.#attempt(calls);
+        if (!run) continue;
+        this.#best = { run, repeats: round, failures: 1 };
+        return;
+      }
+  }
+
+  /** Each repetition of a call that hangs would take the whole time limit. */
+  async #measure(): Promise<void> {
+    const { run } = this.#best;
+    const isEnough = ({ repeats, failures }: Pick<ShrunkRun, "repeats" | "failures">): boolean => {
+      if (!dependsOnTiming(run)) return repeats >= repetitions;
+      const isRare = failures < sample.failures && (failures > 0 || run !== this.#found);
+      return repeats >= (isRare ? sample.maxRuns : sample.runs);
+    };
+    while (!hangs(run) && !isEnough(this.#best)) await this.#repeat();
+  }
+
+  async #repeat(): Promise<void> {
+    const { run, repeats, failures } = this.#best;
+    const again = await this.#attempt(this.#calls);
+    this.#best = { run, repeats: repeats + 1, failures: failures + (again ? 1 : 0) };
+  }
+
+  readonly #keepIfFailing = async (calls: readonly Call[]): Promise<boolean> => {
+    if (calls.length === 0 || sizeOf(calls) >= sizeOf(this.#calls)) return false;
+    const tries = hasUnknown(this.#best.run) || calls.some(({ partners }) => partners) ? this.#tries : 1;
+    for (let repeats = 1; repeats <= tries; repeats++) {
+      const run = await this.#attempt(calls);
+      if (!run) continue;
+      this.#best = hangs(run) ? { run, repeats, failures: 1 } : { run, repeats: 0, failures: 0 };
+      return true;
+    }
+    return false;
+  };
+
+  async #attempt(calls: readonly Call[]): Promise<FailedRun | undefined> {
+    if (this.#runsLeft <= 0) throw new OutOfRuns();
+    const again = await this.#input.replay(calls);
+    this.#runsLeft -= again && hangs(again) ? Math.ceil(this.#input.timeout / millisecondsPerRun) : 1;
+    // A failure at the start is another one, such as data that an earlier run has left behind.
+    const isSame =
+      again?.cause.kind === this.#found.cause.kind && again.calls.length > 0 === this.#found.calls.length > 0;
+    return isSame ? again : undefined;
+  }
 }

@@ -37,6 +37,10 @@ export function systemSkeleton(model: Model, declaredFaults: readonly string[], 
     "",
     "// The handler of an action that assigns one of these variables must return its value.",
     ...(answers.length > 0 ? ["answers: [", ...indented(answers), "],"] : ["answers: [],"]),
+    "",
+    "// To find races, let calls overlap. `unknown` accepts the errors after which a call may still take effect.",
+    "// overlap: true,",
+    '// unknown: (error) => error.name === "TimeoutError",',
   ];
   return [
     "// Replace each call of `todo`. `npx lockstep explain system` describes this file.",

@@ -10,8 +10,8 @@ import type { SystemCoverage } from "../protocol/definition/index.ts";
 import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
 import type { Call, Calls } from "./calls.ts";
-import type { Script } from "./driver.ts";
-import { keepsPosition, type Move, type Outcome, type Positions } from "./positions.ts";
+import type { Reached, Script } from "./driver.ts";
+import { keepsPosition, type Move, type Outcome, type Positions, pendingCalls } from "./positions.ts";
 import type { Tally } from "./tally.ts";
 
 /** What is known about a position. It holds no model states, since each run computes them again. */
@@ -34,12 +34,24 @@ interface Arrival {
   readonly visit: Visit;
   readonly untried: Call[];
   needsSweep: boolean;
+  /** What an unknown outcome has left of a task. */
+  interrupted?: Task | undefined;
+}
+
+interface Task {
+  readonly calls: readonly Call[];
+  /** The calls among them that are untried pairs. */
+  readonly pairs: readonly Call[];
+  /** How often in a row the first call has had an unknown outcome. */
+  readonly unknowns?: number;
 }
 
 /** A path, with its last call first. */
 type Route = { readonly call: Call; readonly to: Arrival }[];
 
 const triesPerChoice = 8;
+/** A call is given up after this many unknown outcomes in a row, as a write must be while a cluster has no quorum. */
+const maxUnknowns = 3;
 /** A run ends this many calls after it has got to work, because a long run is slow to shrink. */
 const callsPerRun = 200;
 /** How often the system may leave a planned route before a run ends, and how many runs may achieve nothing. */
@@ -54,6 +66,8 @@ export class Tours {
   /** The searches from the initial positions. Each continues where the previous run left it. */
   readonly #searches = new Map<Visit, Generator<Route>>();
   readonly #counts = { enabled: 0, disabled: 0, pairs: 0, untried: 0, unseenOutcomes: 0 };
+  /** The pairs that were given up. */
+  unknownPairs = 0;
   #idleRuns = 0;
 
   constructor(positions: Positions, calls: Calls, tally: Tally, random: Random) {
@@ -87,7 +101,7 @@ export class Tours {
   *#run(start: Outcome): ReturnType<Script> {
     this.#idleRuns++;
     if (!this.#visits.get(start.key)?.arrivals.has(undefined)) this.#counts.unseenOutcomes--;
-    let [position, here] = [start, this.#arrive(start, undefined)];
+    let [position, here]: [Reached, Arrival] = [start, this.#arrive(start, undefined)];
     let route: Route = [];
     let [length, maxLength, detours] = [0, Infinity, 0];
     while (length < maxLength && detours < maxDetours) {
@@ -99,9 +113,14 @@ export class Tours {
       } else if (route.length === 0) route = this.#routeFrom(visit, length === 0);
       const leg = route.pop();
       if (!task && !leg) return;
-      for (const call of task?.calls ?? [leg!.call]) {
+      let done = task?.pairs.length ?? 0;
+      for (const [at, call] of (task?.calls ?? [leg!.call]).entries()) {
         position = yield { ...(this.#positions.move(position, call) as Move), mustLast: !visit.leaving.get(call) };
         length++;
+        if (position.isUnknown) {
+          done = task ? this.#interrupt(here, task, at) : 0;
+          break;
+        }
         this.#countOutcome(visit, call, position);
         if (!visit.leaving.has(call)) continue;
         visit.leaving.set(call, true);
@@ -109,25 +128,44 @@ export class Tours {
         // A call with one outcome is the surer way.
         if (!visit.exits.has(here) || !visit.choices.has(call)) visit.exits.set(here, call);
       }
-      this.#counts.untried -= task?.pairs ?? 0;
+      this.#counts.untried -= done;
+      if (pendingCalls(position) > 0) return;
       if (leg && leg.to !== here) [route, detours] = [[], detours + 1];
     }
   }
 
-  /** Returns the next calls to make here, and the number of untried pairs among them. */
-  #takeTask(arrival: Arrival): { readonly calls: readonly Call[]; readonly pairs: number } | undefined {
-    const { visit, untried, needsSweep } = arrival;
+  /** Keeps the rest of a task whose call at `at` had an unknown outcome. Returns the number of pairs that are over. */
+  #interrupt(arrival: Arrival, { calls, pairs, unknowns: earlier = 0 }: Task, at: number): number {
+    const unknowns = at === 0 ? earlier + 1 : 1;
+    const open = pairs.filter((call) => !calls.slice(0, at).includes(call));
+    const givenUp = unknowns < maxUnknowns ? undefined : calls[at];
+    const [rest, left] = [calls.slice(at), open].map((some) => some.filter((call) => call !== givenUp)) as [
+      Call[],
+      Call[],
+    ];
+    const choice = givenUp && arrival.visit.choices.get(givenUp);
+    if (choice) choice.tries = triesPerChoice;
+    this.unknownPairs += open.length - left.length;
+    arrival.interrupted = rest[0] && { calls: rest, pairs: left, unknowns: givenUp ? 0 : unknowns };
+    return pairs.length - left.length;
+  }
+
+  /** Returns the next calls to make here. */
+  #takeTask(arrival: Arrival): Task | undefined {
+    const { visit, untried, needsSweep, interrupted } = arrival;
+    arrival.interrupted = undefined;
+    if (interrupted) return interrupted;
     const last = visit.afterSweep.splice(-1);
-    if (last.length === 0 && untried.length > 0) return { calls: untried.splice(-1), pairs: 1 };
+    if (last.length === 0 && untried.length > 0) return { calls: untried.slice(-1), pairs: untried.splice(-1) };
     if (last.length === 0 && !needsSweep) {
       const call = retryOf(visit);
-      return call && { calls: [call], pairs: 0 };
+      return call && { calls: [call], pairs: [] };
     }
     const sweep = this.#shuffled(visit.keeping);
     // The first sweep is made twice, so that each of its calls comes after each other.
     const calls = [...sweep, ...(visit.isSwept ? [] : sweep), ...last];
     [visit.isSwept, arrival.needsSweep] = [true, false];
-    return { calls, pairs: last.length + (needsSweep ? sweep.length : 0) };
+    return { calls, pairs: [...(needsSweep ? sweep : []), ...last] };
   }
 
   #countOutcome({ choices }: Visit, call: Call, { appearance }: Outcome): void {
@@ -206,8 +244,12 @@ function retryOf({ choices }: Visit): Call | undefined {
   return undefined;
 }
 
-const hasWork = ({ visit, untried, needsSweep }: Arrival): boolean =>
-  needsSweep || untried.length > 0 || visit.afterSweep.length > 0 || retryOf(visit) !== undefined;
+const hasWork = ({ visit, untried, needsSweep, interrupted }: Arrival): boolean =>
+  needsSweep ||
+  interrupted !== undefined ||
+  untried.length > 0 ||
+  visit.afterSweep.length > 0 ||
+  retryOf(visit) !== undefined;
 
 /** Searches breadth first. */
 function* routesFrom(start: Visit): Generator<Route> {

@@ -2,6 +2,7 @@
 import { cached } from "../../base/support/index.ts";
 import type { Action, Model, Type, Variable } from "../../language/ir/index.ts";
 import { type Declarations, parametersOf, property, quoted, TypeText, union } from "../compare/index.ts";
+import { isTime } from "./binding.ts";
 import { declaredVariables, qualifiedName, undrivableConstruct } from "./model-interface.ts";
 import { actionsOfKey, argumentFields, canAnswer, type Outline, outlineOf, shortestName } from "./outline.ts";
 
@@ -33,6 +34,7 @@ class SystemWriter {
     const [name, base] = [this.#names.fresh(`${model.name}System`), this.#names.fresh("System")];
     const parameters = Object.entries(parametersOf(model)).map(([key, value]) => property(key, typeof value));
     const answers = literals(spellings(this.#outline.answers));
+    const overlapping = [...spellings(model.actions.filter((one) => !isTime(one))), ...this.#outline.unusedHandlers];
     const members = [
       `start(parameters: ${inline(parameters)}): ${this.#awaitable(this.#instance)}`,
       property("actions", this.#actions()),
@@ -40,6 +42,7 @@ class SystemWriter {
       property("uncompared", `readonly (${literals(spellings(declaredVariables(model)))})[]`, true),
       property("answers", `readonly (${this.#answers} | ${answers})[]`, true),
       property("assumeValid", `readonly (${literals(spellings(model.actions))})[]`, true),
+      property("overlap", `boolean | readonly (${literals(overlapping)})[]`, true),
     ];
     const generics = [
       this.#instance,

@@ -2,7 +2,8 @@
 import type { Random } from "../simulation/index.ts";
 import type { Call, Calls } from "./calls.ts";
 import type { Script } from "./driver.ts";
-import { keepsPosition, type Move, type NoMove, type Position, type Positions } from "./positions.ts";
+import { keepsPosition, type Move, type Position, type Positions } from "./positions.ts";
+import type { NoMove } from "./transitions.ts";
 
 const lengths = [20, 50, 100, 400];
 /** Each walk favours some actions, so that one fills a queue and another keeps it nearly empty. */

@@ -34,7 +34,9 @@ export async function simulateSystem(
     return { ...request, set: [...set, ...request.set], fault: [...fault, ...request.fault] };
   };
   const walked = outcome.map((size) => {
-    const repeated = { ...withSettings(size.set), seed: size.result.system!.coverage.seed, seeds: undefined };
+    // With `overlap`, a walk depends on those before it, and its timings on chance.
+    const { seed, overlaps } = size.result.system!.coverage;
+    const repeated = { ...withSettings(size.set), ...(!overlaps && { seed, seeds: undefined }) };
     return { ...size, result: { ...size.result, again: againLine(host.command, "simulate", [wanted], repeated) } };
   });
   const isShown = !request.json && !request.quiet;

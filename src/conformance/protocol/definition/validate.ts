@@ -161,6 +161,11 @@ const systemProperties: { readonly [name in keyof Required<System>]: PropertyRul
   timeout: { isValid: isCount, what: "a positive whole number of milliseconds" },
   settle: { isValid: isAmount, what: "a whole number of milliseconds" },
   randomCalls: { isValid: isAmount, what: "a number of calls, or 0" },
+  overlap: {
+    isValid: (value) => typeof value === "boolean" || names.isValid(value),
+    what: "`true`, or a list of actions and faults",
+  },
+  unknown: { isValid: isFunction, what: "a function that says whether an error leaves the outcome of a call unknown" },
 };
 
 /** Validates `system`, and refuses the properties that it would ignore. */

@@ -13,15 +13,12 @@ import {
   type ProductEvent,
 } from "../../../conformance/compare/index.ts";
 import { memoryValues } from "../../../conformance/simulation/index.ts";
-import type { SystemFailure } from "../../../conformance/system/index.ts";
 import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import {
   type ComparisonResult,
-  comparedActions,
   comparisonContent,
   designOmissions,
   divergenceExtent,
-  repairSuggestions,
   type SearchesResult,
   searchesContent,
   systemOrigin,
@@ -30,10 +27,11 @@ import { type Checked, outcomeCell, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { MessageData, ResultData, RunData, StepData } from "../run/data.ts";
-import { lineRange } from "../run/line-ranges.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
 import { byzantineLanes, laneMark, lanesOf } from "../run/trace-run.ts";
+import { remarksOf, stepOf } from "./explanation.ts";
+import { systemRun } from "./system.ts";
 import { affordableAlternatives, stepsWithAlternatives } from "./work-budget.ts";
 
 export function comparisonData(result: ComparisonResult): ResultData {
@@ -133,60 +131,6 @@ export function divergenceRun(explanation: DivergenceExplanation, again?: string
   };
   return withLanes(divergence.livelock ? withLivelock(run, divergence.livelock) : run);
 }
-
-function remarksOf(explanation: DivergenceExplanation, again: string | undefined): RunData["remarks"] {
-  const { notes, details, differences } = explanation;
-  return [
-    ...notes.map(({ label, text }) => ({ label, lines: [text] })),
-    ...labelledLines({
-      call: details,
-      differ: differences.map(({ what, code, model }) => `${what}: ${code} in the code, ${model} in the model`),
-      ...repairSuggestions(explanation),
-      again,
-    }),
-  ];
-}
-
-/** The run of a real system, which has no messages. */
-function systemRun(
-  { explanation, path, machine, span }: SystemFailure,
-  again: string | undefined,
-  origin: string,
-): RunData {
-  const { model } = machine;
-  const place = span && lineRange(span);
-  const steps = explanation.rows.map((row, at): StepData => {
-    const { state, steps: taken, previous } = path[at + 1]!;
-    const fails = row.number === explanation.rows.length || undefined;
-    const places = linesOfSteps({ model, initial: previous!.state, steps: taken }, model).flat();
-    return {
-      ...stepOf(row, fails),
-      ...(taken[0] && laneMark(taken[0].label, taken[0].target, model)),
-      fails,
-      places: fails && place ? [place, ...places] : places,
-      state: stateData(state, machine),
-    };
-  });
-  return {
-    ...{ ...emptyRun, title: explanation.title, place, lanes: lanesOf(model) },
-    extent: divergenceExtent(explanation, origin),
-    steps: [{ ...startStep, state: stateData(path[0]!.state, machine) }, ...steps],
-    remarks: remarksOf(explanation, again),
-  };
-}
-
-export const stepOf = (
-  { who, what, actions, changes, sent }: DivergenceExplanation["rows"][number],
-  fails = false,
-): StepData => ({
-  ...emptyStep,
-  process: who,
-  action: what,
-  changes: fails
-    ? [...changes, ...comparedActions(actions)]
-    : [...(actions.length > 0 ? [`model: ${actions.join(", ")}`] : []), ...changes],
-  messages: sent,
-});
 
 function colocatedField(event: ProductEvent): Pick<StepData, "colocated"> {
   const parts = event.kind === "code" || event.kind === "crash" ? event.node.parts : [];

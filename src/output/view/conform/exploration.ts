@@ -23,7 +23,8 @@ import {
 import { emptyRun, startStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { LineRange, LiveResult, MessageData, RunData, StateData, StepData } from "../run/data.ts";
-import { codeVerdict, stepOf } from "./divergence.ts";
+import { codeVerdict } from "./divergence.ts";
+import { stepOf } from "./explanation.ts";
 import { type RequestLanes, requestLanes } from "./request-lanes.ts";
 import { statementSpans } from "./statement-spans.ts";
 

@@ -33,7 +33,11 @@ interface DivergenceOptions {
 }
 
 export const divergenceExtent = ({ rows, calm }: PrintedTrace, origin = "shortest"): string =>
-  calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(rows.length, "step")}, ${origin}`;
+  calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(stepCount(rows), "step")}, ${origin}`;
+
+/** Calls that overlap are one step. The first steps of a long run may have no rows. */
+const stepCount = (rows: readonly Row[]): number =>
+  rows.some((row) => row.overlap) ? rows.at(-1)!.number : rows.length;
 
 /** The suggested fixes, keyed by their labels in the report. */
 export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<string, string>> =>
@@ -91,7 +95,20 @@ interface CodeStepOptions extends Pick<DivergenceOptions, "eventWidth" | "avoids
   readonly isLastBad?: boolean;
 }
 
-type StepRow = Pick<Row, "who" | "what" | "actions" | "changes" | "sent"> & { readonly number: number | string };
+type StepRow = Omit<Row, "number"> & { readonly number: number | string };
+
+/** Puts a bar before each call of an overlap, as in `b   ├───┤ incr`. It ends with `?` if the call has no known end. */
+function withBars(rows: readonly StepRow[]): readonly StepRow[] {
+  return rows.map((row) => {
+    if (!row.overlap) return row;
+    const { name, start, end } = row.overlap;
+    const events = rows.flatMap(({ number, overlap }) => (number === row.number && overlap) || []);
+    const isOpen = events.some((one) => one.end === undefined);
+    const last = Math.max(...events.map((one) => one.end ?? one.start)) + (isOpen ? 1 : 0);
+    const bar = `${" ".repeat(2 * start)}├${"─".repeat(2 * ((end ?? last) - start) - 1)}${end === undefined ? "?" : "┤"}`;
+    return { ...row, what: `${name} ${bar.padEnd(2 * last + 1)} ${row.what}` };
+  });
+}
 
 /** Renders the steps that code took. */
 export function codeStepLines(
@@ -107,8 +124,9 @@ export function codeStepLines(
     extra: actionsHeading,
     changes: "what changed, messages",
   };
-  const maxWidth = eventWidth ?? (width >= 110 ? 60 : actionsHeading ? 26 : 30);
-  const steps = rows.map(({ number, who, what, actions, changes, sent }, at): Step => {
+  const barWidth = rows.some(({ overlap }) => overlap) ? 14 : 0;
+  const maxWidth = barWidth + (eventWidth ?? (width >= 110 ? 60 : actionsHeading ? 26 : 30));
+  const steps = withBars(rows).map(({ number, who, what, actions, changes, sent }, at): Step => {
     const bad = isLastBad && at === rows.length - 1 ? paint.bad : undefined;
     const matched = { text: `${actionsHeading}: ${actions.join(", ")}`, paint: bad ?? paint.faint };
     const isCompared = bad && actionsHeading === "model";

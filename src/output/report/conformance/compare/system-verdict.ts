@@ -1,6 +1,7 @@
 /** The checks and the wording for a definition with `system`. It is tested, not searched, so no verdict says "conforms". */
 
 import { optionNamer } from "../../../../base/options/index.ts";
+import type { SystemCoverage } from "../../../../conformance/protocol/definition/index.ts";
 import type { SystemOutcome } from "../../../../conformance/system/index.ts";
 import { type Checked, type CheckOutcome, type Omission, omissions } from "../../checks/checked.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
@@ -24,7 +25,21 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
     main,
     ...assumptionChecks({ sampled }, suite),
     ...omissions(suite, declared, "not requested"),
-    ...omissions(suite, [["races", "calls did not overlap; use `explore`"]]),
+    ...omissions(suite, timingOmissions(system.coverage)),
+  ];
+}
+
+function timingOmissions({ method, overlaps, unknown }: SystemCoverage): readonly Omission[] {
+  const givenUp = unknown?.pairs
+    ? ([plural(unknown.pairs, "pair"), "the outcome of the call stayed unknown"] as const)
+    : false;
+  if (!overlaps) return [givenUp, ["races", "calls did not overlap; set `overlap`, or use `explore`"]];
+  const { omitted, never } = overlaps;
+  return [
+    givenUp,
+    ["every timing of an overlap", "timings are sampled"],
+    omitted.length > 0 && [`races of ${omitted.join(", ")}`, "not listed in `overlap`"],
+    never.length > 0 && method !== "replay" && [`races of ${never.join(", ")}`, "the calls never overlapped"],
   ];
 }
 
@@ -45,9 +60,19 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
         `the tours ended with ${untried}, because the system did not repeat the choices that lead there`,
       );
     case "stale":
-      return undecided(`the model no longer has the saved call \`${unfinished.call}\` there; save the test again`);
+      return undecided(
+        `the model or \`overlap\` no longer allows the saved call \`${unfinished.call}\` there; save the test again`,
+      );
   }
+  const unanswered = coverage.unknown?.always ?? [];
+  // The failure of a saved test may lie in what a call does after it has timed out.
+  if (coverage.method === "replay" ? !tally.known.size && unanswered[0] : unanswered[0])
+    return undecided(`every call of ${unanswered.join(", ")} had an unknown outcome`);
   if (coverage.method === "replay") return { verdict: "holds" };
+  if (coverage.overlaps?.total === 0)
+    return undecided(
+      "no two calls overlapped; `overlap` needs handlers that return before their call has ended, and `randomCalls` above 0",
+    );
   const blocked = coverage.tours && [...tally.cutActions].find(([action]) => !tally.taken.has(action));
   if (blocked) return undecided(`every enabled call of ${blocked[0].name} was cut by ${blocked[1].text}`);
   return tally.hasSeenEffect
@@ -80,7 +105,7 @@ export const systemSizeText = (outcomes: readonly SystemOutcome[], seconds: numb
 /** The notes that follow the statistics, unless there is a failure. */
 export function systemNotes(
   { statistics, search }: ComparisonReportInput,
-  { coverage, partlySeen = [], stopError }: SystemOutcome,
+  { coverage, partlySeen = [], leftovers: { stopError, runningCall } = {} }: SystemOutcome,
 ): readonly string[] {
   const { tours, answered } = coverage;
   const { isComplete, never } = statistics;
@@ -88,6 +113,7 @@ export function systemNotes(
   const isAlone = isComplete && !search?.isOneOfSeveral;
   return [
     coverageText(coverage),
+    ...timingNotes(coverage),
     ...(answered.length > 0 ? [`answers compared: ${answered.join(", ")}`] : []),
     ...(isComplete && tours?.unseenOutcomes
       ? [
@@ -95,17 +121,37 @@ export function systemNotes(
         ]
       : []),
     ...(stopError ? [`${stopError}; the system may still be running`] : []),
+    ...(runningCall ? [runningCall] : []),
     ...cutNotes(extent),
     ...(isAlone && never.length > 0 ? [`never taken: ${never.join(", ")}`] : []),
     ...(isAlone ? claimNotes(extent, tours !== undefined) : []),
   ];
 }
 
-function coverageText({ tours, method, seed }: SystemOutcome["coverage"]): string {
+/** With fewer overlaps whose order showed, it may be chance that none was reversed. */
+const minOrderedOverlaps = 20;
+
+function timingNotes({ overlaps, unknown }: SystemCoverage): readonly string[] {
+  const unknowns = unknown ? [plural(unknown.calls, "unknown outcome")] : [];
+  if (!overlaps) return unknowns;
+  const { total, withFault, ordered, reversed } = overlaps;
+  const faults = withFault > 0 ? `, ${count(withFault)} of them with a fault` : "";
+  const order = `the later call took effect first in ${count(reversed)} of the ${plural(ordered, "overlap")} whose order showed`;
+  const isQueue = reversed === 0 && ordered >= minOrderedOverlaps;
+  return [
+    [`${plural(total, "overlap")}${faults}`, ...unknowns].join(" · "),
+    ...(ordered > 0
+      ? [`${order}${isQueue ? "; check that the handlers do not share a connection, which would hide every race" : ""}`]
+      : []),
+  ];
+}
+
+function coverageText({ tours, method, seed, unknown }: SystemCoverage): string {
   if (!tours)
     return method === "walks" ? `random walks from seed ${seed}, which cover only a sample` : "only the saved calls";
   const { positions, enabled, disabled, pairs, untried } = tours;
-  const share = untried === 0 ? "all" : `${count(pairs - untried)} of`;
+  const left = untried + (unknown?.pairs ?? 0);
+  const share = left === 0 ? "all" : `${count(pairs - left)} of`;
   return `toured ${plural(positions, "position")} with ${count(enabled)} enabled and ${count(disabled)} disabled calls, in ${share} ${plural(pairs, "pair")}`;
 }
 

@@ -1,0 +1,93 @@
+/** The smaller runs that shrinking tries in place of a failed one. Nothing here runs a system. */
+import { distinct } from "../../base/support/index.ts";
+import { type Call, callKey, membersOf } from "./calls.ts";
+import type { FailedRun } from "./driver.ts";
+import type { Position, Positions } from "./positions.ts";
+import { pathTo } from "./transitions.ts";
+
+/** The damage of a race may show only later, so each of this many last overlaps is suspected. */
+const suspectedOverlaps = 3;
+
+/** Offers `keep` the current calls without each range, from halves down to single calls. */
+export async function removeRanges(
+  current: () => readonly Call[],
+  keep: (calls: readonly Call[]) => boolean | Promise<boolean>,
+): Promise<void> {
+  for (let size = current().length >> 1; size > 0; size = size > 6 ? size >> 1 : size - 1)
+    for (let at = 0; at + size <= current().length; )
+      if (!(await keep(current().toSpliced(at, size)))) at += size > 6 ? size : 1;
+}
+
+/** Removes the calls between two visits of a position. */
+export function withoutCycles(calls: FailedRun["calls"]): FailedRun["calls"] {
+  const lastVisits = new Map(calls.map(({ from }, at) => [from.key, at]));
+  const kept: FailedRun["calls"][number][] = [];
+  for (let at = 0; at < calls.length; at++) {
+    at = lastVisits.get(calls[at]!.from.key)!;
+    kept.push(calls[at]!);
+  }
+  return kept;
+}
+
+/** The simpler forms of an overlap: one call at a time, without one call, or with one call before or after the others. */
+export function* simplerOverlaps(call: Call | undefined): Generator<readonly Call[]> {
+  if (!call?.partners) return;
+  const members = membersOf(call);
+  yield members;
+  for (const [at, member] of members.entries()) {
+    const [first, second] = members.toSpliced(at, 1) as [Call, Call?];
+    const rest = second
+      ? { ...first, partners: [{ call: second, delay: call.partners[at === 2 ? 0 : 1]!.delay }] }
+      : first;
+    yield* second ? [[rest], [member, rest], [rest, member]] : [[rest]];
+  }
+}
+
+/**
+ * Returns runs that keep the calls from one suspected step on, and replace those before it by as few single calls as give
+ * that step the same choices in the model. For two bookings of the last seat, that leaves the bookings of the other seats.
+ */
+export async function shortcutsOf({ calls }: FailedRun, positions: Positions): Promise<readonly (readonly Call[])[]> {
+  const suspects = [...calls.keys()].filter((at) => calls[at]!.call.partners || calls[at]!.made[0]?.isUnknown);
+  const shortcuts: (readonly Call[])[] = [];
+  for (const at of new Set([...suspects.slice(-suspectedOverlaps), calls.length - 1].reverse())) {
+    if (at < 0 || (suspects.length > 0 && !suspects.includes(at))) continue;
+    const { call, from } = calls[at]!;
+    const wanted = choicesOf(from, call, positions);
+    const path = pathTo(from.candidates[0]!);
+    const start = positions.initial.find(({ candidates }) => candidates.includes(path[0]!))!;
+    let route: readonly Call[] = path.flatMap(({ effects }) => effects.flatMap((one) => (one.step ? one.call : [])));
+    const keep = (shorter: readonly Call[]): boolean => {
+      const isEnough = choicesOf(positionAfter(start, shorter, positions), call, positions) === wanted;
+      if (isEnough) route = shorter;
+      return isEnough;
+    };
+    if (!keep([])) await removeRanges(() => route, keep);
+    shortcuts.push([...route, ...calls.slice(at).map((one) => one.call)]);
+  }
+  const keyOf = (run: readonly Call[]): string => run.map((call) => callKey(call, positions.machine)).join();
+  return distinct(shortcuts, keyOf);
+}
+
+function positionAfter(start: Position, calls: readonly Call[], positions: Positions): Position {
+  return calls.reduce((position, call) => {
+    const move = positions.move(position, call);
+    return ("call" in move && move.outcomes[0]) || position;
+  }, start);
+}
+
+/** Says, for each order of a step's calls, which of them are enabled, and whether each answers as it does when first. */
+function choicesOf(position: Position, call: Call, positions: Positions): string {
+  const move = positions.move(position, call);
+  if (!("call" in move)) return "";
+  const { calls = [call], ends = move.outcomes.flatMap(({ candidates }) => candidates) } = move.orders ?? {};
+  const answers = calls.map((): string[] => []);
+  const orders = ends.map(({ effects }) =>
+    effects.flatMap(({ call, step, answer }) => {
+      const [seen, text] = [answers[calls.indexOf(call)], positions.transitions.textOf([answer])];
+      if (seen && !seen.includes(text)) seen.push(text);
+      return seen ? [calls.indexOf(call), step !== undefined, seen.indexOf(text)] : [];
+    }),
+  );
+  return [...new Set(orders.map(String))].sort().join(" ");
+}

@@ -1,0 +1,90 @@
+/** The rows of a system's trace: each call, the model's steps for it, and what changed. */
+import { actionText, actor, differences, valueFormatter } from "../../checker/counterexample/index.ts";
+import { equal, type Slot, type Value } from "../../checker/interpreter/index.ts";
+import type { DivergenceExplanation } from "../compare/index.ts";
+import { slotsOf } from "./binding.ts";
+import { type Call, callText, membersOf } from "./calls.ts";
+import type { Cause, FailedRun } from "./driver.ts";
+import { slotName } from "./model-interface.ts";
+import { observedText } from "./observation.ts";
+import { letterOf } from "./order-explanation.ts";
+import type { MadeCall } from "./orders.ts";
+import type { Positions } from "./positions.ts";
+import type { Candidate } from "./transitions.ts";
+
+type Row = DivergenceExplanation["rows"][number];
+
+/** Calls that overlap share a number, and the last of their rows has the changes. `cause` is set for the last step. */
+export function rowsOf(
+  { call: first, made: given }: FailedRun["calls"][number],
+  candidate: Candidate,
+  number: number,
+  positions: Positions,
+  cause: Cause | undefined,
+): readonly Row[] {
+  const { machine } = positions;
+  const show = valueFormatter(machine);
+  // If the model fails, no call is made.
+  const made = given.length > 0 ? given : membersOf(first).map((call, start): MadeCall => ({ call, start }));
+  const events = made.flatMap(({ start, end }) => [start, end ?? []].flat()).sort((one, other) => one - other);
+  const stepsOfCalls = candidate.effects.map(({ step }) => step);
+  const urgent = candidate.steps
+    .filter((step) => !stepsOfCalls.includes(step))
+    .map(({ label }) => actionText(label, show));
+  const late = candidate.effects.filter(({ call }) => !made.some((one) => one.call === call));
+  return made.map((one, at): Row => {
+    const { call, start, end, isUnknown } = one;
+    const isLast = at === made.length - 1;
+    const effect = candidate.effects.find((other) => other.call === call);
+    const own = effect
+      ? [effect.step ? actionText(effect.step.label, show) : "disabled"]
+      : isUnknown
+        ? ["pending"]
+        : [];
+    const interval = { name: letterOf(at), start: events.indexOf(start) };
+    return {
+      number,
+      who: actorOf(call),
+      what: callText(call, machine),
+      ...(made.length > 1 && {
+        overlap: { ...interval, ...(end !== undefined && !isUnknown && { end: events.indexOf(end) }) },
+      }),
+      actions: cause?.kind === "model" ? ["fails"] : [...own, ...(isLast ? urgent : [])],
+      changes: [
+        ...endingOf(one, made.length > 1 && given.length > 0, positions),
+        ...(isLast ? late.map(({ call }) => `the pending ${callText(call, machine)} takes effect (model)`) : []),
+        ...(isLast ? changesIn(candidate, positions) : []),
+      ],
+      sent: [],
+    };
+  });
+}
+
+const actorOf = ({ handled: { action }, self }: Call): string =>
+  action.kind === "action" && !action.process
+    ? "system"
+    : actor({ action, self, parameters: [], picks: [], forged: false });
+
+/** The title says what a single call threw, and that it did not return. */
+function endingOf(
+  { call, end, answer, error, isUnknown }: MadeCall,
+  overlaps: boolean,
+  { machine }: Positions,
+): string[] {
+  if (isUnknown) return [`unknown outcome: ${error}`];
+  if (overlaps && (error !== undefined || end === undefined)) return [error ? `throws ${error}` : "does not return"];
+  return answer === undefined ? [] : [`answers ${observedText(answer, call.handled.answer!.type, machine)}`];
+}
+
+/** The changes of uncompared variables are only the model's, and are marked so. */
+function changesIn({ state, previous }: Candidate, { machine, binding }: Positions): readonly string[] {
+  const changesOf = (slot: Slot): readonly string[] => {
+    const [before, after] = [previous!.state, state].map((one) => one.get(slot.variable, slot.owner)) as [Value, Value];
+    const name = slotName(slot, machine.model);
+    return equal(before, after) ? [] : differences(slot.variable.type, before, after, name, valueFormatter(machine));
+  };
+  return [
+    ...binding.compared.flatMap(changesOf),
+    ...binding.uncompared.flatMap(slotsOf).flatMap((slot) => changesOf(slot).map((text) => `${text} (model)`)),
+  ];
+}

@@ -1,0 +1,215 @@
+/** What one call, or one urgent action, does to one state of the model. */
+import {
+  type Attempt,
+  equal,
+  type Failure,
+  type Machine,
+  type Slot,
+  type State,
+  type Step,
+  type Value,
+} from "../../checker/interpreter/index.ts";
+import {
+  type Action,
+  type Bound,
+  BoundNames,
+  conjunctsOf,
+  type Expr,
+  eachStatement,
+  expressionsOf,
+  type Model,
+  type Variable,
+} from "../../language/ir/index.ts";
+import { variablesOf } from "../../traces/matching/index.ts";
+import { type Binding, slotsOf } from "./binding.ts";
+import { type Call, callKey } from "./calls.ts";
+
+/** One way for a call to take effect. A disabled call has no step. */
+export interface Effect {
+  readonly call: Call;
+  readonly step: Step | undefined;
+  readonly answer: Value | undefined;
+  /** Set if the call's process was down or paused, so that the model itself would not have taken the step. */
+  readonly isForced?: true;
+}
+
+/** A model state, and how the last calls led to it. */
+export interface Candidate {
+  readonly state: State;
+  readonly steps: readonly Step[];
+  /** The candidate before those calls. The chain ends with an initial state. */
+  readonly previous?: Candidate;
+  /** The calls that took effect, in their order. */
+  readonly effects: readonly Effect[];
+  /** The calls with an unknown outcome that have not taken effect yet. */
+  readonly pending: readonly Call[];
+}
+
+/** Why a call is not made: a bound, or else that it is impossible, like a restart of a running process. */
+export interface NoMove {
+  readonly cut: Bound | undefined;
+}
+
+export type Obstacle = NoMove | { readonly failure: Failure };
+
+export class TooManyCandidates extends Error {}
+
+/** The candidate from which the next call starts. */
+export const continuing = (previous: Candidate): Candidate => ({ ...previous, steps: [], effects: [], previous });
+
+/** The candidates at the start and after each step of a run. */
+export function pathTo(last: Candidate): readonly Candidate[] {
+  const path: Candidate[] = [];
+  for (let at = last; at.previous; at = at.previous) path.push(at);
+  return path.reverse();
+}
+
+export class Transitions {
+  readonly machine: Machine;
+  readonly binding: Binding;
+  /** The variables that can affect what the system must do. */
+  readonly relevant: readonly Slot[];
+  readonly #names: BoundNames;
+  readonly #slots: readonly Slot[];
+  /** The flags `up` and `paused` of all process types. */
+  readonly #flags: readonly Variable[];
+
+  constructor(machine: Machine, binding: Binding) {
+    const { model } = machine;
+    this.machine = machine;
+    this.binding = binding;
+    this.#names = new BoundNames(model);
+    this.#slots = model.variables.flatMap(slotsOf);
+    this.#flags = model.variables.filter(({ role }) => role === "up" || role === "paused");
+    const keepsGhosts = dependsOnGhosts(model, binding);
+    this.relevant = this.#slots.filter(
+      ({ variable }) => !binding.answers.includes(variable) && (keepsGhosts || variable.storage !== "ghost"),
+    );
+  }
+
+  take(state: State, { handled: { action }, self, args }: Call): Attempt {
+    const parameters = new Map(args.map((value, at) => [action.parameters[at]!.local.name, value]));
+    return this.machine.take(state, { action, self, parameters });
+  }
+
+  /** Returns an effect for each step of an enabled call, one for a disabled call, and none for an impossible call. */
+  effectsOf(state: State, call: Call): readonly Effect[] | Obstacle {
+    const attempt = this.take(state, call);
+    const { steps } = attempt;
+    const obstacle = this.#obstacleOf(attempt, call.handled.action);
+    if (obstacle) return obstacle;
+    const answers = this.#answersOf(state, call, steps);
+    if (steps.length > 0) return steps.map((step, at) => ({ call, step, answer: answers[at] }));
+    return this.#mayBeRefused(state, call) ? [{ call, step: undefined, answer: answers[0] }] : [];
+  }
+
+  /**
+   * Like `effectsOf`, for a call that is already in the system, and so can take effect while its process is down or
+   * paused. For example, a node forwards a write to its leader, and is killed before the leader commits it.
+   */
+  lateEffectsOf(state: State, call: Call): readonly Effect[] | Obstacle {
+    const { action } = call.handled;
+    if (action.kind !== "action" || this.isRunning(state, action, call.self)) return this.effectsOf(state, call);
+    const withFlags = (base: State, flagOf: (flag: Variable) => Value): State =>
+      this.#replaced(base, ({ variable, owner }) =>
+        owner === call.self && this.#flags.includes(variable) ? flagOf(variable) : undefined,
+      );
+    const running = withFlags(state, ({ role }) => role === "up");
+    const effects = this.effectsOf(running, call);
+    if (!("length" in effects)) return effects;
+    return effects.map(({ step, answer }) => {
+      const target = step && withFlags(step.target, (flag) => state.get(flag, call.self));
+      return { call, answer, step: step && { ...step, target: target! }, isForced: true };
+    });
+  }
+
+  /** The steps of the urgent actions that have no handler. */
+  automaticSteps(state: State): readonly Step[] | Obstacle {
+    const steps: Step[] = [];
+    for (const action of this.binding.automatic) {
+      const attempt = this.machine.take(state, { action });
+      const obstacle = this.#obstacleOf(attempt, action);
+      if (obstacle) return obstacle;
+      steps.push(...attempt.steps);
+    }
+    return steps;
+  }
+
+  afterStep(from: Candidate, step: Step): Candidate {
+    return { ...from, state: step.target, steps: [...from.steps, step] };
+  }
+
+  afterEffect(from: Candidate, effect: Effect): Candidate {
+    return { ...(effect.step ? this.afterStep(from, effect.step) : from), effects: [...from.effects, effect] };
+  }
+
+  isRunning(state: State, { process }: Action | Variable, owner: string | undefined): boolean {
+    return this.#flags.every((flag) => flag.process !== process || state.get(flag, owner) === (flag.role === "up"));
+  }
+
+  /** The first `constraint` that one of the states violates. */
+  constraintOf(candidates: readonly Candidate[]): Bound | undefined {
+    const violated = this.machine.model.constraints
+      .flatMap(conjunctsOf)
+      .find((conjunct) => candidates.some(({ state }) => !this.machine.value(conjunct, state)));
+    return violated && this.#names.ofExpression(violated);
+  }
+
+  /** Candidates with the same key allow the same runs. */
+  keyOf({ state, pending }: Candidate): string {
+    const text = this.textOf(this.relevant.map(({ variable, owner }) => state.get(variable, owner)));
+    return [text, ...pending.map((call) => callKey(call, this.machine)).sort()].join("?");
+  }
+
+  textOf(values: readonly (Value | undefined)[]): string {
+    return values.map((value) => (value === undefined ? "" : this.machine.show(value))).join(";");
+  }
+
+  #obstacleOf({ refusals, cuts = [] }: Attempt, action: Action): Obstacle | undefined {
+    const failure = refusals.find((one) => one.failure)?.failure;
+    return failure ? { failure } : cuts[0] && { cut: this.#names.ofObstacle(cuts[0], action) };
+  }
+
+  /** Whether a call is made although it is disabled. Time also passes without a timer, unless an urgent action is due. */
+  #mayBeRefused(state: State, { handled: { action, isAssumedValid }, self }: Call): boolean {
+    if (isAssumedValid) return false;
+    if (action.kind === "action") return this.isRunning(state, action, self);
+    const urgent: Expr = { kind: "urgent", type: { kind: "bool" }, span: action.span };
+    return action.kind === "tick" && !this.machine.value(urgent, state);
+  }
+
+  /**
+   * Returns the answer of each step, or the one answer of a disabled call. If the variable still has an earlier answer,
+   * the steps are taken again from its initial value. No action reads it, so they come in the same order.
+   */
+  #answersOf(state: State, call: Call, steps: readonly Step[]): readonly Value[] {
+    const { answer } = call.handled;
+    if (!answer) return [];
+    const initial = this.machine.value(answer.initial.value, state)!;
+    if (steps.length === 0) return [initial];
+    const owner = answer.process && (answer.process.single ? answer.process.members[0] : call.self);
+    const reset = () => this.#replaced(state, ({ variable }) => (variable === answer ? initial : undefined));
+    const answering = equal(state.get(answer, owner), initial) ? steps : this.take(reset(), call).steps;
+    return answering.map(({ target }) => target.get(answer, owner));
+  }
+
+  #replaced(state: State, replacement: (slot: Slot) => Value | undefined): State {
+    const values = this.#slots.map((slot) => replacement(slot) ?? state.get(slot.variable, slot.owner));
+    return this.machine.assemble(
+      values,
+      this.machine.model.networks.map(() => []),
+    );
+  }
+}
+
+/** Whether a constraint or an answer may depend on a ghost. Otherwise, states that differ only in ghosts are one. */
+function dependsOnGhosts({ constraints }: Model, { handled }: Binding): boolean {
+  const read: Expr[] = [...constraints];
+  for (const { action, answer } of handled)
+    eachStatement(answer ? action.body : [], (statement) => {
+      if (statement.kind === "assert" || (statement.kind === "assign" && statement.place.root.variable !== answer))
+        return;
+      read.push(...expressionsOf(statement));
+    });
+  return [...variablesOf(read)].some(({ storage }) => storage === "ghost");
+}
