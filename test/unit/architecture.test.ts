@@ -457,7 +457,7 @@ describe("the library under Jest, whose tests run in another realm", () => {
   /** The code that tests only objects that it has made itself, or that runs only as a program of its own. */
   const singleRealm = [
     ...["language/", "checker/", "lemmas/", "apps/"],
-    ...["conformance/system/calls.ts", "host/disk/checked-json.ts", "traces/input/parse-json.ts"],
+    ...["conformance/system/saved-calls.ts", "host/disk/checked-json.ts", "traces/input/parse-json.ts"],
     ...["explore/operations/trees.ts", "explore/runtime/node-table.ts"],
     // These tests are in the text of other programs.
     ...["explore/runtime/globals/addon-thread.ts", "host/typescript/class-lowering.ts"],

@@ -193,10 +193,7 @@ export class Driver {
 
   async #compareOrders(instance: unknown, move: Move, { from, made }: RunStep): Promise<Outcome | Cause> {
     const ends = this.#positions.endsOf(from, move, made);
-    // With `settle`, an effect may come after its call has returned, so the times prove no order.
-    const possible = ends.filter(
-      (end) => !wrongAnswerIn(end, made) && (this.#system.settle || !wrongTimingIn(end, made)),
-    );
+    const possible = ends.filter((end) => !wrongAnswerIn(end, made) && !wrongTimingIn(end, made, this.#system.settle));
     const expected = this.#positions.outcomesOf(possible);
     if (expected.length === 0) return { kind: "difference", observation: { answer: undefined }, expected, ends };
     // `shows` need not be atomic, and each pending call may take effect in the middle of it.

@@ -112,7 +112,9 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
   const { machine, transitions } = positions;
   const last = calls.at(-1);
   if (cause.kind === "difference")
-    return cause.ends ? orderEnding(cause, last!, positions) : differenceEnding(cause, last?.call, positions, system);
+    return cause.ends
+      ? orderEnding(cause, last!, positions, system)
+      : differenceEnding(cause, last?.call, positions, system);
   const why = (text: string, span: Span): Note => ({ label: "why", text: `${text} (${lineOf(span, machine.model)})` });
   if (cause.kind === "property") {
     const { kind, name, span } = cause.property;
@@ -159,7 +161,12 @@ function namesOf(calls: readonly Call[], machine: Machine): string {
   return [names.slice(0, -1).join(", "), names.at(-1)].filter(Boolean).join(" and ");
 }
 
-function orderEnding({ observation, ends }: Difference, { from, made }: RunStep, positions: Positions): Ending {
+function orderEnding(
+  { observation, ends }: Difference,
+  { from, made }: RunStep,
+  positions: Positions,
+  { settle }: System,
+): Ending {
   const calls = made.map(({ call }) => call);
   const names = namesOf(calls, positions.machine);
   const previous = from.candidates[0]!;
@@ -170,7 +177,7 @@ function orderEnding({ observation, ends }: Difference, { from, made }: RunStep,
       calls.length > 1
         ? `no order of ${names} explains what the system did`
         : `at ${names}, the system differs from the model, whatever the unknown outcomes were`,
-    notes: orderReasons(ends!, made, observation, positions).map((text) => ({ label: "order", text })),
+    notes: orderReasons(ends!, made, observation, positions, settle).map((text) => ({ label: "order", text })),
     candidate: {
       ...continuing(previous),
       state: shownState(observation, undefined, previous.state, previous.state, positions),

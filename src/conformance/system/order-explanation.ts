@@ -21,6 +21,7 @@ export function orderReasons(
   made: readonly MadeCall[],
   { view }: Observation,
   positions: Positions,
+  settle: number | undefined,
 ): readonly string[] {
   const { machine, binding } = positions;
   const nameOf = (call: Call): string => {
@@ -50,10 +51,20 @@ export function orderReasons(
     return [...answers, ...shown];
   }
 
-  const orders = groupBy(ends, ({ effects }) => effects.map(({ call }) => nameOf(call)).join(", ") || "none");
+  // If no order gives the answers, it does not matter which pending calls follow the last one.
+  const orderOf = ({ effects }: Candidate): string => {
+    const last = view ? effects.length : effects.findLastIndex(({ call }) => made.some((one) => one.call === call));
+    return (
+      effects
+        .slice(0, last + 1)
+        .map(({ call }) => nameOf(call))
+        .join(", ") || "none"
+    );
+  };
+  const orders = groupBy(ends, orderOf);
   const lines = [...orders].flatMap(([order, same]) => {
     const [nearest] = same.map(differencesIn).sort((one, other) => one.length - other.length);
-    const timing = wrongTimingIn(same[0]!, made);
+    const timing = wrongTimingIn(same[0]!, made, settle);
     // An order that real time excludes is worth a line only if nothing else is wrong with it.
     if (!nearest![0])
       return `${order}: ${nameOf(timing!.early.call)} had returned before ${nameOf(timing!.late.call)} started`;

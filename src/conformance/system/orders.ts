@@ -91,9 +91,12 @@ export function wrongAnswerIn({ effects }: Candidate, made: readonly MadeCall[])
   return undefined;
 }
 
-/** Returns two calls of which the `early` one had returned before the `late` one started, but follows it in a candidate. */
-export function wrongTimingIn(candidate: Candidate, made: readonly MadeCall[]) {
-  const order = orderIn(candidate, made);
+/**
+ * Returns two calls of which the `early` one had returned before the `late` one started, but follows it in a candidate.
+ * With `settle`, an effect may come after its call has returned, so the times prove no order.
+ */
+export function wrongTimingIn(candidate: Candidate, made: readonly MadeCall[], settle: number | undefined) {
+  const order = settle ? [] : orderIn(candidate, made);
   for (const [at, late] of order.entries()) {
     const early = order.slice(at + 1).find(({ end, isUnknown }) => !isUnknown && end! < late.start);
     if (early) return { early, late };

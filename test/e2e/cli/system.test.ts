@@ -117,3 +117,44 @@ it("does not call an action never enabled because no walk took it", async () => 
   const { status, stdout } = node(`${cli} simulate once.mjs --seeds 1`);
   expect([status, stdout]).toEqual([0, expect.stringMatching(/never taken: (?:pay|cancel)\n/)]);
 });
+
+async function racyCounter() {
+  const cwd = copyOfFixture("next/calls-2");
+  symlinkSync(join(await installedProject(), "node_modules"), join(cwd, "node_modules"));
+  const node = (line: string, FIXED = "") =>
+    spawnSync(process.execPath, line.split(" "), { cwd, encoding: "utf8", env: { ...process.env, FIXED } });
+  return { cwd, node, read: (name: string) => readFileSync(join(cwd, name), "utf8") };
+}
+
+it("replays a test in the format `lockstep/calls/2`", async () => {
+  const { node } = await racyCounter();
+  expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("no order of incr and incr") });
+  expect(node("saved.mjs", "1").status).toBe(0);
+});
+
+it("reports a race, and what a pass has overlapped, in every format", async () => {
+  const { node, read } = await racyCounter();
+  const line = `${cli} compare counter.mjs --json --junit r.xml --html r.html --test-out t.mjs`;
+  const { violation } = JSON.parse(node(line).stdout).lockstep;
+  expect(violation.rows.map(({ overlap }) => overlap)).toEqual([
+    { name: "a", start: 0, end: 2 },
+    { name: "b", start: 1, end: 3 },
+  ]);
+  expect(read("r.xml")).toContain("a ├───┤");
+  expect(read("r.html")).toContain("b starts: incr");
+  expect(read("t.mjs")).toContain('replayFormat: "lockstep/calls/2"');
+  expect(JSON.parse(node(line, "1").stdout).lockstep.system.overlaps.omitted).toEqual(["reset"]);
+  expect(read("r.xml")).toContain("timings are sampled");
+});
+
+it("tells an agent about a race", { tags: "slow" }, async () => {
+  const agent = await connect((await racyCounter()).cwd);
+  try {
+    expect(await agent.ask("lockstep", { protocol: "counter.mjs", maxTime: 600 })).toMatchObject({
+      verdict: "violated",
+      next: expect.stringContaining("ran at the same time"),
+    });
+  } finally {
+    await agent.client.close();
+  }
+});
