@@ -1666,7 +1666,7 @@ export interface Step<K extends Kind = Untyped, O extends Extensions = object> {
   readonly action?: OneOrMany<K["actions"]>;
 }
 /**
- * How to start, call and observe a real system. Every function may be async, and may do I/O. Calls never overlap.
+ * How to start, call and observe a real system. Every function may be async, and may do I/O.
  *
  * After a call, the system must show the result of that action, taken once with those arguments. If the action is
  * disabled, it must show no change.
@@ -1706,8 +1706,15 @@ export interface System<Instance = any> {
   readonly timeout?: number;
   /** How long after a call the system may need to show its effect, in milliseconds (default 0). */
   readonly settle?: number;
-  /** The number of random calls that `compare` makes after its tours (default 2,000). */
+  /** The number of random calls that `compare` makes after its tours (default 2,000). `overlap` adds as many again. */
   readonly randomCalls?: number;
+  /**
+   * The actions and faults whose calls may overlap, or `true` for all. Some order of their model steps that respects real
+   * time must then explain the answers and the state. By default, calls are made one at a time.
+   */
+  readonly overlap?: boolean | readonly string[];
+  /** Whether an error of an action's handler, such as a timeout, means that the call may take effect later, or never. */
+  unknown?(error: any): boolean;
 }
 /** What a check of a real system has covered. */
 export interface SystemCoverage {
@@ -1730,6 +1737,26 @@ export interface SystemCoverage {
     readonly untried: number;
     /** The outcomes that the model allows, but that the system never chose. */
     readonly unseenOutcomes: number;
+  };
+  /** Set for a definition with `overlap`. */
+  readonly overlaps?: {
+    /** How often calls really ran at the same time, and how often one of them was a fault. */
+    readonly total: number;
+    readonly withFault: number;
+    /** How often it showed which of two calls took effect first, and how often that was the one that started later. */
+    readonly ordered: number;
+    readonly reversed: number;
+    /** The actions that `overlap` does not list, and those that it lists but that never overlapped. */
+    readonly omitted: readonly string[];
+    readonly never: readonly string[];
+  };
+  /** Set for a definition with `unknown`. */
+  readonly unknown?: {
+    /** The calls with an unknown outcome, and the pairs that the tours gave up because of them. */
+    readonly calls: number;
+    readonly pairs: number;
+    /** The actions of which no call had a known outcome. */
+    readonly always: readonly string[];
   };
 }
 /** A definition with a real system in place of `processes`. */
