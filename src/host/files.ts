@@ -225,12 +225,13 @@ function parsed(source: Parameters<typeof parse>[0]): ReturnType<typeof parse> {
 }
 
 /**
- * `use "lockstep/consensus"` names a bundled theory. Any other path is relative to the file that contains the `use`.
+ * `use "lockstep/consensus"` names a bundled theory, and `use "lockstep/models/raft.spec"` a bundled model. Any other
+ * path is relative to the file that contains the `use`.
  */
 function resolveUse(host: Files, use: string, from: string): string {
   const named = use.endsWith(".spec") ? use : `${use}.spec`;
   const own = /^lockstep\/(.+)$/.exec(named)?.[1];
-  if (own !== undefined) return displayPath(join(host.packageFolder, "spec", own));
+  if (own !== undefined) return displayPath(join(host.packageFolder, own.startsWith("models/") ? "" : "spec", own));
   return isAbsolute(named) ? named : normalize(join(dirname(from), named));
 }
 

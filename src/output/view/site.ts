@@ -54,6 +54,7 @@ export function textLibrary(read: (path: string) => string | undefined): TextLib
 
 function resolve(use: string, from: string): string {
   const named = use.endsWith(".spec") ? use : `${use}.spec`;
+  if (named.startsWith("lockstep/models/")) return named.replace("lockstep/", "");
   if (named.startsWith("lockstep/")) return named.replace("lockstep", "spec");
   if (named.startsWith("/")) return named;
   const parts = from.split("/").slice(0, -1);
