@@ -24,6 +24,7 @@ it("the table of protocols is up to date", async () => {
     ),
   );
   missing.delete("raft-permissive.spec"); // Its implementation is etcd's library, in `examples/etcd-raft`.
+  missing.delete("raft-low-acks.spec"); // Its implementation is in `examples/pysyncobj`.
   // These are the fixed designs behind `models/known-bugs`, and not systems of the source documents.
   for (const model of ["chord", "dns-plans", "kafka-replication"]) missing.delete(`${model}.spec`);
   const rows: string[] = [];

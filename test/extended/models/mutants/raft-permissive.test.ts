@@ -1,9 +1,9 @@
-/** Mutants of the permissive Raft model, each of which leaves one choice too many free. */
+/** Mutants of the permissive Raft model and of its variant, each of which leaves one choice too many free. */
 import { brokenRules } from "./mutants.ts";
 
 const appliesMissingEntry = "log[lastApplied] does not exist: the index is 1, but the sequence is empty";
 
-brokenRules("raft-permissive", [
+const rules: Parameters<typeof brokenRules>[1] = [
   [
     "a heartbeat commits entries that the follower may lack",
     "0..min(commitIndex, matchIndex[follower])",
@@ -22,6 +22,17 @@ brokenRules("raft-permissive", [
     "rule 5 commits beyond the new entries",
     "min(msg.leaderCommit, lastNewIndex)",
     "msg.leaderCommit",
+    appliesMissingEntry,
+  ],
+];
+
+brokenRules("raft-permissive", rules);
+brokenRules("raft-low-acks", [
+  ...rules,
+  [
+    "an acknowledgement may be too high",
+    "acknowledged in 0..lastNewIndex",
+    "acknowledged in Index",
     appliesMissingEntry,
   ],
 ]);

@@ -26,6 +26,7 @@ const tooLarge: Readonly<Record<string, readonly string[]>> = {
   "models/pbft.spec": ["default", "views"],
   "models/quorum-replication.spec": ["default", "three", "membership"],
   "models/raft-compaction.spec": ["conflicts"],
+  "models/raft-low-acks.spec": ["default", "four", "logs", "restarts"],
   "models/raft-membership.spec": ["goesBack", "rivals", "jointOfFour"],
   "models/raft-permissive.spec": ["default", "four", "logs", "restarts"],
   "models/raft.spec": ["default", "logs", "terms", "five", "fiveCommit"],
