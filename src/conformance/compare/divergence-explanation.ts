@@ -361,6 +361,7 @@ function explainDifferences(
     title: "the code takes a step that the model does not allow",
     notes: [
       ...(nearest ? insteadOf(nearest, event, pair, nodes, model) : []),
+      ...(nearest?.tied ? [tiedNote(nearest.tied, machine)] : []),
       ...refusals.slice(0, maxRefusals).map(({ label, reason, span, values }): Note => {
         const told = values
           .filter(({ value }) => typeof value !== "boolean")
@@ -412,6 +413,16 @@ function insteadOf(
   return [
     { label: "could", text: `the model could instead take \`${actionTexts(steps, machine).join(" · ")}\`: ${effects}` },
   ];
+}
+
+/** Describes steps of the model that are as near as those in the report, in case the code was meant to take these. */
+function tiedNote({ steps, differences }: Nearest, machine: Machine): Note {
+  const texts = differences.map(({ what, code, model }) => `${what} (the code: ${code}; the model: ${model})`);
+  const actions = actionTexts(steps, machine).join(" · ");
+  return {
+    label: "or",
+    text: `another outcome, of \`${actions}\`, is just as near; it differs in ${texts.join(", ")}`,
+  };
 }
 
 /**

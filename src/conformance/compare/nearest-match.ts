@@ -18,6 +18,8 @@ export interface Nearest {
   readonly changes: readonly string[];
   /** The statement responsible for the first difference. */
   readonly blame: Blame | undefined;
+  /** Other steps that are just as near, but differ from the code in other things. */
+  readonly tied?: Nearest | undefined;
 }
 
 interface Candidate {
@@ -26,6 +28,12 @@ interface Candidate {
   readonly effects: StepEffects;
   readonly explained: Explained;
   readonly differences: readonly Disagreement[];
+  /** The sum of the weights of the differences. */
+  readonly weight: number;
+  /** The number of messages that only the model sends, in actions that explain no variable. */
+  readonly invented: number;
+  /** The number of the code's messages for which the model sends none of the same type to the same receiver. */
+  readonly unanswered: number;
   /** Compared lexicographically; lower is closer. */
   readonly rank: readonly number[];
 }
@@ -70,12 +78,37 @@ function findNearest(event: CodeEvent, from: ProductState, model: ModelSide): Ne
     !bounded ||
     (hasFewerDifferences(one, bounded) && !writesWrongValue(one, node)) ||
     (isCut && isCutActionOf(input.type, one, bounded));
-  const best = closest(beyond.filter((one) => one.differences.length > 0 && isBetter(one))) ?? bounded;
+  const better = beyond.filter((one) => one.differences.length > 0 && isBetter(one));
+  const best = closest(better) ?? bounded;
   if (!best) return undefined;
-  const { before, explained, differences } = best;
-  const changes = changesOfModel(best.model.machine, before, explained.state);
-  return { steps: explained.steps, differences, changes, blame: blameOf(best, node) };
+  const tied = closest((better.length > 0 ? better : within).filter((one) => isTied(one, best)));
+  if (!tied) return nearestOf(best, node);
+  const [first, second] = isMoreDirect(tied, best) ? [tied, best] : [best, tied];
+  return { ...nearestOf(first, node), tied: nearestOf(second, node) };
 }
+
+function nearestOf(candidate: Candidate, node: CodeNode): Nearest {
+  const { model, before, explained, differences } = candidate;
+  const changes = changesOfModel(model.machine, before, explained.state);
+  return { steps: explained.steps, differences, changes, blame: blameOf(candidate, node) };
+}
+
+/** Whether `one` takes a step, differs from the code as much as `best` but in other things, and invents no more messages. */
+const isTied = (one: Candidate, best: Candidate): boolean =>
+  one.explained.steps.length > 0 &&
+  one.weight === best.weight &&
+  one.invented <= best.invented &&
+  one.differences.every(({ what }) => !best.differences.some((difference) => difference.what === what));
+
+/**
+ * Whether `one` differs only in the fields of its messages, and needs fewer actions than `other`. Suppose
+ * that a server stores a value and replies with a wrong one. A permissive model can reproduce that reply, by ignoring the
+ * request and then sending an unrelated message. But the handler alone, with another reply, is the likelier intent.
+ */
+const isMoreDirect = (one: Candidate, other: Candidate): boolean =>
+  one.differences.every(({ variable, isParameter }) => !variable && !isParameter) &&
+  one.unanswered === 0 &&
+  one.explained.steps.length < other.explained.steps.length;
 
 const closest = (candidates: readonly Candidate[]): Candidate | undefined =>
   candidates.toSorted(({ rank: one }, { rank: other }) =>
@@ -132,7 +165,7 @@ function candidatesOf(
         const [old, now] = [path.steps[at - 1]?.target ?? before, target].map((state) => state.get(variable, owner));
         return !equal(old!, now!) && equal(now!, effects.after.shown[index] ?? old!);
       });
-    const invented = (steps: readonly Step[]) => {
+    const inventedIn = (steps: readonly Step[]) => {
       const left = [...effects.sent];
       return steps
         .flatMap((step) => step.sent)
@@ -143,10 +176,12 @@ function candidatesOf(
         }).length;
     };
     const texts = sent.map(textOf);
+    const invented = inventedIn(path.steps.filter(isPointless));
+    const unanswered = effects.sent.filter((one) => !hasCounterpart(sent)(one)).length;
     const rest = [
-      invented(path.steps.filter(isPointless)),
+      invented,
       effects.sent.filter((one) => !texts.includes(textOf(one))).length,
-      effects.sent.filter((one) => !hasCounterpart(sent)(one)).length,
+      unanswered,
       // A crash resets volatile variables, so prefer the steps that had the code's values before it.
       effects.interrupted ? [...model.differences(path, node, effects)].length : 0,
       // Any action explains more than none, and a longer path has come closer to the code's values.
@@ -157,7 +192,10 @@ function candidatesOf(
       const own = effects.interrupted ? [...model.differences(explained, node, effects)] : [];
       const differences = own.length > 0 ? own : [...model.differences(explained, node, effects, expected)];
       const weight = differences.reduce((sum, one) => sum + weightOf(one), 0);
-      return weight === 0 ? [] : [{ model, before, effects, explained, differences, rank: [weight, ...rest] }];
+      const rank = [weight, ...rest];
+      return weight === 0
+        ? []
+        : [{ model, before, effects, explained, differences, weight, invented, unanswered, rank }];
     });
   });
 }
