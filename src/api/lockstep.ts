@@ -44,7 +44,7 @@ export type { SearchExtent };
 
 /**
  * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
- * `checks`, `cutBy` and `reachable` are not enumerable.
+ * `checks`, `cutBy`, `fullNetworks` and `reachable` are not enumerable.
  */
 export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
@@ -207,5 +207,9 @@ const countsOf = ({ pairs, steps, cut, unsent, never, ...others }: Report): Repo
 });
 
 /** Adds properties that are not enumerable, because tests compare whole results with `toEqual`. */
-const withExtent = <T extends object>(result: T, { cutBy, reachable }: SearchExtent): T & SearchExtent =>
-  Object.defineProperties(result, { cutBy: { value: cutBy }, reachable: { value: reachable } }) as T & SearchExtent;
+const withExtent = <T extends object>(result: T, { cutBy, fullNetworks, reachable }: SearchExtent): T & SearchExtent =>
+  Object.defineProperties(result, {
+    cutBy: { value: cutBy },
+    fullNetworks: { value: fullNetworks },
+    reachable: { value: reachable },
+  }) as T & SearchExtent;

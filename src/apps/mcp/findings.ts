@@ -209,7 +209,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const { code, name, kind, model, statistics, limit, explanation, search } = event.result;
       const bounds = compactBoundsText(model, statistics) || "the sizes in the model";
       const { repairs } = explanation ?? {};
-      const { cutBy, reachable } = extentOf([statistics]);
+      const { cutBy, fullNetworks, reachable } = extentOf([statistics]);
       return {
         results: [
           {
@@ -221,6 +221,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             pairs: statistics.pairs,
             neverTaken: search?.isOneOfSeveral ? undefined : explanation ? [] : statistics.never,
             cutBy: explanation ? undefined : cutBy.map(({ bound, steps }) => ({ bound, steps })),
+            fullNetworks: explanation ? undefined : fullNetworks?.map(({ bound, overflow }) => ({ bound, overflow })),
             neverReached: search?.isOneOfSeveral || explanation ? undefined : reachable?.unreached,
             limit,
           },

@@ -32,6 +32,7 @@ export {
   valuesByOwner,
 } from "./formatted-trace.ts";
 export { type FullNetwork, fullNetworkHint, fullNetworkOf } from "./full-network.ts";
+export { namedFullNetworks } from "./full-networks.ts";
 export type { RefinementExplanation } from "./image.ts";
 export { encodeTrace, type ItfDocument, type TraceOrigin } from "./itf/document.ts";
 export { readDocument, storedDocument } from "./itf/file.ts";

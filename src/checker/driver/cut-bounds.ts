@@ -1,6 +1,6 @@
 /** Attributes the cut steps of a search to the bounds that cut them, and names the capacities that it reached. */
-import { BoundNames, conjunctsOf, coverageMarksOf, cuttingBoundsOf, type Model } from "../../language/ir/index.ts";
-import type { ReachedCapacity, Statistics } from "../counterexample/index.ts";
+import { conjunctsOf, coverageMarksOf, cuttingBoundsOf, type Model } from "../../language/ir/index.ts";
+import { namedFullNetworks, type Statistics } from "../counterexample/index.ts";
 import type { asSearchable, Machine, Obstacle, State } from "../interpreter/index.ts";
 import type { SearchStatistics } from "../search/index.ts";
 
@@ -45,18 +45,6 @@ export function cutsByBound(
   }));
   if (named.reduce((sum, { steps }) => sum + steps, 0) !== total) return undefined;
   return named.filter(({ steps }) => steps > 0).sort((a, b) => b.steps - a.steps);
-}
-
-/** Names the networks with these ids, which have dropped or blocked a send. */
-export function namedFullNetworks(model: Model, ids: ReadonlySet<number>): readonly ReachedCapacity[] {
-  const names = new BoundNames(model);
-  return model.networks
-    .filter(({ id }) => ids.has(id))
-    .map((network) => {
-      const { text, settings } = names.ofNetwork(network);
-      const overflow = network.overflow === "drop" ? "drop" : "block";
-      return { bound: text, parameters: settings.map(({ name }) => name), overflow, network: network.id + 1 };
-    });
 }
 
 /** Returns undefined if the search had no marks for networks. */

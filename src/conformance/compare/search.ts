@@ -11,6 +11,7 @@ import {
   type Runner,
   type Stop,
 } from "../../base/row-search/index.ts";
+import { namedFullNetworks } from "../../checker/counterexample/index.ts";
 import type { Model, Property } from "../../language/ir/index.ts";
 import type { Protocol, Report } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
@@ -338,6 +339,7 @@ class ProductSearch {
       declined: sumOfDeclined(this.#pass.successors.steps.declined.values()),
       isActive: isActive && !isVoid,
       ...summarizeCuts(cutBy, model.cutCauses),
+      fullNetworks: namedFullNetworks(model.machine.model, model.cutCauses.fullNetworks),
       ...(divergence ? { divergence } : {}),
       ...(stop ? { stop } : {}),
     };

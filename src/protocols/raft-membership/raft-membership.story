@@ -8,6 +8,7 @@ $ check lockstep raft-membership --search small --set MaxLog=1
 |   112 product states · 257 steps of the code · 0.0 s
 |   steps cut: 338 by MaxLog = 1, 112 by the definition's `within`, 72 by
 |     InFlight = 1, 5 by MaxElections = 1
+|   full network: InFlight = 1 (blocked a send)
 |   inferred matches: reconfigure: clientRequest · removeServer: clientRequest
 |   to require just the requested action, add `matching: "exact"` to the process
 |   never taken by the code: changeMembership, leaveJointConfiguration

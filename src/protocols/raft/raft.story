@@ -8,6 +8,7 @@ $ check lockstep raft --set MaxElections=1
 |   484 steps cut)
 |   356 product states · 438 steps of the code · 0.0 s
 |   steps cut: 290 by MaxElections = 1, 108 by InFlight = 1, 86 by MaxLog = 1
+|   full network: InFlight = 1 (blocked a send)
 |   the design satisfies ElectionSafety, LeaderAppendOnly, LogMatching,
 |     LeaderCompleteness, StateMachineSafety, AppliedInOrder, Agreement,
 |     Validity, Integrity, CorrectMeansNoFault, MajorityIsCorrect,

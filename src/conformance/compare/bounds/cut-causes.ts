@@ -8,6 +8,7 @@ import {
   type Attempt,
   equal,
   type Failure,
+  fullNetworksIn,
   type Label,
   type Machine,
   type State,
@@ -38,6 +39,8 @@ export class CutCauses implements AttemptCauses {
   readonly enumerated = new Set<Bound>();
   /** For each bound that is a type, a failure for each of its limits that a step has exceeded. */
   readonly overflows = new Map<Bound, Failure[]>();
+  /** The ids of the networks that have dropped or blocked a send. */
+  readonly fullNetworks = new Set<number>();
   readonly #machine: Machine;
   readonly #names: BoundNames;
   readonly #first = new Map<Bound, CutStep>();
@@ -76,7 +79,13 @@ export class CutCauses implements AttemptCauses {
     return bound;
   }
 
+  /** Records the networks that have dropped a message of these steps. */
+  noteDrops(steps: readonly Step[]): void {
+    for (const id of fullNetworksIn({ steps })) this.fullNetworks.add(id);
+  }
+
   ofAttempt({ cuts = [], refusals }: Attempt, action: Action): readonly Bound[] {
+    for (const { network } of refusals) if (network) this.fullNetworks.add(network.id);
     const bounds = cuts.map((obstacle) => this.#names.ofObstacle(obstacle, action));
     for (const { failure } of refusals) if (failure) bounds.push(this.#ofFailure(failure));
     return bounds;
@@ -131,6 +140,7 @@ export class CutCauses implements AttemptCauses {
   #stopOf(attempt: Attempt, state: State, label: Label): Stop {
     const action = this.#machine.model.actions.find(({ id }) => id === label.action.id)!;
     const full = attempt.refusals.find(({ network }) => network);
+    if (full) this.fullNetworks.add(full.network!.id);
     const [declared] = full ? [this.#names.ofObstacle(full, action)] : this.ofAttempt(attempt, action);
     if (declared && attempt.refusals.some(({ failure }) => failure?.exceeded?.kind === "symmetric"))
       this.enumerated.add(declared);

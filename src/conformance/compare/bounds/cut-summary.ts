@@ -1,4 +1,5 @@
 /** Summarizes the steps that a search has cut: how many by each bound, and which bound to raise first. */
+import type { ReachedCapacity } from "../../../checker/counterexample/index.ts";
 import { type Bound, withinBound } from "../model/bound.ts";
 import type { CutCauses, CutStep } from "./cut-causes.ts";
 
@@ -10,6 +11,8 @@ export interface CutSummary {
    * cut, if that is known.
    */
   readonly firstCut?: { readonly bound: Bound; readonly step?: CutStep | undefined };
+  /** The networks that dropped or blocked a send. */
+  readonly fullNetworks?: readonly ReachedCapacity[];
 }
 
 /** `counts` must be in the order in which the bounds were first met. */

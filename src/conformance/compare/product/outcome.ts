@@ -115,6 +115,7 @@ export function reachedBy(
   const [first] = inside;
   if (!first)
     return { kind: "cut", count: 1, bound: model.cutCauses.ofConstraints(found[0]!.state)!, event, ways: found };
+  model.cutCauses.noteDrops(first.steps);
   const states = model.projection.distinct(inside).map(({ state }) => state);
   const from = { pair, event, steps: first.steps };
   const payload = payloadsAfter(model, pair, event, first.state);

@@ -1,6 +1,6 @@
 /** What a search without violations has covered: its properties, its size, and the bounds that cut it. */
 
-import type { Verdict } from "../../../checker/counterexample/index.ts";
+import type { ReachedCapacity, Verdict } from "../../../checker/counterexample/index.ts";
 import type { Job, JobResult } from "../../../checker/driver/index.ts";
 import {
   cuttingBoundsOf,
@@ -108,3 +108,6 @@ export function cutBoundTexts(model: Model, statistics: Verdict["statistics"]): 
   const candidates = cuttingBoundsOf(model).bounds.map(({ text }) => text);
   return [candidates.join(" or "), ...named];
 }
+
+export const fullNetworkText = ({ bound, overflow }: ReachedCapacity): string =>
+  `${bound} (${overflow === "drop" ? "dropped" : "blocked"} a send)`;

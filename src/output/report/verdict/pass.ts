@@ -11,7 +11,7 @@ import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
-import { cutBoundTexts, environmentTexts, heldProperties, mainParameters } from "./pass-scope.ts";
+import { cutBoundTexts, environmentTexts, fullNetworkText, heldProperties, mainParameters } from "./pass-scope.ts";
 import { unselectedConfigurations } from "./search-omissions.ts";
 import { otherChecksSuffix, statisticsText, visitedText } from "./verdict-line.ts";
 
@@ -74,9 +74,7 @@ function rows(result: JobResult, { paint, width, detail, growCommand }: PassOpti
   };
   const { properties, claims } = heldProperties(result);
   const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
-  counted?.push(
-    ...fullNetworks.map(({ bound, overflow }) => `${bound} (${overflow === "drop" ? "dropped" : "blocked"} a send)`),
-  );
+  counted?.push(...fullNetworks.map(fullNetworkText));
   // The number would not include the sends that a full network has affected.
   const total = counted || fullNetworks.length > 0 ? [] : [`· ${cutText(cut)}`];
   return [

@@ -212,6 +212,7 @@ describe("a search that its bounds stop before every claim", () => {
         found so far
         23 product states · 21 steps of the code
         steps cut: 42 by InFlight = 1
+        full network: InFlight = 1 (blocked a send)
         never taken by the code: clientRequest, appendEntries, apply, on AppendEntries, on
           AppendEntriesResponse
         never reached by the code: LeaderElected, EntryCommitted, EveryoneApplied, FollowerCaughtUp,

@@ -7,6 +7,7 @@ import { type OptionSyntax, valueText } from "../../../../base/options/index.ts"
 import type { Bound, ComparisonOutcome, RaisedSettings } from "../../../../conformance/compare/index.ts";
 import { printable } from "../../text/escape.ts";
 import { count } from "../../text/numbers.ts";
+import { fullNetworkText } from "../../verdict/pass-scope.ts";
 
 /** How far a lock-step search got within its bounds. */
 export interface SearchExtent {
@@ -17,6 +18,16 @@ export interface SearchExtent {
     /** The names of the parameters or fault budgets that set the bound. */
     readonly parameters: readonly string[];
     readonly steps: number;
+  }[];
+  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did. */
+  readonly fullNetworks?: readonly {
+    /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
+    readonly bound: string;
+    /** The names of the parameters that set the capacity. */
+    readonly parameters: readonly string[];
+    readonly overflow: "drop" | "block";
+    /** The position among the model's networks, from 1. */
+    readonly network: number;
   }[];
   /**
    * The model's `reachable` claims, by whether the code reached them. A claim that reads ghost variables may remain
@@ -49,19 +60,24 @@ export function extentOf(searches: readonly ComparisonOutcome[]): SearchExtent {
       steps: steps + (byText.get(bound.text)?.steps ?? 0),
     });
   const cutBy = [...byText.values()].sort((a, b) => b.steps - a.steps);
-  if (!searches.every(({ claims }) => claims)) return { cutBy };
+  const full = searches.flatMap(({ fullNetworks = [] }) => fullNetworks);
+  const fullNetworks = [...new Map(full.map((one) => [`${one.network} ${one.bound}`, one])).values()];
+  const bounds = { cutBy, ...(fullNetworks.length > 0 && { fullNetworks }) };
+  if (!searches.every(({ claims }) => claims)) return bounds;
   const listed = (list: "reached" | "unreached" | "undecided", except: readonly string[]) =>
     [...new Set(searches.flatMap(({ claims }) => claims![list]))].filter((name) => !except.includes(name));
   const reached = listed("reached", []);
   const undecided = listed("undecided", reached);
-  return { cutBy, reachable: { reached, unreached: listed("unreached", [...reached, ...undecided]), undecided } };
+  return { ...bounds, reachable: { reached, unreached: listed("unreached", [...reached, ...undecided]), undecided } };
 }
 
-export const cutNotes = ({ cutBy }: SearchExtent): readonly string[] =>
-  listNote(
+export const cutNotes = ({ cutBy, fullNetworks = [] }: SearchExtent): readonly string[] => [
+  ...listNote(
     "steps cut",
     cutBy.map(({ bound, steps }) => `${count(steps)} by ${bound}`),
-  );
+  ),
+  ...listNote("full network", fullNetworks.map(fullNetworkText)),
+];
 
 export function growthNotes({ growing = [] }: ComparisonOutcome): readonly string[] {
   if (growing.length === 0) return [];

@@ -90,8 +90,8 @@ export function searchesResult(
       ? undefined
       : (firstUndecidedReason(checks) ?? results.find((one) => one.limit)?.limit);
   const seconds = decisive.seconds === undefined ? undefined : sum(results, (result) => result.seconds ?? 0);
-  const { cutBy, reachable } = extentOf(results.map(({ statistics }) => statistics));
-  const extent = { cutBy, ...(reachable && skipped.length === 0 ? { reachable } : {}) };
+  const { reachable, ...bounds } = extentOf(results.map(({ statistics }) => statistics));
+  const extent = { ...bounds, ...(reachable && skipped.length === 0 ? { reachable } : {}) };
   const sums = totalsOf(results);
   const totals = { ...sums, warnings: [...sums.warnings, ...inapplicable.map(inapplicableWarning)] };
   return { results, skipped, inapplicable, decisive, ownChecks, checks, kind, limit, totals, extent, seconds };
@@ -239,6 +239,7 @@ function totalFields({ results, decisive, kind, limit, totals, extent, seconds =
     limit,
     ...totals,
     cutBy: extent.cutBy,
+    fullNetworks: extent.fullNetworks,
     reachable: extent.reachable,
     ...(all.some(({ isNarrowed }) => isNarrowed) ? { narrowed: true } : {}),
     seconds: roundedSeconds(seconds),
