@@ -712,7 +712,7 @@ export interface LoadOptions extends ModelOptions {
 export declare function load(model: string | URL | ModelText, options?: LoadOptions): Promise<LoadedModel>;
 /**
  * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
- * `checks`, `cutBy` and `reachable` are not enumerable.
+ * `checks`, `cutBy`, `fullNetworks` and `reachable` are not enumerable.
  */
 export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
@@ -751,6 +751,16 @@ export interface SearchExtent {
     /** The names of the parameters or fault budgets that set the bound. */
     readonly parameters: readonly string[];
     readonly steps: number;
+  }[];
+  /** The networks whose `overflow drop` or `block` affected a send. Absent if none did. */
+  readonly fullNetworks?: readonly {
+    /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
+    readonly bound: string;
+    /** The names of the parameters that set the capacity. */
+    readonly parameters: readonly string[];
+    readonly overflow: "drop" | "block";
+    /** The position among the model's networks, from 1. */
+    readonly network: number;
   }[];
   /**
    * The model's `reachable` claims, by whether the code reached them. A claim that reads ghost variables may remain
@@ -854,7 +864,10 @@ export interface SimulatedSize {
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict"> {
   /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
-  /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
+  /**
+   * The seed of the first run (default 1, or -1 if the model drives the runs). Later runs count up, or down from a
+   * negative seed. With `seeds: 1`, no other size is run.
+   */
   readonly seed?: number;
   /** Replaces the protocol's `sizes`. With `[]`, only its own size is run. */
   readonly sizes?: Protocol["sizes"];

@@ -8,7 +8,7 @@ import {
   realSystemOf,
   type SystemDefinition,
 } from "../conformance/protocol/definition/index.ts";
-import { endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
+import { defaultSeedOf, endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import {
   type Assumptions,
@@ -32,7 +32,10 @@ import type { WithAcceptedWarnings } from "./warnings.ts";
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict"> {
   /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
-  /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
+  /**
+   * The seed of the first run (default 1, or -1 if the model drives the runs). Later runs count up, or down from a
+   * negative seed. With `seeds: 1`, no other size is run.
+   */
   readonly seed?: number;
   /** Replaces the protocol's `sizes`. With `[]`, only its own size is run. */
   readonly sizes?: Protocol["sizes"];
@@ -104,7 +107,7 @@ export async function simulate(
   // `lockstep` takes its options in this position.
   if (isOptionsObject(misplaced))
     warnings.add([emitUsageWarning("the third argument is ignored; write `simulate(protocol, options)`")]);
-  const { config, set, signal, maxTime, seeds = 100, seed = 1, sizes, validate } = given;
+  const { config, set, signal, maxTime, seeds = 100, sizes, validate } = given;
   const sized = sizes === undefined ? protocol : { ...protocol, sizes };
   const path = resolveProtocolModel(sized, caller);
   signal?.throwIfAborted();
@@ -130,6 +133,7 @@ export async function simulate(
     if ("stop" in prepared) throw errorWhileLoading(caller, "simulate", path, prepared.stop);
     if ("diagnostics" in prepared.value) throw diagnosticsError(caller, prepared.value.diagnostics);
     const { simulator, model, ...campaign } = prepared.value;
+    const seed = given.seed ?? defaultSeedOf(simulator);
     const began = performance.now();
     const result = await runSeeds(simulator, { ...campaign, from: seed, seeds, runner });
     const unstarted = unstartedPrograms(protocol);

@@ -119,14 +119,16 @@ const runCount: types.ValueType = {
   },
 };
 
+const anySeed: types.ValueType = { ...types.integer(Number.MIN_SAFE_INTEGER), expected: "a whole number" };
+
 export const simulate = {
   ...programs,
   ...group("Random runs", {
     seed: {
       flag: "--seed <n>",
-      type: types.integer(0),
-      library: types.lenientNumber(types.integer(0)),
-      help: "seed of the first run; without --seeds, only this seed is run, at one size",
+      type: anySeed,
+      library: types.lenientNumber(anySeed),
+      help: "seed of the first run (default: 1, or -1 if the model drives the runs); without --seeds, only this seed is run, at one size",
       mcpHelp: "the first seed",
       again: true,
     },

@@ -52,7 +52,7 @@ export { LargerModels } from "./product/larger-models.ts";
 export { ModelSide } from "./product/model-side.ts";
 export type { Sides, Successor } from "./product/outcome.ts";
 export type { Divergence, ProductEvent, ProductState, RoundPart } from "./product/product-state.ts";
-export { Successors } from "./product/successors.ts";
+export { Successors, type Trigger } from "./product/successors.ts";
 export {
   abandonPrograms,
   endProgram,

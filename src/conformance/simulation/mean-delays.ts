@@ -2,6 +2,7 @@
  * Mean delays for the steps of a run that is driven by the model. Each enabled step draws a time and the earliest goes
  * first, so messages are fast, user actions slow and faults rare. Each seed draws its own mix of faults.
  */
+import { cached } from "../../base/support/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import type { Random } from "./random.ts";
 
@@ -39,6 +40,24 @@ export function drawMeanDelays(random: Random): MeanDelays {
     partition: sometimes(500, 2000),
     pause: sometimes(500, 2000),
     recovery: random.pick([50, 300]),
+  };
+}
+
+/** The mean delays that a run has drawn for each type of input, and for the messages on each link. */
+export interface Paces {
+  ofInput(type: string): number;
+  ofLink(from: string, to: string): number;
+}
+
+/**
+ * Draws each pace when the run first needs it (swarm testing). If all inputs had one pace, every run of Raft would be a
+ * storm of elections. This way, some runs have rare timeouts and many commands, and some have one slow link.
+ */
+export function drawPaces(random: Random, { delivery }: MeanDelays): Paces {
+  const [inputs, links] = [new Map<string, number>(), new Map<string, number>()];
+  return {
+    ofInput: (type) => cached(inputs, type, () => delivery * random.pick([4, 16, 64, 256])),
+    ofLink: (from, to) => cached(links, `${from} ${to}`, () => delivery * random.pick([1, 1, 1, 10])),
   };
 }
 

@@ -6,15 +6,18 @@ import type { Pausable } from "../../base/row-search/index.ts";
 import { cached } from "../../base/support/index.ts";
 import { fixedLimitText } from "../../traces/logs/index.ts";
 import {
+  abandonPrograms,
   distinctWarnings,
   explainDivergence,
   hasSilentProgram,
+  mergedStatesOf,
   type ProtocolWarning,
   type StrictRule,
   StrictRules,
   strictRuleWarning,
+  sumOfMergedStates,
 } from "../compare/index.ts";
-import type { Protocol } from "../protocol/definition/index.ts";
+import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { ImpureCodeError } from "../protocol/runtime/index.ts";
 import { codeOf, type Models } from "./config.ts";
 import { guessWarning } from "./guess-warning.ts";
@@ -66,17 +69,25 @@ function* fitted(first: WalkSetup, seed: number, take: (walk: ModelWalk) => Paus
   };
 }
 
+/** A setup caches every state and step that its walks have met. It is replaced after this many steps, to free them. */
+const maxCachedSteps = 10_000;
+
 export class RelaxedWalks {
   /** The setup that applies every rule. */
-  readonly strict: WalkSetup;
+  #strict: WalkSetup;
+  /** The setups in which walks have ended, and the steps of those walks. */
+  readonly #used = new Set<WalkSetup>();
+  #cachedSteps = 0;
+  /** The states that were merged in the setups that have been replaced. */
+  #merged: readonly MergedStates[] = [];
   readonly #models: Models;
   readonly #setups = new Map<string, WalkSetup>();
-  readonly #warnings: ProtocolWarning[] = [];
+  #warnings: ProtocolWarning[] = [];
   /** The sets of rules that have a warning with a trace. */
   readonly #reported = new Set<string>();
 
   constructor(protocol: Protocol, models: Models) {
-    this.strict = setUpModelWalk(protocol, models, new StrictRules());
+    this.#strict = setUpModelWalk(protocol, models, new StrictRules());
     this.#models = models;
   }
 
@@ -84,10 +95,16 @@ export class RelaxedWalks {
     return distinctWarnings(this.#warnings);
   }
 
+  merged(): readonly MergedStates[] {
+    const nodes = [...new Set([this.#strict, ...this.#used])].flatMap(({ sides }) => sides.nodes);
+    return sumOfMergedStates([...this.#merged, ...mergedStatesOf(nodes)]);
+  }
+
   /** Returns the walk that decides a seed. */
   *walk(seed: number): Pausable<Walked> {
-    const { protocol, sides } = this.strict;
-    const strictly = yield* this.#walkRandomly(this.strict, seed);
+    if (this.#cachedSteps >= maxCachedSteps) this.#replaceSetups();
+    const { protocol, sides } = this.#strict;
+    const strictly = yield* this.#walkRandomly(this.#strict, seed);
     const { outcome: first } = strictly;
     const suspects = [...sides.model.rules.relevant].sort();
     const isFinal =
@@ -113,6 +130,8 @@ export class RelaxedWalks {
   *#walkRandomly(setup: WalkSetup, seed: number): Pausable<Walked> {
     const walked = yield* fitted(setup, seed, (walk) => walk.walkRandomly(seed));
     const { outcome } = walked;
+    this.#used.add(walked.setup);
+    this.#cachedSteps += outcome.path.length;
     if (outcome.unexpiredTimer !== undefined) this.#warnings.push(longTimerWarning(outcome.unexpiredTimer));
     if (outcome.guessWarning) this.#warnings.push(guessWarning(outcome.guessWarning));
     return walked;
@@ -133,9 +152,22 @@ export class RelaxedWalks {
     this.#warnings.push(strictRuleWarning(rules, explainDivergence(divergence!, setup.sides.nodes, setup.sides.model)));
   }
 
+  #replaceSetups(): void {
+    const { protocol, sides } = this.#strict;
+    if (hasSilentProgram(codeOf(protocol))) return;
+    this.#merged = this.merged();
+    this.#warnings = [...this.warnings()];
+    this.#used.clear();
+    this.#setups.clear();
+    this.#cachedSteps = 0;
+    // A stateful program holds nodes for the old setups. The next call restarts it.
+    abandonPrograms(codeOf(protocol));
+    this.#strict = setUpModelWalk(protocol, this.#models, sides.model.rules);
+  }
+
   #setupWith(rules: readonly StrictRule[]): WalkSetup {
     return cached(this.#setups, rules.join(), () =>
-      setUpModelWalk(this.strict.protocol, this.#models, new StrictRules(rules)),
+      setUpModelWalk(this.#strict.protocol, this.#models, new StrictRules(rules)),
     );
   }
 }

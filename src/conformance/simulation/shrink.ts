@@ -89,17 +89,17 @@ function* removeChunks<Item>(
     for (let at = 0; at < list().length; ) if (!(yield* attempt(list().toSpliced(at, size)))) at += size;
 }
 
-/** The maximum number of steps to replay when shrinking a model-driven run. Each one computes all successors. */
+/** The maximum number of steps to replay when shrinking a model-driven run. */
 const maxReplayedSteps = 6000;
 
 /** Shrinks the path of a model-driven run, keeping the same kind of violation. */
 export function* shrinkPath(
   first: WalkOutcome,
-  replay: (path: readonly string[]) => Pausable<WalkOutcome>,
+  replay: (path: WalkOutcome["path"]) => Pausable<WalkOutcome>,
 ): Pausable<WalkOutcome> {
   let best = first;
   let replayedSteps = 0;
-  function* attempt(path: readonly string[]): Pausable<boolean> {
+  function* attempt(path: WalkOutcome["path"]): Pausable<boolean> {
     if (replayedSteps > maxReplayedSteps) return false;
     const walk = yield* replay(path);
     replayedSteps += walk.path.length + 1;

@@ -10,7 +10,6 @@ import {
   explainDivergenceBriefly,
   guardProtocol,
   hasSilentProgram,
-  mergedStatesOf,
   NameRecorder,
   type ProtocolWarning,
   parametersOf,
@@ -392,7 +391,7 @@ function modelDrivenRuns(protocol: Protocol, models: Models): Runs {
     neverTaken: (taken) => neverTakenIn(model, taken),
     start,
     startWithoutFaults: start,
-    merged: () => mergedStatesOf(walks.strict.sides.nodes),
+    merged: () => walks.merged(),
     warnings: () => walks.warnings(),
   };
 }

@@ -1,6 +1,7 @@
 /** Sets up the runs in which an implementation executes alongside its model, at the sizes that those runs need. */
 import { cached } from "../../base/support/index.ts";
 import { createMachine, type Failure, type Machine } from "../../checker/interpreter/index.ts";
+import type { Action } from "../../language/ir/index.ts";
 import {
   allowOmittingAddedKeys,
   GuessTest,
@@ -14,7 +15,7 @@ import { CodeNode, LargerModels, ModelSide, nodesOf, type StrictRules, Values } 
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Models } from "./config.ts";
 import { createWalkSetup, type WalkSetup } from "./walk.ts";
-import { ampleBounds, hugeBounds, raisedFor } from "./walk-sizes.ts";
+import { ampleBounds, hugeBounds, raisedFor, raisedForWholeWalk } from "./walk-sizes.ts";
 
 /** Returns the setup with ample values for the parameters that may grow. */
 export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: Models, rules: StrictRules): WalkSetup {
@@ -22,6 +23,10 @@ export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: 
   const written = new RaisedBounds(source, { raised: growing, limiting: growing }).fork({ isStorageOnly: true });
   const atLeast = (bounds: RaisedBounds, least: number) =>
     bounds.withValues(growing, (value) => Math.max(least, value));
+  const withOwnInputs = Object.entries(protocol.processes).flatMap(([name, code]) =>
+    code?.inputs ? [name, ...(code.also ?? [])] : [],
+  );
+  const isListed = ({ process }: Action): boolean => !process || !withOwnInputs.includes(process.name);
   const setups = new Map<string, WalkSetup | false>();
   const setUp = (bounds: RaisedBounds): WalkSetup | false =>
     cached(setups, bounds.key, () => {
@@ -56,13 +61,15 @@ export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: 
           bounds,
           guessTest: new GuessTest(withoutGhostsIn(source), bounds.sizes, lean, { isStorageOnly: true }),
           withSizes: (other) => setUp(other) || undefined,
-          withRoom(bound, isOfCode) {
+          withRoom(bound, isOfCode, isAtOnce) {
             const { overflows, enumerated } = side.cutCauses;
-            const larger =
-              source.grow && isOfCode
-                ? raisedFor(bounds, bound, enumerated.has(bound))
-                : withMargins(bounds, overflows.get(bound) ?? []);
-            return (larger.key !== bounds.key && setUp(larger)) || undefined;
+            const setUpIfLarger = (larger: RaisedBounds) => (larger.key !== bounds.key && setUp(larger)) || undefined;
+            if (!source.grow || !isOfCode) return setUpIfLarger(withMargins(bounds, overflows.get(bound) ?? []));
+            const isChoice = enumerated.has(bound);
+            return (
+              (isAtOnce && !isChoice ? setUpIfLarger(raisedForWholeWalk(bounds, bound, isListed)) : undefined) ??
+              setUpIfLarger(raisedFor(bounds, bound, isChoice))
+            );
           },
         },
       );

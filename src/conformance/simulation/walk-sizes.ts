@@ -1,11 +1,21 @@
 /** Chooses other values for the parameters in `grow`, when the model cannot follow a walk. */
-import { allCodeIn } from "../../language/ir/index.ts";
-import { choiceDomainsOf, countedDimensions, namesOf, type RaisedBounds, variesWith } from "../../traces/logs/index.ts";
+import { type Action, allCodeIn, type Code, type Expr } from "../../language/ir/index.ts";
+import {
+  choiceDomainsOf,
+  countedDimensions,
+  namesOf,
+  type RaisedBounds,
+  variesWith,
+  withoutBounds,
+  withoutGhosts,
+} from "../../traces/logs/index.ts";
 import type { Bound } from "../compare/index.ts";
 
 /** Bounds that usually suffice for a walk, and bounds that always do. */
 export const ampleBounds: number = 12;
 export const hugeBounds: number = 1000;
+/** A counter that grows by one in each step stays within this. */
+const roomForWholeWalk = 400;
 
 const doubledIn = (bounds: RaisedBounds, names: readonly string[]): RaisedBounds =>
   bounds.withValues(new Set(names), (value) => (2 * value < hugeBounds ? Math.max(4, 2 * value) : value));
@@ -17,10 +27,41 @@ function countedNames({ source, all }: RaisedBounds): readonly string[] {
   return counted.flatMap((one) => ("name" in one ? one.name : []));
 }
 
-/** Doubles the parameters behind a bound that has cut a step of the code. With `isChoice`, a choice lacked a value. */
-export function raisedFor(bounds: RaisedBounds, { settings }: Bound, isChoice: boolean): RaisedBounds {
+const parametersBehind = ({ source, all }: RaisedBounds, { settings }: Bound): RaisedBounds["all"] =>
+  all.filter((one) => settings.some(({ name }) => namesOf(source, one.name).has(name)));
+
+/** The domains that some code goes through in full, as in a quantifier, a comprehension or a loop. */
+const iteratedDomainsOf = (code: Code): readonly Expr[] => {
+  if (code.kind === "choose") return [code.binder.domain];
+  return "binders" in code && code.kind !== "pick" ? code.binders.map(({ domain }) => domain) : [];
+};
+
+/**
+ * Each increase repeats the walk. So if a bound depends on a parameter whose size costs nothing, this gives all such
+ * parameters room for a whole walk. The length of a log costs nothing. The keys of a map and the range of a quantifier
+ * do, and so do the choices of an action that the walk lists, rather than matches with a step of the code.
+ */
+export function raisedForWholeWalk(
+  bounds: RaisedBounds,
+  bound: Bound,
+  isListed: (action: Action) => boolean,
+): RaisedBounds {
   const { source, all } = bounds;
-  const named = all.filter((one) => settings.some(({ name }) => namesOf(source, one.name).has(name)));
+  const { actions, variables } = withoutGhosts(withoutBounds(source.written));
+  const listed = allCodeIn([
+    ...variables.flatMap(({ storage, initial }) => (storage === "ghost" ? [] : initial.value)),
+    ...allCodeIn(actions).flatMap(iteratedDomainsOf),
+    ...choiceDomainsOf(actions.filter(isListed)),
+  ]);
+  const free = all.filter((one) => one.to < roomForWholeWalk && !listed.some((code) => variesWith(source, code, one)));
+  if (!parametersBehind(bounds, bound).some((one) => free.includes(one))) return bounds;
+  return bounds.withValues(new Set(free.map(({ name }) => name)), () => roomForWholeWalk);
+}
+
+/** Doubles the parameters behind a bound that has cut a step of the code. With `isChoice`, a choice lacked a value. */
+export function raisedFor(bounds: RaisedBounds, bound: Bound, isChoice: boolean): RaisedBounds {
+  const { source } = bounds;
+  const named = parametersBehind(bounds, bound);
   // The condition of a choice may depend on a parameter that its domain does not name.
   if (isChoice && named.length === 0) return doubledIn(bounds, countedNames(bounds));
   // A walk lists every choice in every state, and larger choices would overflow the larger types again.

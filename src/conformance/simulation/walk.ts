@@ -1,7 +1,8 @@
 /**
  * One run of an implementation alongside its model, which simulates the processes that have no implementation. It is a
  * random walk in virtual time through the steps that lock-step explores, for as long as the model can follow. Its
- * bounds are larger than those of a search, and faults are rare.
+ * bounds are larger than those of a search, and faults are rare. The seed decides whether it runs all events in each
+ * state and then chooses a step, or chooses an event and runs only that.
  */
 
 import type { Pausable } from "../../base/row-search/index.ts";
@@ -43,15 +44,17 @@ import {
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
-import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./mean-delays.ts";
+import { drawMeanDelays, drawPaces, type MeanDelays, meanDelayOf, type Paces, withoutFaults } from "./mean-delays.ts";
+import { type PendingEvent, pendingEventsOf } from "./pending-events.ts";
 import { createRandom, type Random } from "./random.ts";
+import { choosesEventFirst } from "./seeds.ts";
 import { actionKey } from "./taken-actions.ts";
 
 interface WalkSizes {
   readonly bounds: RaisedBounds;
   readonly guessTest: GuessTest;
-  /** Returns the setup with room for a step that `bound` has cut, if it may grow. */
-  withRoom(bound: Bound, isOfCode: boolean): WalkSetup | undefined;
+  /** Returns the setup with room for a step that `bound` has cut, if it may grow. With `isAtOnce`, it may have room for a whole walk. */
+  withRoom(bound: Bound, isOfCode: boolean, isAtOnce: boolean): WalkSetup | undefined;
   /** Returns undefined if the model is not valid with these sizes. */
   withSizes(bounds: RaisedBounds): WalkSetup | undefined;
 }
@@ -69,6 +72,12 @@ export function createWalkSetup(protocol: Protocol, sides: Omit<Sides, "calls">,
   // Each walk creates its own rules. Create them once here so that a failure surfaces before the first walk.
   new InvariantChecker(protocol, parametersOf(sides.model.machine.model), () => 0);
   return { protocol, sides, ...sizes, successors, first: successors.first() };
+}
+
+interface StepLabel {
+  readonly text: string;
+  /** The name of the pending event, if the walk chose that before it knew the step. */
+  readonly event?: string | undefined;
 }
 
 export interface WalkOutcome {
@@ -93,7 +102,7 @@ export interface WalkOutcome {
   /** Whether a step of the code has matched an action of the model. */
   readonly isActive: boolean;
   /** The steps taken, as labels from which the walk can be replayed. */
-  readonly path: readonly string[];
+  readonly path: readonly StepLabel[];
   /** The keys of the model's actions that were taken. */
   readonly taken: readonly string[];
   readonly declined: readonly DeclinedRequests[];
@@ -101,13 +110,32 @@ export interface WalkOutcome {
 
 type Reached = Successor & { readonly kind: "pair" };
 /** Chooses the next step, or returns undefined to end the run. */
-type Choice = (candidates: readonly Reached[]) => Reached | undefined;
+type Choice = (pair: ProductState) => Chosen | undefined;
+type Chosen = Reached & { readonly pending?: string };
+
+/** Thrown when a successor ends the walk, with a divergence or because it needs larger sizes. */
+class WalkEnd {
+  readonly outcome: WalkOutcome;
+
+  constructor(outcome: WalkOutcome) {
+    this.outcome = outcome;
+  }
+}
 
 const faultPhaseLength = 3000;
 const maxTime = 10_000;
 const maxSteps = 400;
+/** Paces differ too much for a limit on time, so a walk that draws them counts its phase of faults in steps. */
+const faultPhaseSteps = 300;
+/** Divided by the mean delay of an interruption, this is the share of the chosen events that a crash interrupts. */
+const interruptionWeight = 4;
 /** With more hidden requests in their states, the walks would share few cached steps. */
 const maxRecordedRequests = 2;
+/**
+ * Code that invents a hidden request is caught only until a client makes that request, as when a lock is released by a
+ * client that has not yet asked for it. So while requests are recorded, this many first states are checked in full.
+ */
+const earlySteps = 10;
 /** The maximum number of further steps for which a walk waits for its long timers, and the steps that follow those. */
 const [maxWaitingSteps, stepsAfterTimers] = [400, 50];
 
@@ -123,7 +151,7 @@ export class ModelWalk {
   readonly #checker: InvariantChecker;
   /** The timers that the model does not have, by node and timer. */
   readonly #due = new Map<string, StartedTimer>();
-  readonly #path: string[] = [];
+  readonly #path: StepLabel[] = [];
   readonly #taken = new Set<Action>();
   /** By the effects of the step, so that a request counts once in each state of its node. */
   readonly #declined = new Map<object, DeclinedRequests | undefined>();
@@ -131,8 +159,9 @@ export class ModelWalk {
   /** Undefined once the walk cannot be followed in other instances. */
   #trial: Trial | undefined;
   readonly #cutBy = new Set<string>();
-  /** The events that the model allows in the current state. */
+  /** The events that the model allows in the last state in which all were run. */
   #allowed: Reached["event"][] = [];
+  #choosesFirst = false;
   #now = 0;
   #steps = 0;
   #isActive = false;
@@ -164,8 +193,18 @@ export class ModelWalk {
     const idleDelays = { ...faultFreeDelays, action: Number.POSITIVE_INFINITY, tick: Number.POSITIVE_INFINITY };
     let longTimers: readonly StartedTimer[] | undefined;
     let [waitingSteps, stepsLeft] = [0, 0];
-    return this.#go(random, (candidates) => {
-      if (this.#path.length < maxSteps && this.#now < maxTime)
+    const paces = choosesEventFirst(seed) ? drawPaces(random.fork(), delays) : undefined;
+    return this.#go(seed, random, (pair) => {
+      const { length } = this.#path;
+      const pending = paces && length < maxSteps ? pendingEventsOf(this.#setup, pair) : undefined;
+      if (pending && length < earlySteps && pair.nodes.some(({ history }) => history.requested)) this.#allSteps(pair);
+      const first =
+        pending && this.#race(pair, pending, length < faultPhaseSteps ? delays : faultFreeDelays, paces!, random);
+      if (first) return first;
+      // A state in which nothing happens, and the last state of a walk, are checked in full.
+      const candidates = this.#allSteps(pair);
+      if (pending) return undefined;
+      if (length < maxSteps && this.#now < maxTime)
         return this.#earliest(candidates, this.#now < faultPhaseLength ? delays : faultFreeDelays, random);
       longTimers ??= [...this.#due.values()].filter(({ delay }) => delay > this.#now / 2);
       const running = candidates.map((candidate) => this.#timerOf(candidate));
@@ -178,15 +217,28 @@ export class ModelWalk {
     });
   }
 
-  /** Replays a path, skipping the steps that are no longer possible. */
-  replay(path: readonly string[], seed: number): Pausable<WalkOutcome> {
+  /** Replays a path, skipping the steps that are no longer possible, and checks its last state in full. */
+  replay(path: readonly StepLabel[], seed: number): Pausable<WalkOutcome> {
     let at = 0;
-    return this.#go(createRandom(seed), (candidates) => {
+    return this.#go(seed, createRandom(seed), (pair) => {
+      let all: readonly Reached[] | undefined;
+      let pending: readonly PendingEvent[] | undefined;
       while (at < path.length) {
-        const text = path[at++];
-        const found = candidates.find((one) => this.#textOf(one) === text);
-        if (found) return found;
+        const { text, event } = path[at++]!;
+        const isWanted = (step: Reached): boolean => this.#textOf(step) === text;
+        if (event === undefined) {
+          all ??= this.#allSteps(pair);
+          const found = all.find(isWanted);
+          if (found) return found;
+          continue;
+        }
+        pending ??= pendingEventsOf(this.#setup, pair) ?? [];
+        for (const one of pending.filter(({ name }) => name === event)) {
+          const found = this.#stepsAmong(pair, one.run()).steps.find(isWanted);
+          if (found) return { ...found, pending: event };
+        }
       }
+      if (!all) this.#allSteps(pair);
       return undefined;
     });
   }
@@ -201,8 +253,9 @@ export class ModelWalk {
     return this.#allowed.some((event) => event.kind === failed.kind && this.#textOf({ event, ways: [] }) === text);
   }
 
-  *#go(random: Random, choose: Choice): Pausable<WalkOutcome> {
-    const { first, successors, sides, guessTest, withRoom } = this.#setup;
+  *#go(seed: number, random: Random, choose: Choice): Pausable<WalkOutcome> {
+    const { first, sides, guessTest } = this.#setup;
+    this.#choosesFirst = choosesEventFirst(seed);
     if ("pair" in first) return this.#ended(first);
     let pair = startRecording(sides, random.pick(first));
     this.#trial = guessTest.start(witnessStart(sides.model.machine.model, pair.states[0]!));
@@ -217,28 +270,9 @@ export class ModelWalk {
       if (initial) return this.#ended({ pair, breach: { rule: initial.rule, why: initial.why } });
       for (;;) {
         yield;
-        const candidates: Reached[] = [];
-        const cuts: Bound[] = [];
-        this.#allowed = [];
-        for (const successor of successors.of(pair)) {
-          if (successor.kind === "divergence") return this.#ended(successor.divergence);
-          if (successor.kind === "pair") candidates.push(successor);
-          if (successor.kind !== "cut") {
-            this.#allowed.push(successor.event);
-            this.#noteDeclined(pair, successor.event);
-            continue;
-          }
-          const isOfCode = successor.event?.kind === "code" || successor.event?.kind === "round";
-          const larger = this.#mayGrow && withRoom(successor.bound, isOfCode);
-          if (larger) return { larger, ...this.#progress() };
-          this.#noteCut(successor.bound);
-          cuts.push(successor.bound);
-          if (isOfCode) this.#cutBy.add(successor.bound.text);
-        }
-        if (candidates.length === 0) for (const { text } of cuts) this.#cutBy.add(text);
-        const next = choose(candidates);
+        const next = choose(pair);
         if (!next) break;
-        this.#path.push(this.#textOf(next));
+        this.#path.push({ text: this.#textOf(next), event: next.pending });
         for (const { steps } of next.ways) for (const { label } of steps) this.#taken.add(label.action);
         this.#isActive ||= isActiveStep(next);
         this.#checkStep(pair, next, random);
@@ -252,9 +286,10 @@ export class ModelWalk {
       }
       const refutation = refutationOf({ pair }, this.#setup.sides);
       if (refutation) return this.#reported(refutation);
-    } catch (implementationError) {
-      if (implementationError instanceof ImplementationError) return this.#ended({ pair, implementationError });
-      throw implementationError;
+    } catch (problem) {
+      if (problem instanceof WalkEnd) return problem.outcome;
+      if (problem instanceof ImplementationError) return this.#ended({ pair, implementationError: problem });
+      throw problem;
     }
     return {
       matchLimit: this.#fixedLimit,
@@ -262,6 +297,39 @@ export class ModelWalk {
       unexpiredTimer: this.#unexpiredTimer,
       ...this.#progress(),
     };
+  }
+
+  /** Runs every event that is possible in a state, and returns the steps that the walk can take. */
+  #allSteps(pair: ProductState): readonly Reached[] {
+    this.#allowed = [];
+    const { steps, cuts } = this.#stepsAmong(pair, this.#setup.successors.of(pair));
+    if (steps.length === 0) for (const { text } of cuts) this.#cutBy.add(text);
+    return steps;
+  }
+
+  /** Returns the successors that the walk can take, and the bounds that cut others. Throws if one ends the walk. */
+  #stepsAmong(
+    pair: ProductState,
+    successors: Iterable<Successor>,
+  ): { readonly steps: readonly Reached[]; readonly cuts: readonly Bound[] } {
+    const steps: Reached[] = [];
+    const cuts: Bound[] = [];
+    for (const successor of successors) {
+      if (successor.kind === "divergence") throw new WalkEnd(this.#ended(successor.divergence));
+      if (successor.kind === "pair") steps.push(successor);
+      if (successor.kind !== "cut") {
+        this.#allowed.push(successor.event);
+        this.#noteDeclined(pair, successor.event);
+        continue;
+      }
+      const isOfCode = successor.event?.kind === "code" || successor.event?.kind === "round";
+      const larger = this.#mayGrow && this.#setup.withRoom(successor.bound, isOfCode, this.#choosesFirst);
+      if (larger) throw new WalkEnd({ larger, ...this.#progress() });
+      this.#noteCut(successor.bound);
+      cuts.push(successor.bound);
+      if (isOfCode) this.#cutBy.add(successor.bound.text);
+    }
+    return { steps, cuts };
   }
 
   #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken" | "isOutgrown" | "guessWarning" | "declined"> {
@@ -329,6 +397,37 @@ export class ModelWalk {
 
   // ----------------------------------------------------------------------------------------------------------- time
 
+  /** Draws a time for each event, and runs the events in that order until one has an effect. */
+  #race(
+    pair: ProductState,
+    pending: readonly PendingEvent[],
+    delays: MeanDelays,
+    paces: Paces,
+    random: Random,
+  ): Chosen | undefined {
+    const { nodes } = this.#setup.sides;
+    const timed = pending.flatMap((event) => {
+      const mean = event.meanDelay(delays, paces);
+      if (mean === undefined) return [];
+      const timer = event.timer && this.#due.get(timerKey(nodes[event.timer.at]!, event.timer.input));
+      return { event, at: timer?.expiry ?? this.#timeAfter(mean, random) };
+    });
+    const crashes = delays.interruption !== undefined && random.chance(interruptionWeight / delays.interruption);
+    for (const { event, at } of timed.sort((one, other) => one.at - other.at)) {
+      const { steps } = this.#stepsAmong(pair, event.run());
+      const interrupted = crashes ? steps.filter(isInterrupted) : [];
+      const wanted = interrupted.length > 0 ? interrupted : steps.filter((step) => !isInterrupted(step));
+      if (wanted.length === 0) continue;
+      this.#now = Math.max(this.#now, at);
+      return { ...random.pick(wanted), pending: event.name };
+    }
+    return undefined;
+  }
+
+  #timeAfter(mean: number, random: Random): number {
+    return this.#now - mean * Math.log(1 - random.fraction());
+  }
+
   /**
    * Draws a time for each step and returns the earliest. Steps that differ only in parameters share one draw, so they
    * are no more likely together than a single step.
@@ -346,7 +445,7 @@ export class ModelWalk {
       const one = random.pick(group);
       const mean = this.#meanOf(one, delays);
       if (mean === undefined) continue;
-      const at = this.#timerOf(one)?.expiry ?? this.#now - mean * Math.log(1 - random.fraction());
+      const at = this.#timerOf(one)?.expiry ?? this.#timeAfter(mean, random);
       if (!best || at < best.at) best = { at, one };
     }
     if (best) this.#now = Math.max(this.#now, best.at);
@@ -437,5 +536,8 @@ export class ModelWalk {
 /** Whether the input of a step is a timer or an action, rather than a message or a restart. */
 const isLocalInput = ({ opening, received }: Extract<Reached["event"], { readonly kind: "code" }>): boolean =>
   !received && opening !== "restart";
+
+const isInterrupted = ({ event }: Reached): boolean =>
+  event.kind === "code" && event.effects?.interrupted !== undefined;
 
 const timerKey = (node: CodeNode, timer: object): string => `${node.name} ${deliveredText(timer)}`;

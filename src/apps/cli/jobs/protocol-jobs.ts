@@ -51,8 +51,8 @@ export const seedBatchSchema = z.strictObject({
 });
 export type SeedBatch = z.infer<typeof seedBatchSchema>;
 
-/** The seeds in `[from, to)`. `size` is 0 for the definition's own cluster size, and counts the others from 1. */
-export const seedJobSchema = z.strictObject({ size: whole, from: whole, to: whole });
+/** The seeds from `from` up to, but without, `to`. `size` is 0 for the definition's own cluster size, and counts the others from 1. */
+export const seedJobSchema = z.strictObject({ size: whole, from: z.int(), to: z.int() });
 export type SeedJob = z.infer<typeof seedJobSchema>;
 
 /** Only searches set `isViolated`. */

@@ -54,6 +54,7 @@ export class Successors {
   readonly hasUrgent: boolean;
   readonly steps: NodeSteps;
   readonly #isTimed: boolean;
+  readonly #hasRounds: boolean;
   readonly #sides: Sides;
   readonly #arrivals: ArrivingInputs;
   readonly #timers = new Map<NodeState, readonly Trigger[]>();
@@ -67,6 +68,7 @@ export class Successors {
     const { actions } = sides.model.machine.model;
     this.hasUrgent = actions.some(({ urgent }) => urgent);
     this.#isTimed = actions.some(({ kind }) => kind === "tick");
+    this.#hasRounds = actions.some(({ kind }) => kind === "round");
   }
 
   /**
@@ -136,10 +138,7 @@ export class Successors {
       }
     const active = new Set<CodeNode>();
     for (const [at, node] of nodes.entries()) {
-      const { first, isReceiving, last } = this.triggersOf(pair, at);
-      const envelopes = isReceiving ? model.deliverable(state!, node) : [];
-      const messages = envelopes.map((envelope): Trigger => ({ kind: "message", envelope }));
-      for (const trigger of [...first, ...messages, ...last])
+      for (const trigger of this.#allTriggersOf(pair, at))
         for (const successor of this.after(pair, at, trigger)) {
           if (this.preventsDelay(pair, at, trigger, successor)) active.add(node);
           if (trigger !== crash && successor.kind !== "nothing") isDeadlock = false;
@@ -148,6 +147,28 @@ export class Successors {
     }
     const divergence = this.overdue(pair, active, isDeadlock) ?? (isDeadlock ? this.heldForever(pair) : undefined);
     if (divergence) yield { kind: "divergence", divergence };
+  }
+
+  /**
+   * Returns the triggers of each node, without running them. Returns undefined if the model has rounds or urgent actions,
+   * which only `of` can check.
+   */
+  pendingTriggers(pair: ProductState): readonly (readonly Trigger[])[] | undefined {
+    if (this.hasUrgent || this.#hasRounds) return undefined;
+    const { nodes } = this.#sides;
+    this.detectLateStarts(pair.states[0]!);
+    const restarting = nodes.findIndex((_node, at) => this.isRestarting(pair, at));
+    return nodes.map((_node, at) => {
+      if (restarting < 0) return this.#allTriggersOf(pair, at);
+      return at === restarting ? [restart] : [];
+    });
+  }
+
+  #allTriggersOf(pair: ProductState, at: number): readonly Trigger[] {
+    const { nodes, model } = this.#sides;
+    const { first, isReceiving, last } = this.triggersOf(pair, at);
+    const envelopes = isReceiving ? model.deliverable(pair.states[0]!, nodes[at]!) : [];
+    return [...first, ...envelopes.map((envelope): Trigger => ({ kind: "message", envelope })), ...last];
   }
 
   /** Whether a node is in the middle of a `restart` fault. Its restart then precedes every other event. */

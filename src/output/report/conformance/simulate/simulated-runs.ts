@@ -2,6 +2,7 @@
 
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { Diagnostic } from "../../../../base/source/index.ts";
+import { seedAfter } from "../../../../conformance/simulation/index.ts";
 import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
@@ -46,7 +47,7 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
       ? `the simulation of ${code} is inconclusive: ${open}; no violation found so far`
       : `${codeSubject(code)} passes ${plural(result.runs, "simulated run")}${more}`;
   const statistics = [
-    ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
+    ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${seedAfter(from, result.runs - 1)}`]),
     `${plural(
       sumOverSizes(result, (totals) => totals.steps),
       "step",

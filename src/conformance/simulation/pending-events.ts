@@ -1,0 +1,93 @@
+/**
+ * Lists the events that can happen in a state of a walk, without running the code or the model. A walk can then choose
+ * one, and pay for that alone.
+ */
+import type { ProductState, Sides, Successor, Successors, Trigger } from "../compare/index.ts";
+import { type MeanDelays, meanDelayOf, type Paces } from "./mean-delays.ts";
+
+export interface PendingEvent {
+  /** Names the event without its data, such as `s1 input clientRequest client`. */
+  readonly name: string;
+  /** Set if the event is a timer of the code. */
+  readonly timer?: { readonly at: number; readonly input: object };
+  /** Returns the mean time until the event happens, or undefined if it never does. */
+  meanDelay(delays: MeanDelays, paces: Paces): number | undefined;
+  /** Runs the event, whole and with a crash at each point in it, and matches it with the model. */
+  run(): Iterable<Successor>;
+}
+
+interface Product {
+  readonly sides: Pick<Sides, "model" | "nodes">;
+  readonly successors: Successors;
+}
+
+/** Returns undefined for a model with rounds or urgent actions, where only all successors together decide a state. */
+export function pendingEventsOf(product: Product, pair: ProductState): readonly PendingEvent[] | undefined {
+  const triggers = product.successors.pendingTriggers(pair);
+  if (!triggers) return undefined;
+  const isRestarting = triggers.some((_own, at) => product.successors.isRestarting(pair, at));
+  return [
+    ...(isRestarting ? [] : eventsOfModel(product, pair)),
+    ...triggers.flatMap((own, at) => eventsOfNode(product, pair, at, own)),
+  ];
+}
+
+function eventsOfModel({ sides: { model }, successors }: Product, pair: ProductState): readonly PendingEvent[] {
+  const state = pair.states[0]!;
+  return model.moveSources.map((source): PendingEvent => {
+    const run = () => successors.ofAdversary(pair, source);
+    if ("node" in source) {
+      const kind = model.isPaused(state, source.node) ? "resume" : "pause";
+      return { name: `${source.node.name} ${kind}`, run, meanDelay: (delays) => meanDelayOf(kind, delays) };
+    }
+    const { action, self = "" } = source;
+    const meanDelay: PendingEvent["meanDelay"] = (delays, paces) => {
+      if (action.kind === "action") return paces.ofInput(action.name);
+      const mean = meanDelayOf(action.kind, delays);
+      if (mean === undefined || (action.kind !== "loss" && action.kind !== "duplication")) return mean;
+      // The fault may hit any message.
+      const { length } = model.inFlightMessages.inFlight(state);
+      return length === 0 ? undefined : mean / length;
+    };
+    return { name: `${self} ${action.kind} ${action.name}`, run, meanDelay };
+  });
+}
+
+function eventsOfNode(
+  { sides, successors }: Product,
+  pair: ProductState,
+  at: number,
+  triggers: readonly Trigger[],
+): readonly PendingEvent[] {
+  const node = sides.nodes[at]!.name;
+  const names = triggers.map((trigger) => `${node} ${triggerName(trigger)}`);
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return triggers.map((trigger, index): PendingEvent => {
+    const name = names[index]!;
+    const meanDelay: PendingEvent["meanDelay"] = (delays, paces) => {
+      switch (trigger.kind) {
+        case "crash":
+          return delays.crash;
+        case "restart":
+          return delays.recovery;
+        case "start":
+          return delays.delivery;
+        case "message":
+          return paces.ofLink(trigger.envelope.from, node);
+        // Inputs that differ only in their parameters are no more likely together than a single one.
+        case "input":
+          return paces.ofInput(trigger.input.type) * counts.get(name)!;
+        case "timer":
+          return delays.delivery * counts.get(name)!;
+      }
+    };
+    const timer = trigger.kind === "timer" ? { at, input: trigger.input } : undefined;
+    return { name, timer, meanDelay, run: () => successors.after(pair, at, trigger) };
+  });
+}
+
+function triggerName(trigger: Trigger): string {
+  if (trigger.kind === "message") return `message ${trigger.envelope.message.name} ${trigger.envelope.from}`;
+  return "input" in trigger ? `${trigger.kind} ${trigger.input.type} ${trigger.input.from}` : trigger.kind;
+}

@@ -1,0 +1,112 @@
+/** Tests the model-driven runs of negative seeds, which choose an event before they run it. */
+import { type Process, type Protocol, simulate } from "lockstep";
+import { expect, it } from "vitest";
+import { server } from "../../../unit/conformance/compare/lock.ts";
+import { simulatorOf } from "../../../unit/conformance/simulation/simulators.ts";
+import { inlineModels } from "../compare/inline-model.ts";
+
+const modelOf = inlineModels();
+const lockWith = (Server: Process): Protocol => ({
+  model: new URL("../../../unit/conformance/compare/lock.spec", import.meta.url),
+  processes: { Server },
+  sizes: [],
+});
+
+const failureOf = (run: Promise<unknown>): Promise<string> =>
+  run.then(
+    () => "it passes",
+    ({ message }) => message,
+  );
+
+/** A counter with the inputs `a` to `h`, each of which adds one. `onStep` sees each distinct call. */
+function counter(onStep: (n: number, type: string) => void = () => {}, declarations = ""): Protocol {
+  const names = [..."abcdefgh"];
+  const model = modelOf(`model Counter
+param Size = 2
+process Clerk as clerk {
+  volatile n: 0..Size = 0
+  volatile last: 0..7 = 0
+  ${names.map((name, at) => `action ${name} { n += 1; last := ${at} }`).join("\n")}
+}
+${declarations}`);
+  const step: Process["step"] = ({ n }, { type }) => {
+    if (!names.includes(type)) return undefined;
+    onStep(n, type);
+    return { state: { n: n + 1, last: names.indexOf(type) } };
+  };
+  return { model, grow: ["Size"], processes: { Clerk: { recover: () => ({ n: 0, last: 0 }), step } } };
+}
+
+it("counts down from -1 by default, and a failure's seed repeats it", async () => {
+  const step: Process["step"] = (state, input, me) =>
+    input.type === "Request" && state.holder === "c2" ? undefined : server.step(state, input, me);
+  const protocol = lockWith({ ...server, step });
+  const report = await failureOf(simulate(protocol));
+  const seed = Number(/fails with seed (-\d+)/.exec(report)?.[1]);
+  expect(report).toContain(`seed: ${seed}`);
+  const traceIn = (text: string) => text.slice(0, text.indexOf("again"));
+  expect(traceIn(await failureOf(simulate(protocol, { seed, seeds: 1 })))).toBe(traceIn(report));
+
+  const stepsOf = async (options: object) => (await simulate(lockWith(server), options)).steps;
+  const each = await Promise.all([-1, -2, -3].map((one) => stepsOf({ seed: one, seeds: 1 })));
+  expect(await stepsOf({ seeds: 3 })).toBe(each[0]! + each[1]! + each[2]!);
+});
+
+it("runs only the chosen input in each state but the last", () => {
+  const calls = new Set<string>();
+  const { steps } = simulatorOf(counter((n, type) => n >= 13 && calls.add(`${n} ${type}`))).run(-1);
+  expect(steps).toBe(400);
+  expect(calls.size).toBe(400 - 13 + 8);
+});
+
+it("starts again only once when a counter outgrows its type, but gives a map only the keys that it needs", () => {
+  const startsWith = (declarations: string): number => {
+    let [starts, highest] = [1, 0];
+    const onStep = (n: number) => {
+      if (n === 0 && highest > 0) starts++;
+      highest = n;
+    };
+    expect(simulatorOf(counter(onStep, declarations)).run(-1)).toMatchObject({ steps: 400, isCutShort: false });
+    return starts;
+  };
+  // The last state is checked in full, which exceeds 400 by one.
+  expect(startsWith("")).toBe(3);
+  expect(startsWith("state seen: Map<0..Size, Bool> = { i: False for i in 0..Size }")).toBeGreaterThan(5);
+});
+
+it("gives each run its own pace for each type of input", () => {
+  const favourites = [-1, -2, -3, -4].map((seed) => {
+    const taken = new Map<number, string>();
+    simulatorOf(counter((n, type) => taken.set(n, type))).run(seed);
+    const counts = [..."abcdefgh"].map((name) => [...taken.values()].filter((type) => type === name).length);
+    // With one pace for all, each count would be near 50.
+    expect(Math.max(...counts)).toBeGreaterThan(4 * Math.min(...counts));
+    return counts.indexOf(Math.max(...counts));
+  });
+  expect(new Set(favourites).size).toBeGreaterThan(1);
+});
+
+it("matches the crashes inside the chosen step, even in a run without crashes", () => {
+  const step: Process["step"] = (state, input, me) => {
+    const { store, ...rest } = (server.step(state, input, me) ?? {}) as { store?: object };
+    return store ? [rest, { store }] : rest;
+  };
+  const simulator = simulatorOf(lockWith({ ...server, step }));
+  for (let seed = -1; seed >= -10; seed--) expect(simulator.run(seed).violation?.kind, `${seed}`).toBe("model");
+});
+
+it("forgets the states of earlier runs, which does not change a later one", { tags: "slow" }, () => {
+  let recoveries = 0;
+  const recover: Process["recover"] = (disk, me) => {
+    recoveries++;
+    return server.recover(disk, me);
+  };
+  const simulator = simulatorOf(lockWith({ ...server, recover }));
+  const { steps } = simulator.run(-1);
+  const before = recoveries;
+  // The same run needs no further call until the cache is dropped.
+  for (let runs = 0; runs < 20; runs++) simulator.run(-1);
+  expect(recoveries).toBe(before);
+  for (let runs = 0; runs < 10; runs++) expect(simulator.run(-1).steps).toBe(steps);
+  expect(recoveries).toBe(2 * before);
+});
