@@ -36,5 +36,12 @@ export default {
     commands: { set: { MaxElections: 1, MaxLog: 2, Values: 2, Heartbeats: true }, within: candidates("s1") },
     "second-leader": { set: { MaxLog: 2 }, within: candidates("s1", "s2") },
     "five-servers": { set: { Servers: 5, InFlight: 4, MaxElections: 1 }, within: candidates("s1") },
+    // With room for only one broadcast, a follower never has two requests in flight, so they are never reordered.
+    reordering: {
+      set: { Servers: 2, InFlight: 3, MaxElections: 1, MaxLog: 2, Values: 2, Heartbeats: true, "loss.total": 0 },
+      within: candidates("s1"),
+    },
   },
+  // For `simulate`. The sizes in `grow` take care of themselves, but inputs and faults must be switched on.
+  runs: { Values: 2, Heartbeats: true, "restart.total": 1 },
 };

@@ -9,59 +9,14 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { requireProgram } from "../../programs.ts";
 import type { Sample } from "../../sample.ts";
+import { library, plantedBugs } from "./etcd-bugs.js";
 import { installedProject } from "./package.ts";
 import { type InstalledProgram, installedProgram } from "./program.ts";
 
-const library = "/usr/share/gocode/src/go.etcd.io/etcd/raft";
 const model = "node_modules/lockstep/models/raft-permissive.spec";
 const execute = promisify(execFile);
 
-interface PlantedBug {
-  readonly what: string;
-  readonly edit: readonly [file: string, before: string, after: string];
-  readonly search: string;
-  /** What the counterexample report must say. */
-  readonly report: readonly string[];
-}
-
-const bugs: readonly PlantedBug[] = [
-  {
-    what: "an entry of an earlier term is committed by counting replicas",
-    edit: ["log.go", " && l.zeroTermOnErrCompacted(l.term(maxIndex)) == term {", " {"],
-    search: "second-leader",
-    report: ["`log[n].term = currentTerm` or"],
-  },
-  {
-    what: "the vote is left out of the state to be stored",
-    edit: ["raft.go", "Vote:   r.Vote,", ""],
-    search: "small",
-    report: ["s1.votedFor None Some(s1)"],
-  },
-  {
-    what: "a server votes for a candidate with an outdated log",
-    edit: ["raft.go", "if canVote && r.raftLog.isUpToDate(m.Index, m.LogTerm) {", "if canVote {"],
-    search: "elections",
-    report: ["`upToDate` is false in the handler of RequestVote"],
-  },
-  {
-    what: "two of five votes are a quorum",
-    edit: ["quorum/majority.go", "q := len(c)/2 + 1", "q := len(c) / 2"],
-    search: "five-servers",
-    report: ["s1.role Leader"],
-  },
-  {
-    what: "a follower keeps a conflicting entry",
-    edit: ["log.go", "if !l.matchTerm(ne.Index, ne.Term) {", "if ne.Index > l.lastIndex() {"],
-    search: "elections",
-    report: ["s1.log [{term: 1, value: v1}] [{term: 2, value: v1}]"],
-  },
-  {
-    what: "a heartbeat commits entries that the follower may lack",
-    edit: ["raft.go", "min(r.prs.Progress[to].Match, r.raftLog.committed)", "r.raftLog.committed"],
-    search: "commands",
-    report: ["messages in flight", "Heartbeat{term: 1, leaderCommit: 1}"],
-  },
-];
+type PlantedBug = (typeof plantedBugs)[number];
 
 export function etcdTests(sample: Sample): void {
   let project: string;
@@ -108,6 +63,7 @@ export function etcdTests(sample: Sample): void {
     ["commands", ["EveryoneApplied", "HeartbeatAnswered"]],
     ["second-leader", ["SecondLeader", "EveryoneApplied"]],
     ["five-servers", ["LeaderElected", "EntryCommitted"]],
+    ["reordering", ["EveryoneApplied", "HeartbeatAnswered"]],
   ];
   it.each(sample.isExtended ? searches.slice(1) : searches.slice(0, 1))(
     "conforms in the search %s, and reaches %j",
@@ -121,7 +77,7 @@ export function etcdTests(sample: Sample): void {
     },
   );
 
-  it.each(sample.cases(bugs, 2, ({ what }) => what).map((bug) => [bug.what, bug] as const))(
+  it.each(sample.cases(plantedBugs, 2, ({ what }) => what).map((bug) => [bug.what, bug] as const))(
     "is rejected if %s",
     { tags: "slow" },
     async (_, bug) => {
@@ -131,6 +87,21 @@ export function etcdTests(sample: Sample): void {
       for (const part of bug.report) expect(text.replace(/\s+/g, " ")).toContain(part);
     },
   );
+
+  it("passes simulated runs with commands and heartbeats, which no bound cuts", { tags: "slow" }, async () => {
+    const { code, output, text } = await check("simulate", unchanged, "--seeds", "3", "--nodes", "3", "--json");
+    expect(code, text).toBe(0);
+    const { neverTaken, cutBy } = JSON.parse(output).simulated;
+    for (const action of ["clientRequest", "heartbeat", "apply"]) expect(neverTaken).not.toContain(`Server.${action}`);
+    expect(cutBy).toBeUndefined();
+  });
+
+  if (sample.isExtended)
+    it("is rejected by `simulate` if a server votes for an outdated log", async () => {
+      const bug = plantedBugs.find(({ what }) => what.includes("outdated log"))!;
+      const { code, text } = await check("simulate", await buildWith(bug), "--seeds", "30", "--nodes", "3");
+      expect(code, text).toBe(12);
+    });
 
   /** Writes the log of a random run, after `edit` has changed its lines, and validates it. */
   async function conform(events: number, edit = (lines: string[]) => lines) {
