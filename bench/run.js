@@ -18,15 +18,16 @@ import * as lemmas from "./tables/lemmas.js";
 import * as logs from "./tables/logs.js";
 import * as models from "./tables/models.js";
 import * as mutation from "./tables/mutation.js";
+import * as walks from "./tables/walks.js";
 
-const tables = { ...models, ...lemmas, ...mutation, ...growth, ...cores, ...checkers, ...code, ...logs };
+const tables = { ...models, ...lemmas, ...mutation, ...growth, ...cores, ...checkers, ...code, ...walks, ...logs };
 const page = join(root, "docs/reference/performance.md");
 const usage = `usage: npm run bench -- [--write] [--against FOLDER] [--rows PATTERN] [TABLE …]
 
   TABLE             one of ${Object.keys(tables).join(", ")}; the default is all
   --write           replace the tables in docs/reference/performance.md; needs an idle machine
   --against FOLDER  measure each row also with the built checkout in FOLDER, and print the ratio
-  --rows PATTERN    measure only the rows of explore, growth, lemmas, mutation, proofs or progress whose names match this regular expression`;
+  --rows PATTERN    measure only the rows of etcdBugs, explore, growth, lemmas, mutation, proofs, progress or simulation whose names match this regular expression`;
 
 function stop(message) {
   console.error(message);

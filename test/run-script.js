@@ -12,6 +12,7 @@ const scripts = {
   oracle: { oracle: "test/e2e/oracle/run.ts" },
   page: { page: "bench/page.ts" },
   soundness: { soundness: "test/fuzz/soundness/run.ts" },
+  walks: { walks: "bench/planted-walks.ts" },
 };
 
 const name = process.argv[2];
