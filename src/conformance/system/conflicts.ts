@@ -1,15 +1,14 @@
 /** Finds the calls that conflict in the model, and the states in which they do. It runs no system. */
 import { cached } from "../../base/support/index.ts";
 import { differences, valueFormatter } from "../../checker/counterexample/index.ts";
-import { equal, type Slot, type State } from "../../checker/interpreter/index.ts";
+import { equal, type Slot } from "../../checker/interpreter/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
 import { variablesOf } from "../../traces/matching/index.ts";
 import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
-import type { Call, Calls } from "./calls.ts";
-import { keepsPosition, type Position, type Positions } from "./positions.ts";
-import type { Effect } from "./transitions.ts";
-import { walkScript } from "./walks.ts";
+import { type Call, type Calls, fieldsOf } from "./calls.ts";
+import type { Position, Positions } from "./positions.ts";
+import { type Edge, type Node, Predictions } from "./predictions.ts";
 
 /**
  * What one call does to another. With a balance of 1, a withdrawal `disables` another, and with 0, a deposit `enables` it.
@@ -23,8 +22,12 @@ export interface Conflict {
   readonly first: HandledAction;
   readonly second: HandledAction;
   readonly kind: Kind;
+  /** Names the arguments that both have. `book(1)` disables `book(1)` at once, but `book(2)` only at the last seat. */
+  readonly shared: string;
   /** The shortest known way to it from the start. */
-  fromStart: Plan | undefined;
+  fromStart?: Plan;
+  /** The calls that had it last. After their overlap, a step or two often leads back to it. */
+  latest: Plan["pair"];
 }
 
 /** Two calls that conflict, and the calls that lead to a state in which they do. */
@@ -33,121 +36,150 @@ export interface Plan {
   readonly pair: readonly [Call, Call];
 }
 
-const surveyWalkLength = 100;
-const partnersPerCall = 3;
-/** A search near a position tries this many pairs of calls, each after up to this many other calls. */
-const [pairsPerSearch, maxDepth] = [5, 4];
+/** The first survey of each action repeats it up to this often, which reaches a limit such as the last of 20 seats. */
+const maxRepeats = 128;
+/** A survey then has this many phases. Each repeats a random action, up to one of these numbers of times. */
+const [phases, repeats] = [12, [1, 1, 1, 2, 8]];
+const [drawsPerStep, recentCalls] = [8, 3];
+/** A search near a position tries this many new pairs of calls and two known ones, each after up to `maxDepth` other calls. */
+const [pairsPerSearch, stepsPerSearch, maxDepth] = [2, 60, 4];
+/** This share of its steps repeats a call, as withdrawals do to reach the last unit. */
+const repeatShare = 0.3;
 
 export class Conflicts {
   /** The conflicts of each pair of actions, in either order. */
   readonly byPair = new Map<string, Conflict[]>();
-  /** The number of calls that the surveys have walked. */
-  surveyed = 0;
+  /** The number of surveys so far. */
+  surveys = 0;
   readonly #positions: Positions;
+  readonly #predictions: Predictions;
   readonly #calls: Calls;
   readonly #actions: readonly HandledAction[];
   readonly #reads = new Map<HandledAction, ReadonlySet<Variable>>();
+  readonly #changes = new WeakMap<Edge, string>();
 
-  /** `actions` are those whose calls may overlap. */
+  /** `actions` are those whose calls may overlap. There must be one for a survey. */
   constructor(positions: Positions, calls: Calls, actions: readonly HandledAction[]) {
     this.#positions = positions;
+    this.#predictions = new Predictions(positions.transitions);
     this.#calls = calls;
     this.#actions = actions;
   }
 
-  /** Walks the model at random, and tries each call against itself, the next call, and some with similar arguments. */
+  /** Walks the model without returning to a state, and tries each call against later ones with similar arguments. */
   survey(random: Random): void {
-    let position = random.pick(this.#positions.initial);
-    const moves = walkScript(this.#positions, this.#calls, random, { maxLength: surveyWalkLength })(position);
-    const route: Call[] = [];
-    let previous: { readonly state: State; readonly call: Call } | undefined;
-    const note = (state: State, pair: Plan["pair"], length: number): void => {
-      const conflict = pair.every(({ handled }) => this.#actions.includes(handled)) && this.#conflictOf(state, pair);
-      if (conflict && length < (conflict.fromStart?.route.length ?? Infinity))
-        conflict.fromStart = { route: route.slice(0, length), pair };
+    const { actions } = this.#calls;
+    let node = this.#predictions.nodeOf(random.pick(this.#positions.initial).candidates[0]!.state);
+    let previous: Node | undefined;
+    const [route, visited]: [Call[], Set<string>] = [[], new Set([node.key])];
+    const tryAfterLast = (second: Call | undefined): void => {
+      const pair = previous && second && ([route.at(-1)!, second] as const);
+      if (!pair?.every(({ handled }) => this.#actions.includes(handled))) return;
+      const conflict = this.#conflictOf(previous!, pair);
+      if (conflict && route.length <= (conflict.fromStart?.route.length ?? Infinity))
+        conflict.fromStart = { route: route.slice(0, -1), pair };
     };
-    this.surveyed++;
-    for (let next = moves.next(); !next.done && !next.value.failure; next = moves.next(position)) {
-      const [{ call, outcomes }, { state }] = [next.value, position.candidates[0]!];
-      this.surveyed++;
-      if (previous) note(previous.state, [previous.call, call], route.length - 1);
-      if (keepsPosition(next.value, position)) continue;
-      const others = Array.from({ length: partnersPerCall }, () =>
-        this.#calls.draw(random.pick(this.#actions), state, random, call),
-      );
-      for (const other of [{ ...call }, ...others]) if (other) note(state, [call, other], route.length);
-      route.push(call);
-      [previous, position] = [{ state, call }, random.pick(outcomes)];
-    }
+    // In a model with many keys, a call does little unless it has the arguments of a recent one.
+    const draw = (action: HandledAction): Call | undefined =>
+      this.#calls.draw(action, node.state, random, route.at(-random.between(1, recentCalls)));
+    const advance = (action: HandledAction, maxDraws: number): boolean => {
+      const last = route.at(-1);
+      for (let draws = 0; draws < maxDraws; draws++) {
+        const call = draws === 0 && last?.handled === action ? last : draw(action);
+        const target = call && this.#predictions.edgeOf(node, call)?.target;
+        tryAfterLast(call);
+        if (!target || visited.has(target.key)) continue;
+        [previous, node] = [node, target];
+        visited.add(node.key);
+        route.push(call);
+        for (const other of [call, draw(action), draw(random.pick(this.#actions))]) tryAfterLast(other);
+        return true;
+      }
+      return false;
+    };
+    const repeat = (action: HandledAction, times: number): void => {
+      // A long phase draws more often, since the last free seat needs one of the few guests who have none.
+      for (let left = times; left > 0 && advance(action, drawsPerStep + times); ) left--;
+      for (const other of this.#actions) tryAfterLast(draw(other));
+    };
+    const first = actions[this.surveys++];
+    if (first) repeat(first, maxRepeats);
+    for (let left = phases; left > 0; left--) repeat(random.pick(actions), random.pick(repeats));
   }
 
   /** Looks for a conflict at a position, and then after a few calls with similar arguments. */
-  near(start: Position, conflict: Conflict, random: Random): Plan | undefined {
-    const [calls, { state }] = [this.#calls, start.candidates[0]!];
-    const searches: (Plan & { readonly position: Position })[] = [];
-    const isFound = ({ position, pair }: (typeof searches)[number]): boolean =>
-      this.#conflictOf(position.candidates[0]!.state, pair) === conflict;
-    for (let left = pairsPerSearch; left > 0; left--) {
-      const first = calls.draw(conflict.first, state, random);
-      const second = first && calls.draw(conflict.second, state, random, first);
-      if (!second) continue;
-      searches.push({ route: [], pair: [first, second], position: start });
-      if (isFound(searches.at(-1)!)) return searches.at(-1);
+  near({ candidates }: Position, conflict: Conflict, random: Random): Plan | undefined {
+    const [calls, start] = [this.#calls, this.#predictions.nodeOf(candidates[0]!.state)];
+    const pairs: Plan["pair"][] = [];
+    for (let left = pairsPerSearch * drawsPerStep; left > 0 && pairs.length < pairsPerSearch; left--) {
+      const first = calls.draw(conflict.first, start.state, random);
+      const second = first && calls.draw(conflict.second, start.state, random, first);
+      if (second && sharedArguments(first, second) === conflict.shared) pairs.push([first, second]);
     }
-    for (const { route, pair, position } of searches) {
-      const call = calls.draw(random.pick(calls.actions), position.candidates[0]!.state, random, pair[0]);
-      const move = call && route.length < maxDepth ? this.#positions.move(position, call) : undefined;
-      if (searches.length > pairsPerSearch * maxDepth * 2) break;
-      if (!move) continue;
-      const leaves = "call" in move && !move.failure && !keepsPosition(move, position);
-      searches.push(
-        leaves ? { route: [...route, move.call], pair, position: move.outcomes[0]! } : { route, pair, position },
-      );
-      if (leaves && isFound(searches.at(-1)!)) return searches.at(-1);
+    pairs.push(conflict.latest, conflict.fromStart?.pair ?? conflict.latest);
+    const queue = pairs.map((pair): Plan & { readonly node: Node } => ({ route: [], pair, node: start }));
+    const here = queue.find(({ pair }) => this.#conflictOf(start, pair) === conflict);
+    if (here) return here;
+    for (let left = stepsPerSearch; left > 0 && queue.length > 0; left--) {
+      const from = queue.shift()!;
+      const call = random.chance(repeatShare)
+        ? (from.route.at(-1) ?? from.pair[0])
+        : calls.draw(random.pick(calls.actions), from.node.state, random, random.pick(from.pair));
+      const node = call && this.#predictions.edgeOf(from.node, call)?.target;
+      queue.push(from);
+      if (!node || node.key === from.node.key) continue;
+      const plan = { route: [...from.route, call], pair: from.pair, node };
+      if (this.#conflictOf(node, plan.pair) === conflict) return plan;
+      if (plan.route.length < maxDepth) queue.push(plan);
     }
     return undefined;
   }
 
-  #conflictOf(state: State, [first, second]: Plan["pair"]): Conflict | undefined {
-    const kind = this.#kindOf(state, first, second);
+  #conflictOf(node: Node, pair: Plan["pair"]): Conflict | undefined {
+    const [first, second] = pair;
+    const kind = this.#kindOf(node, first, second);
     if (!kind) return undefined;
     const key = [first, second].map(({ handled }) => handled.action.id).sort();
     const known = cached(this.byPair, key.join(), () => []);
-    const found = known.find((one) => one.kind === kind && one.first === first.handled);
-    if (!found) known.push({ first: first.handled, second: second.handled, kind, fromStart: undefined });
+    const shared = sharedArguments(first, second);
+    const found = known.find((one) => one.kind === kind && one.first === first.handled && one.shared === shared);
+    if (found) found.latest = pair;
+    else known.push({ first: first.handled, second: second.handled, kind, shared, latest: pair });
     return found ?? known.at(-1);
   }
 
-  #kindOf(state: State, first: Call, second: Call): Kind | undefined {
-    const { transitions } = this.#positions;
-    const target = transitions.take(state, first).steps[0]?.target;
-    const written = target ? this.#changed(state, target) : [];
-    const reads = cached(this.#reads, second.handled, () => variablesOf(second.handled.action));
-    if (written.length === 0) return undefined;
-    const [before, after] = [state, target!].map((one): Effect | undefined => {
-      const effects = transitions.effectsOf(one, second);
-      return "length" in effects ? effects[0] : undefined;
-    });
-    if (!before || !after) return undefined;
-    if (!before.step || !after.step) return before.step ? "disables" : after.step && "enables";
+  #kindOf(node: Node, first: Call, second: Call): Kind | undefined {
+    const write = this.#predictions.edgeOf(node, first);
+    if (!write || write.target.key === node.key) return undefined;
+    const [before, after] = [node, write.target].map((one) => this.#predictions.edgeOf(one, second));
+    if (!before || !after || !(before.isEnabled || after.isEnabled)) return undefined;
+    if (before.isEnabled !== after.isEnabled) return before.isEnabled ? "disables" : "enables";
     if (before.answer !== undefined && !equal(before.answer, after.answer!)) return "answer";
-    if (
-      this.#changesText(state, before.step.target, written) !== this.#changesText(target!, after.step.target, written)
-    )
-      return "write";
-    return written.some(({ variable }) => reads.has(variable)) ? "reads" : undefined;
+    if (this.#changesText(before) !== this.#changesText(after)) return "write";
+    const reads = cached(this.#reads, second.handled, () => variablesOf(second.handled.action));
+    return this.#changed(write).some(({ variable }) => reads.has(variable)) ? "reads" : undefined;
   }
 
-  #changed(before: State, after: State, slots = this.#positions.transitions.relevant): readonly Slot[] {
-    return slots.filter(({ variable, owner }) => !equal(before.get(variable, owner), after.get(variable, owner)));
+  #changed({ source, target }: Edge): readonly Slot[] {
+    return this.#positions.transitions.relevant.filter(
+      ({ variable, owner }) => !equal(source.state.get(variable, owner), target.state.get(variable, owner)),
+    );
   }
 
-  #changesText(before: State, after: State, slots: readonly Slot[]): string {
+  /** Names only the changed parts, such as `balance[2]: 1 → 2`, so a write to another key does not affect it. */
+  #changesText(edge: Edge): string {
     const show = valueFormatter(this.#positions.machine);
-    return this.#changed(before, after, slots)
-      .flatMap(({ variable, owner }) =>
-        differences(variable.type, before.get(variable, owner), after.get(variable, owner), variable.name, show),
-      )
-      .join();
+    const textsOf = ({ variable, owner }: Slot): readonly string[] => {
+      const [before, after] = [edge.source.state.get(variable, owner), edge.target.state.get(variable, owner)];
+      return differences(variable.type, before, after, variable.name, show);
+    };
+    return cached(this.#changes, edge, () => this.#changed(edge).flatMap(textsOf).join());
   }
+}
+
+function sharedArguments(first: Call, second: Call): string {
+  const others = new Map(fieldsOf(second.handled).map(({ name }, at) => [name, second.args[at]!]));
+  return fieldsOf(first.handled)
+    .flatMap(({ name }, at) => (others.has(name) && equal(first.args[at]!, others.get(name)!) ? name : []))
+    .join();
 }

@@ -2,11 +2,10 @@
  * Plans runs in which calls overlap. Each pair of actions that conflicts in the model gets an equal share of the overlaps,
  * and the run first goes to a state in which it does: for two bookings, to the last free seat.
  */
-import { cached } from "../../base/support/index.ts";
 import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
 import type { Call, Calls, Partner } from "./calls.ts";
-import { type Conflict, Conflicts } from "./conflicts.ts";
+import { type Conflict, Conflicts, type Plan } from "./conflicts.ts";
 import type { Script } from "./driver.ts";
 import { mayWrite } from "./orders.ts";
 import { keepsPosition, type Move, type Position, type Positions } from "./positions.ts";
@@ -16,15 +15,20 @@ const lengths = [10, 20, 40];
 /** The plans that need no conflict: a fault during a call, one call alone, and any two calls, which may share a buffer. */
 const shares = { fault: 0.15, alone: 0.1, anyCalls: 0.05 };
 const thirdCallShare = 0.2;
-/** The surveys walk this many calls before the first run, and then one for every few overlaps. */
-const [firstSurvey, overlapsPerSurveyedCall] = [150, 8];
+/** There are this many surveys for each action before the first run, and then one more after each of this many plans. */
+const [surveysPerAction, plansPerSurvey] = [3, 100];
 const maxDraws = 12;
-/** A run gives up a conflict after this many searches for it, and ends after this many plans that changed nothing. */
-const [maxMisses, maxStalls] = [2, 6];
+/** A plan searches for this many conflicts. One that is not near is then left out of this many plans. */
+const [searchesPerPlan, plansAfterMiss] = [3, 8];
+/** A run ends after this many plans in a row that changed nothing. */
+const maxStalls = 6;
 
-/** Half of the partners start at once, which suits two calls with the same code. The others start during the call. */
+/**
+ * Half of the partners start at once, which suits two calls with the same code. The others start during the call, and
+ * mostly early: the end of a call is the way back of its reply, and the partner needs as long to arrive.
+ */
 export const drawDelay = (duration: number, random: Random): number =>
-  random.chance(0.5) ? 0 : random.fraction() * duration;
+  random.chance(0.5) ? 0 : random.fraction() ** 2 * duration;
 
 export class Overlaps {
   readonly #positions: Positions;
@@ -35,6 +39,8 @@ export class Overlaps {
   readonly #conflicts: Conflicts;
   /** The overlaps so far: of each pair of actions, of each conflict, and of each fault with each action. */
   readonly #served = new Map<string | Conflict, number>();
+  /** The conflicts that were not near in this run, each with the number of the plan that may search again. */
+  readonly #missed = new Map<Conflict, number>();
   #planned = 0;
 
   constructor(positions: Positions, calls: Calls, durationOf: (call: Call) => number) {
@@ -48,59 +54,67 @@ export class Overlaps {
   }
 
   script(random: Random): Script {
-    const wanted = this.#actions.length > 0 ? firstSurvey + this.#planned / overlapsPerSurveyedCall : 0;
-    while (this.#conflicts.surveyed < wanted) this.#conflicts.survey(random);
+    const wanted = surveysPerAction * this.#calls.actions.length + Math.floor(this.#planned / plansPerSurvey);
+    while (this.#actions.length > 0 && this.#conflicts.surveys < wanted) this.#conflicts.survey(random);
     return (start) => this.#run(start, random);
   }
 
   *#run(start: Position, random: Random): ReturnType<Script> {
-    const misses = new Map<Conflict, number>();
-    let position = start;
+    this.#missed.clear();
+    let position = yield* this.#follow(this.#firstPlan(start, random), start, random);
     for (let [left, stalls] = [random.pick(lengths), 0]; left > 0 && stalls < maxStalls; left--) {
       const { key } = position;
       this.#planned++;
-      const roll = random.fraction();
-      const moves =
-        (roll < shares.fault ? this.#faultDuringCall(position, random) : undefined) ??
-        (roll > 1 - shares.alone ? this.#alone(position, random) : undefined) ??
-        (random.chance(shares.anyCalls) ? this.#anyCalls(position, random) : undefined);
-      if (moves) position = yield moves;
-      else position = yield* this.#conflict(position, position === start, misses, random);
+      const move =
+        (random.chance(shares.fault) && this.#faultDuringCall(position, random)) ||
+        (random.chance(shares.alone) && this.#alone(position, random)) ||
+        (random.chance(shares.anyCalls) && this.#anyCalls(position, random));
+      position = move ? yield move : yield* this.#follow(this.#nearPlan(position, random), position, random);
       stalls = position.key === key ? stalls + 1 : 0;
     }
   }
 
-  /** Goes to the conflict that has had the fewest overlaps, and overlaps its calls. If none is near, it moves on. */
-  *#conflict(
-    start: Position,
-    isFirst: boolean,
-    misses: Map<Conflict, number>,
-    random: Random,
-  ): Generator<Move, Position, Position> {
-    const isOpen = (conflict: Conflict): boolean => (misses.get(conflict) ?? 0) < maxMisses;
-    const pairs = [...this.#conflicts.byPair].map(([key, all]) => ({ key, open: preferred(all).filter(isOpen) }));
-    const pair = this.#leastServed(
-      pairs.filter(({ open }) => open.length > 0),
-      ({ key }) => key,
-      random,
+  /** Only the start has a known route to every conflict, so a run begins with the one that has had the fewest overlaps. */
+  #firstPlan(start: Position, random: Random): Plan | undefined {
+    const all = [...this.#conflicts.byPair].flatMap(([key, ofPair]) =>
+      preferred(ofPair).map((conflict) => ({ key, conflict })),
     );
-    const conflict = pair && this.#leastServed(pair.open, (one) => one, random)!;
-    const plan =
-      conflict && (this.#conflicts.near(start, conflict, random) ?? (isFirst ? conflict.fromStart : undefined));
-    if (!plan) {
-      if (conflict) misses.set(conflict, cached(misses, conflict, () => 0) + 1);
-      const move = (!conflict && random.chance(0.5) && this.#anyCalls(start, random)) || this.#alone(start, random);
-      return move ? yield move : start;
+    const chosen = this.#leastServed(all, ({ conflict }) => conflict, random);
+    if (!chosen) return undefined;
+    this.#serveConflict(chosen.key, chosen.conflict);
+    return this.#conflicts.near(start, chosen.conflict, random) ?? chosen.conflict.fromStart;
+  }
+
+  /** Takes the pair of actions that has had the fewest overlaps, and then the same among its conflicts. */
+  #nearPlan(position: Position, random: Random): Plan | undefined {
+    const isOpen = (conflict: Conflict): boolean => (this.#missed.get(conflict) ?? 0) <= this.#planned;
+    for (let left = searchesPerPlan; left > 0; left--) {
+      const pairs = [...this.#conflicts.byPair]
+        .map(([key, all]) => ({ key, open: preferred(all).filter(isOpen) }))
+        .filter(({ open }) => open.length > 0);
+      const pair = this.#leastServed(pairs, ({ key }) => key, random);
+      if (!pair) break;
+      const conflict = this.#leastServed(pair.open, (one) => one, random)!;
+      const plan = this.#conflicts.near(position, conflict, random);
+      if (plan) {
+        this.#serveConflict(pair.key, conflict);
+        return plan;
+      }
+      this.#missed.set(conflict, this.#planned + plansAfterMiss);
     }
-    this.#serve(pair.key);
-    // A lost update shows in most states, so the states in which a guard or an answer changes get more.
-    this.#serve(conflict, conflict.kind === "write" ? 2 : 1);
+    return undefined;
+  }
+
+  /** Goes to a conflict, and overlaps its calls. Without a plan, it moves on at random. */
+  *#follow(plan: Plan | undefined, start: Position, random: Random): Generator<Move, Position, Position> {
     let position = start;
-    for (const call of plan.route) {
+    for (const call of plan?.route ?? []) {
       const move = this.#moveOf(position, call);
       if (move) position = yield move;
     }
-    const move = this.#overlapping(position, plan.pair, random);
+    const move = plan
+      ? this.#overlapping(position, plan.pair, random)
+      : (random.chance(0.5) && this.#alone(position, random)) || this.#anyCalls(position, random);
     return move ? yield move : position;
   }
 
@@ -174,6 +188,12 @@ export class Overlaps {
     const counts = items.map((item) => this.#served.get(keyOf(item)) ?? 0);
     const least = Math.min(...counts);
     return items.length > 0 ? random.pick(items.filter((_, at) => counts[at] === least)) : undefined;
+  }
+
+  /** A lost update shows in most states, so the states in which a guard or an answer changes get twice its share. */
+  #serveConflict(pair: string, conflict: Conflict): void {
+    this.#serve(pair);
+    this.#serve(conflict, conflict.kind === "write" ? 2 : 1);
   }
 
   #serve(key: string | Conflict, weight = 1): void {
