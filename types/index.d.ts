@@ -1768,7 +1768,7 @@ export interface SystemCoverage {
     /** The calls with an unknown outcome, and the pairs that the tours gave up because of them. */
     readonly calls: number;
     readonly pairs: number;
-    /** The actions of which no call had a known outcome. */
+    /** The actions of which no enabled call had a known outcome. */
     readonly always: readonly string[];
   };
 }

@@ -34,8 +34,10 @@ const watchdog = `
   setInterval(() => {
     const current = Atomics.load(running, 0);
     if (current !== call) [call, since] = [current, performance.now()];
-    if (call <= ${idle} || performance.now() - since < limit) return;
+    if (call === ${idle} || performance.now() - since < limit) return;
     if (Atomics.compareExchange(running, 0, call, ${terminating}) !== call) return;
+    // If the word stays for another limit, an overlapping call has entered a loop of its own.
+    since = performance.now();
     ${terminateMainThread("parentPort.postMessage(call)")}
   }, ${tickMilliseconds});`;
 
@@ -104,10 +106,10 @@ export class NodeCallGuard implements CallGuard {
     let [call, deadline] = [nextNumber(), now() + delay + this.#timeout];
     let abandonAt = Infinity;
     let isOver = false;
-    const renew = (): boolean => {
+    const renew = (since: number): boolean => {
       const next = nextNumber();
       if (isOver || now() > deadline || Atomics.compareExchange(this.#running, 0, call, next) !== call) return false;
-      [call, deadline] = [next, now() + this.#timeout];
+      [call, deadline] = [next, since + this.#timeout];
       return true;
     };
     const start = () => work(renew);

@@ -79,7 +79,7 @@ class SystemCheck {
     this.#input = input;
     this.#driver = new Driver(system, positions, values, guard, supervisor);
     this.#calls = new Calls(positions.machine, positions.binding.handled);
-    this.#tally = new Tally(positions.machine);
+    this.#tally = new Tally(positions.transitions);
     if (system.overlap) this.#overlaps = new Overlaps(positions, this.#calls, this.#driver.handlers.durationOf);
     this.#seed = "seed" in method ? method.seed : 0;
   }
@@ -121,9 +121,9 @@ class SystemCheck {
       never: namesOf(({ mayOverlap, handler }) => mayOverlap && !overlapped.includes(handler)),
     };
     const unknown = {
-      calls: [...tally.unknown.values()].reduce((sum, count) => sum + count, 0),
+      calls: tally.unknownCalls,
       pairs: tours?.unknownPairs ?? 0,
-      always: namesOf((one) => tally.unknown.has(one) && !tally.known.has(one)),
+      always: namesOf((one) => tally.unanswered.has(one) && !tally.answered.has(one)),
     };
     return {
       ...{ method: method.kind, seed: this.#seed, runs: tally.runs, calls: tally.calls },
@@ -232,7 +232,7 @@ class SystemCheck {
         return this.#violationIn(outcome);
       });
       if (failed) await this.#driver.ruleOutInterrupt();
-      if (failed?.calls[0] && failed.cause.kind !== "property") this.#tally.addCalls(failed.calls.at(-1)!.made);
+      if (failed?.calls[0] && failed.cause.kind !== "property") this.#tally.addCalls(failed.calls.at(-1)!);
       return failed;
     } catch (error) {
       if (error instanceof SetupError) await this.#driver.ruleOutInterrupt();
@@ -244,13 +244,18 @@ class SystemCheck {
     const { positions, system, supervisor } = this.#input;
     let runs = 0;
     const replay = async (calls: readonly Call[]): Promise<FailedRun | undefined> => {
-      supervisor.show(`shrinking a failure, ${calls.length} calls, run ${++runs}`);
+      supervisor.show(`shrinking a failure, run ${++runs}, length ${calls.length}`);
       const script = this.#scriptOf(calls.map((call) => [call]));
       const again = await this.#driver.run(script, (outcome) => this.#violationIn(outcome));
       if (again && again.cause.kind !== "difference") await this.#driver.ruleOutInterrupt();
       return again;
     };
-    return shrink(failed, { positions, timeout: system.timeout ?? defaultTimeout, replay });
+    return shrink(failed, {
+      positions,
+      timeout: system.timeout ?? defaultTimeout,
+      replay,
+      leftovers: () => this.#driver.leftovers,
+    });
   }
 
   #violationIn({ candidates }: Outcome): Cause | undefined {

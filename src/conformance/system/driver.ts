@@ -134,7 +134,7 @@ export class Driver {
     if (ended) await this.#guard.call(() => this.#guard.wait(millisecondsAfterStop, ended), { mustFinish: true });
     const subject = this.#running?.subject();
     this.#running = undefined;
-    return subject && `${subject} was still running after \`stop\`, and may disturb what follows`;
+    return subject && `${subject} had not returned after \`stop\`, and may disturb what follows`;
   }
 
   async #follow(
@@ -182,7 +182,7 @@ export class Driver {
       const open = made
         .filter(({ end }) => end === undefined)
         .map((one) => callText(one.call, this.#positions.machine));
-      return `the handler of ${open.join(" and ")}`;
+      return `the handler${open.length > 1 ? "s" : ""} of ${open.join(" and ")}`;
     };
     const result = await this.#call(subject, (renew) =>
       this.handlers.make(instance, { calls, partners: call.partners }, made, renew),

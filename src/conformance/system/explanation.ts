@@ -76,7 +76,9 @@ export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: 
       : []),
     ...notes,
     ...repetitionNotes(shrunk),
-    ...[run.stopError, run.runningCall].flatMap((text) => (text ? { label: "also", text } : [])),
+    ...[...new Set([run.stopError, run.runningCall, ...(shrunk.problems ?? [])])].flatMap((text) =>
+      text ? { label: "also", text } : [],
+    ),
   ];
   const explanation: DivergenceExplanation = { kind: "model", title, rows, notes: all, differences };
   return { rule, span, repeats, failures, isRace, path, machine: positions.machine, explanation };
@@ -138,7 +140,11 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
   const culprits = blamed?.[0] ? blamed.slice(0, "error" in result ? 1 : undefined).map(({ call }) => call) : undefined;
   const title =
     cause.kind === "handler"
-      ? callErrorText(`the handler of ${culprits ? namesOf(culprits, machine) : name}`, result, system)
+      ? callErrorText(
+          `the handler${(culprits?.length ?? 1) > 1 ? "s" : ""} of ${culprits ? namesOf(culprits, machine) : name}`,
+          result,
+          system,
+        )
       : `after ${name}, ${callErrorText("`shows`", result, system)}`;
   const ending = {
     rule: "rejected-code",

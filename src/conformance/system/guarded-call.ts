@@ -19,8 +19,10 @@ export interface CallOptions {
   readonly delay?: number;
 }
 
-/** `renew` starts the time limit again. It returns false if the guard has given up the call, or is about to. */
-export type GuardedWork<T> = (renew: () => boolean) => T | PromiseLike<T>;
+/** Counts the time limit from a later time. Returns false if the limit has already passed, or the call was given up. */
+export type Renew = (since: number) => boolean;
+
+export type GuardedWork<T> = (renew: Renew) => T | PromiseLike<T>;
 
 /** The real clock, and calls with a time limit. */
 export interface CallGuard {

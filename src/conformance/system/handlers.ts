@@ -4,11 +4,9 @@ import type { Values } from "../compare/index.ts";
 import type { System } from "../protocol/definition/index.ts";
 import { type HandledAction, SetupError } from "./binding.ts";
 import { argumentsOf, type Call, type Partner } from "./calls.ts";
-import { type CallGuard, thrownText } from "./guarded-call.ts";
+import { type CallGuard, type Renew, thrownText } from "./guarded-call.ts";
 import type { ObservationReader } from "./observation.ts";
 import type { MadeCall } from "./orders.ts";
-
-type Ending = ({ readonly value: unknown } | { readonly error: unknown }) & { readonly end: number };
 
 export class Handlers {
   readonly #system: System;
@@ -28,23 +26,26 @@ export class Handlers {
   /** The usual time of a call, in milliseconds. */
   readonly durationOf = ({ handled }: Call): number => this.#durations.get(handled) ?? 1;
 
-  /**
-   * Starts each call after its delay, and waits for all. `made` is updated as they start and end, so that it also
-   * describes a hang. `renew` restarts the time limit, and returns false once the caller has stopped waiting.
-   */
+  /** Starts each call after its delay, and waits for all. `made` is updated as they go, so that it also describes a hang. */
   async make(
     instance: unknown,
     { calls, partners = [] }: { readonly calls: readonly Call[]; readonly partners?: readonly Partner[] | undefined },
     made: MadeCall[],
-    renew: () => boolean,
+    renew: Renew,
   ): Promise<void> {
     const errors: unknown[] = [];
-    const start = (call: Call): Promise<unknown> =>
-      this.#start(instance, call, made).catch((error) => errors.push(error));
+    const starts: number[] = [];
+    /** Each call has its own time limit, so the guard counts from the oldest one that is running. */
+    const isInTime = (): boolean => renew(starts.find((_, at) => made[at]!.end === undefined) ?? this.#guard.now());
+    const start = async (call: Call): Promise<void> => {
+      starts.push(this.#guard.now());
+      await this.#start(instance, call, made).catch((error) => errors.push(error));
+      if (partners.length > 0) isInTime();
+    };
     const running = [start(calls[0]!)];
     for (const [at, { delay }] of partners.entries()) {
       if (delay !== 0) await (delay === "after" ? running[at] : this.#guard.wait(delay, running[at]!));
-      if (errors.length === 0 && renew()) running.push(start(calls[at + 1]!));
+      if (errors.length === 0 && isInTime()) running.push(start(calls[at + 1]!));
       else break;
     }
     await Promise.all(running);
@@ -55,40 +56,28 @@ export class Handlers {
     const { handler, answer: variable } = call.handled;
     const [args, started, start] = [argumentsOf(call, this.#values), this.#guard.now(), this.#events++];
     const at = made.push({ call, start }) - 1;
-    const result = this.#endingOf(() => this.#system.actions[handler]!(instance, args));
-    const ending = "end" in result ? result : await result;
-    const ended = { call, start, end: ending.end };
-    if ("error" in ending) {
-      made[at] = { ...ended, error: thrownText(ending.error) };
-      if (!this.#isUnknown(call, ending.error)) throw ending.error;
+    let isBlocking = true;
+    const ended = (): MadeCall => ({ call, start, end: this.#events++, isBlocking });
+    let value: unknown;
+    try {
+      value = this.#system.actions[handler]!(instance, args);
+      if (typeof (value as Partial<PromiseLike<unknown>> | undefined)?.then === "function") {
+        // If the promise is settled already, its callback runs before the next one.
+        const promise = isPromise(value) ? value : Promise.resolve(value);
+        let isSettled = false;
+        const settle = (): unknown => (isSettled = true);
+        void promise.then(settle, settle);
+        void Promise.resolve().then(() => (isBlocking = isSettled));
+        value = await promise;
+      }
+    } catch (error) {
+      made[at] = { ...ended(), error: thrownText(error) };
+      if (!this.#isUnknown(call, error)) throw error;
       made[at] = { ...made[at], isUnknown: true };
       return;
     }
-    made[at] = { ...ended, answer: variable && this.#reader.value(variable.type, ending.value) };
+    made[at] = { ...ended(), answer: variable && this.#reader.value(variable.type, value) };
     this.#measure(call, this.#guard.now() - started);
-  }
-
-  /** A handler has ended when it returns, unless it returns a promise that is still pending. `async () => execSync(…)` does not. */
-  #endingOf(handler: () => unknown): Ending | Promise<Ending> {
-    let value: unknown;
-    try {
-      value = handler();
-    } catch (error) {
-      return { error, end: this.#events++ };
-    }
-    let returned: number | undefined = this.#events++;
-    const promise = value as PromiseLike<unknown> | undefined;
-    if (typeof promise?.then !== "function") return { value, end: returned };
-    const end = (): number => returned ?? this.#events++;
-    const ending = new Promise<Ending>((resolve) =>
-      (isPromise(promise) ? promise : Promise.resolve(promise)).then(
-        (value) => resolve({ value, end: end() }),
-        (error) => resolve({ error, end: end() }),
-      ),
-    );
-    // The callbacks of a settled promise run before this one.
-    void Promise.resolve().then(() => (returned = undefined));
-    return ending;
   }
 
   #isUnknown({ handled }: Call, error: unknown): boolean {

@@ -21,6 +21,8 @@ export interface MadeCall {
   readonly start: number;
   /** Absent if the call has not ended. */
   readonly end?: number;
+  /** Whether the handler had finished when it returned, as `async () => execSync(…)` has. No call overlaps it then. */
+  readonly isBlocking?: boolean;
   readonly answer?: Observed;
   /** Describes what it threw. */
   readonly error?: string;
@@ -67,6 +69,7 @@ export function endsOfOrders(
     for (const step of automatic) add(transitions.afterStep(from, step));
     for (const call of [...open, ...from.pending]) {
       const effects = transitions.lateEffectsOf(from.state, call);
+      if (!effects) continue;
       if (!("length" in effects)) return effects;
       if (effects.length === 0) return { cut: undefined };
       const pending = from.pending.filter((one) => one !== call);

@@ -134,12 +134,11 @@ export class Positions {
     const calls = membersOf(call);
     const ends = endsOfOrders(this.transitions, candidates, { calls, unknown: [] }, this.#maxCandidates);
     if (!("length" in ends)) return ends;
-    if (ends.length === 0) throw this.#endlessActions(candidates[0]!.state);
     // A call may wait for its process to come back, but is not sent to one that stays away.
     const hasProcess = ({ handled: { action }, self }: Call): boolean =>
       action.kind !== "action" ||
       [candidates[0]!, ends[0]!].some(({ state }) => this.transitions.isRunning(state, action, self));
-    if (!calls.every(hasProcess)) return { cut: undefined };
+    if (ends.length === 0 || !calls.every(hasProcess)) return { cut: undefined };
     const outcomes = this.outcomesOf(ends);
     return { call, isEnabled: true, outcomes, orders: { calls, ends } };
   }
@@ -190,8 +189,7 @@ export class Positions {
   }
 
   #endlessActions(state: State): SetupError {
-    const { automatic } = this.binding;
-    const { name, span } = this.machine.expand(state, automatic).steps[0]?.label.action ?? automatic[0]!;
+    const { name, span } = this.machine.expand(state, this.binding.automatic).steps[0]!.label.action;
     const message = `the urgent action \`${name}\` never ends, so the system has no state to settle in`;
     return new SetupError(message, "give it a guard that becomes false, or a handler", span);
   }

@@ -5,7 +5,7 @@
 import { Cancelled } from "../../base/support/index.ts";
 import { SetupError } from "./binding.ts";
 import type { Call } from "./calls.ts";
-import type { FailedRun } from "./driver.ts";
+import type { FailedRun, Leftovers } from "./driver.ts";
 import type { Positions } from "./positions.ts";
 import { removeRanges, shortcutsOf, simplerOverlaps, withoutCycles } from "./simpler-runs.ts";
 import { TooManyCandidates } from "./transitions.ts";
@@ -17,6 +17,8 @@ export interface ShrunkRun {
   readonly failures: number;
   /** False if a limit or an error ended the work. */
   readonly isFinished: boolean;
+  /** That error, what its run has left behind, and the errors of `stop` in other runs. */
+  readonly problems?: readonly (string | undefined)[];
 }
 
 export interface ShrinkInput {
@@ -25,6 +27,8 @@ export interface ShrinkInput {
   readonly timeout: number;
   /** Skips the calls that have become impossible. */
   replay(calls: readonly Call[]): Promise<FailedRun | undefined>;
+  /** Those of the latest run. */
+  leftovers(): Leftovers;
 }
 
 /** A system may make random choices, so one pass does not show that some calls never fail. */
@@ -65,6 +69,7 @@ class Shrinker {
   readonly #found: FailedRun;
   readonly #input: ShrinkInput;
   #best: Omit<ShrunkRun, "isFinished">;
+  readonly #stopErrors = new Set<string>();
   #runsLeft = maxRuns;
   /** How often to try calls whose failure depends on timing. */
   #tries = 1;
@@ -83,10 +88,12 @@ class Shrinker {
       );
       this.#runsLeft = Infinity;
       await this.#measure();
-      return { ...this.#best, isFinished };
+      return { ...this.#best, isFinished, problems: [...this.#stopErrors] };
     } catch (error) {
       if (![Cancelled, SetupError, TooManyCandidates].some((type) => error instanceof type)) throw error;
-      return { ...this.#best, isFinished: false };
+      const { stopError, runningCall } = this.#input.leftovers();
+      const problems = [...this.#stopErrors, error instanceof SetupError ? error.message : stopError, runningCall];
+      return { ...this.#best, isFinished: false, problems };
     }
   }
 
@@ -161,6 +168,7 @@ class Shrinker {
   async #attempt(calls: readonly Call[]): Promise<FailedRun | undefined> {
     if (this.#runsLeft <= 0) throw new OutOfRuns();
     const again = await this.#input.replay(calls);
+    if (again?.stopError) this.#stopErrors.add(again.stopError);
     this.#runsLeft -= again && hangs(again) ? Math.ceil(this.#input.timeout / millisecondsPerRun) : 1;
     // A failure at the start is another one, such as data that an earlier run has left behind.
     const isSame =

@@ -1,14 +1,13 @@
 /** Counts what the runs of a system have done, for the verdict. */
 
 import { cached } from "../../base/support/index.ts";
-import type { Machine } from "../../checker/interpreter/index.ts";
 import type { Action, Bound, Property } from "../../language/ir/index.ts";
 import type { HandledAction } from "./binding.ts";
 import type { Call } from "./calls.ts";
-import type { RunListener } from "./driver.ts";
+import type { RunListener, RunStep } from "./driver.ts";
 import { showsView, type View } from "./observation.ts";
 import { type MadeCall, orderIn } from "./orders.ts";
-import type { Candidate } from "./transitions.ts";
+import type { Candidate, Transitions } from "./transitions.ts";
 
 export class Tally {
   runs = 0;
@@ -24,15 +23,16 @@ export class Tally {
   /** `ordered`: the system showed which of two calls took effect first. `reversed`: that was the one that started later. */
   readonly overlaps = { total: 0, withFault: 0, ordered: 0, reversed: 0 };
   readonly overlapped = new Set<HandledAction>();
-  /** The calls with an unknown outcome, by their action, and the actions that have had a known one. */
-  readonly unknown = new Map<HandledAction, number>();
-  readonly known = new Set<HandledAction>();
-  readonly #machine: Machine;
+  unknownCalls = 0;
+  /** The actions that were enabled at a call with an unknown outcome, and at one with a known outcome. */
+  readonly unanswered = new Set<HandledAction>();
+  readonly answered = new Set<HandledAction>();
+  readonly #transitions: Transitions;
   #firstView: View = [];
 
-  constructor(machine: Machine) {
-    this.#machine = machine;
-    this.unreached = new Set(machine.model.properties.filter(({ kind }) => kind === "reachable"));
+  constructor(transitions: Transitions) {
+    this.#transitions = transitions;
+    this.unreached = new Set(transitions.machine.model.properties.filter(({ kind }) => kind === "reachable"));
   }
 
   readonly addCut = ({ handled: { action } }: Call, bound: Bound | undefined): void => {
@@ -43,8 +43,8 @@ export class Tally {
 
   add(...[{ candidates, explanations, view }, last]: Parameters<RunListener>): void {
     const made = last?.made ?? [];
-    if (!last) this.#firstView = view;
-    this.addCalls(made, explanations);
+    if (last) this.addCalls(last, explanations);
+    else this.#firstView = view;
     this.hasSeenEffect ||= made.some(({ answer }) => answer !== undefined) || !showsView(this.#firstView, { view });
     const steps = candidates.flatMap((one) => one.steps);
     for (const action of new Set(steps.map(({ label }) => label.action)))
@@ -54,17 +54,21 @@ export class Tally {
       ...(last ? [] : candidates.map((one) => one.previous!.state)),
     ];
     for (const claim of this.unreached)
-      if (states.some((state) => this.#machine.value(claim.formula, state))) this.unreached.delete(claim);
+      if (states.some((state) => this.#transitions.machine.value(claim.formula, state))) this.unreached.delete(claim);
   }
 
   /** A step that has failed has no explanations. */
-  addCalls(made: readonly MadeCall[], explanations: readonly Candidate[] = []): void {
-    this.calls += Math.max(made.length, explanations.length > 0 ? 0 : 1);
-    for (const { call, isUnknown } of made)
-      if (isUnknown) this.unknown.set(call.handled, (this.unknown.get(call.handled) ?? 0) + 1);
-      else this.known.add(call.handled);
-    const isDuring = (one: MadeCall, { start, end = Infinity }: MadeCall): boolean =>
-      start < one.start && one.start < end;
+  addCalls({ made, from }: RunStep, explanations: readonly Candidate[] = []): void {
+    this.calls += Math.max(made.length, 1);
+    for (const { call, isUnknown } of made) {
+      const isEnabled = ({ state }: Candidate): boolean => this.#transitions.take(state, call).steps.length > 0;
+      if (isUnknown) this.unknownCalls++;
+      if (isUnknown && from.candidates.some(isEnabled)) this.unanswered.add(call.handled);
+      if (!isUnknown && explanations[0]?.effects.some((one) => one.step && one.call.handled === call.handled))
+        this.answered.add(call.handled);
+    }
+    const isDuring = (one: MadeCall, { start, end = Infinity, isBlocking }: MadeCall): boolean =>
+      !isBlocking && start < one.start && one.start < end;
     const together = made.filter((one) => made.some((other) => isDuring(one, other) || isDuring(other, one)));
     if (together.length === 0) return;
     for (const { call } of together) this.overlapped.add(call.handled);

@@ -117,16 +117,17 @@ export class Tours {
       for (const [at, call] of (task?.calls ?? [leg!.call]).entries()) {
         position = yield { ...(this.#positions.move(position, call) as Move), mustLast: !visit.leaving.get(call) };
         length++;
-        if (position.isUnknown) {
-          done = task ? this.#interrupt(here, task, at) : 0;
-          break;
+        if (position.isUnknown) done = task ? this.#interrupt(here, task, at) : 0;
+        else this.#countOutcome(visit, call, position);
+        // After an unknown outcome, the tour goes on only if the system has shown the call's effect, or if it has none.
+        if (pendingCalls(position) > 0) break;
+        if (visit.leaving.has(call)) {
+          visit.leaving.set(call, true);
+          here = this.#arrive(position, call.handled);
+          // A call with one outcome is the surer way.
+          if (!visit.exits.has(here) || !visit.choices.has(call)) visit.exits.set(here, call);
         }
-        this.#countOutcome(visit, call, position);
-        if (!visit.leaving.has(call)) continue;
-        visit.leaving.set(call, true);
-        here = this.#arrive(position, call.handled);
-        // A call with one outcome is the surer way.
-        if (!visit.exits.has(here) || !visit.choices.has(call)) visit.exits.set(here, call);
+        if (position.isUnknown) break;
       }
       this.#counts.untried -= done;
       if (pendingCalls(position) > 0) return;

@@ -1,4 +1,5 @@
 /** What one call, or one urgent action, does to one state of the model. */
+import { cached } from "../../base/support/index.ts";
 import {
   type Attempt,
   equal,
@@ -23,6 +24,7 @@ import {
 import { variablesOf } from "../../traces/matching/index.ts";
 import { type Binding, slotsOf } from "./binding.ts";
 import { type Call, callKey } from "./calls.ts";
+import { assigns } from "./model-interface.ts";
 
 /** One way for a call to take effect. A disabled call has no step. */
 export interface Effect {
@@ -73,6 +75,7 @@ export class Transitions {
   readonly #slots: readonly Slot[];
   /** The flags `up` and `paused` of all process types. */
   readonly #flags: readonly Variable[];
+  readonly #volatileUsers = new Map<Action, boolean>();
 
   constructor(machine: Machine, binding: Binding) {
     const { model } = machine;
@@ -105,18 +108,21 @@ export class Transitions {
 
   /**
    * Like `effectsOf`, for a call that is already in the system, and so can take effect while its process is down or
-   * paused. For example, a node forwards a write to its leader, and is killed before the leader commits it.
+   * paused. For example, a node forwards a write to its leader, and is killed before the leader commits it. Returns
+   * undefined if the call must wait, because it needs variables that a crash has erased.
    */
-  lateEffectsOf(state: State, call: Call): readonly Effect[] | Obstacle {
+  lateEffectsOf(state: State, call: Call): readonly Effect[] | Obstacle | undefined {
     const { action } = call.handled;
     if (action.kind !== "action" || this.isRunning(state, action, call.self)) return this.effectsOf(state, call);
+    const up = this.#flags.find(({ role, process }) => role === "up" && process === action.process);
+    if (up && !state.get(up, call.self) && this.#usesVolatile(action)) return undefined;
     const withFlags = (base: State, flagOf: (flag: Variable) => Value): State =>
       this.#replaced(base, ({ variable, owner }) =>
         owner === call.self && this.#flags.includes(variable) ? flagOf(variable) : undefined,
       );
     const running = withFlags(state, ({ role }) => role === "up");
     const effects = this.effectsOf(running, call);
-    if (!("length" in effects)) return effects;
+    if (!("length" in effects)) return "cut" in effects ? effects : undefined;
     return effects.map(({ step, answer }) => {
       const target = step && withFlags(step.target, (flag) => state.get(flag, call.self));
       return { call, answer, step: step && { ...step, target: target! }, isForced: true };
@@ -163,6 +169,19 @@ export class Transitions {
 
   textOf(values: readonly (Value | undefined)[]): string {
     return values.map((value) => (value === undefined ? "" : this.machine.show(value))).join(";");
+  }
+
+  #usesVolatile(action: Action): boolean {
+    return cached(this.#volatileUsers, action, () => {
+      const read = variablesOf(action);
+      return this.relevant.some(
+        ({ variable }) =>
+          variable.process === action.process &&
+          variable.storage === "volatile" &&
+          !this.#flags.includes(variable) &&
+          (read.has(variable) || assigns(action, variable)),
+      );
+    });
   }
 
   #obstacleOf({ refusals, cuts = [] }: Attempt, action: Action): Obstacle | undefined {

@@ -158,3 +158,18 @@ it("tells an agent about a race", { tags: "slow" }, async () => {
     await agent.client.close();
   }
 });
+
+it("reports two overlapping calls that both never yield", { tags: ["clock", "slow"] }, async () => {
+  const { cwd, node } = await racyCounter();
+  writeFileSync(
+    join(cwd, "loop.mjs"),
+    `import { lockstep } from "lockstep";
+    import counter from "./counter.mjs";
+    let running = 0;
+    const incr = async (s) => { running++; await new Promise(setImmediate); while (running > 1); running--; return ++s.n; };
+    const start = () => ((running = 0), { n: 0 });
+    const system = { ...counter.system, start, timeout: 1000, actions: { ...counter.system.actions, incr } };
+    await lockstep({ ...counter, system }, {}, { replay: ["incr {}", "+0ms incr {}", "20 times"] });`,
+  );
+  expect(node("loop.mjs")).toMatchObject({ status: 1, stderr: expect.stringContaining("did not finish") });
+});

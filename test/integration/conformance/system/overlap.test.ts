@@ -1,5 +1,5 @@
 /** Tests `overlap` and `unknown` on systems that wait for turns of the event loop, so that no result depends on a clock. */
-import { setImmediate } from "node:timers/promises";
+import { setImmediate, setTimeout } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
 import { lockstep, simulate } from "../../../../src/index.ts";
 import { definitionOf, failureOf, rejectionOf, toured } from "./systems.ts";
@@ -208,7 +208,25 @@ describe("an unknown outcome", () => {
 
   it("does not pass an action that never had a known one", async () => {
     const { checks } = await failureOf(model, counter({ read: timedOut }, { unknown }));
-    expect(checks[0]).toMatchObject({ verdict: "undecided", reason: "every call of read had an unknown outcome" });
+    expect(checks[0]).toMatchObject({
+      verdict: "undecided",
+      reason: "every enabled call of read had an unknown outcome",
+    });
+  });
+
+  it("does not pass an action that answers only when it is disabled", async () => {
+    const text = "state n: 0..1 = 0\naction put(k in 0..1) when k > 0 { n := k }\naction idle { }";
+    const actions = { put: (_, { k }) => k > 0 && timedOut(), idle: Object };
+    const { checks } = await failureOf(text, { ...counter({}, { unknown, overlap: false }), actions, answers: [] });
+    expect(checks[0].reason).toBe("every enabled call of put had an unknown outcome");
+  });
+
+  it("does not lead a tour astray if the system shows its effect", async () => {
+    let calls = 0;
+    const incr = (s) => (++s.n && ++calls % 5 === 0 ? timedOut() : s.n);
+    const others = { unknown, overlap: false, randomCalls: 0 };
+    const { tours } = (await toured(model, counter({}, others))).system;
+    expect((await toured(model, counter({ incr }, others))).system.tours).toEqual(tours);
   });
 
   it("is named if it may have reached the next run", async () => {
@@ -253,10 +271,57 @@ it("stops the system after a hang, starts no further call, and names the call th
   const clear = () => new Promise((resolve) => (finish = resolve));
   const calls = ["incr {}", "+0ms clear {}", "+after read {}"];
   const { text } = await rejectionOf(replayed(model, counter({ clear, read }, { stop, timeout: 1000 }), ...calls));
-  expect(text).toMatch(/the handler of clear did not finish.*does not return.*clear was still running after `stop`/);
+  expect(text).toMatch(/the handler of clear did not finish.*does not return.*clear had not returned after `stop`/);
   finish();
   await setImmediate();
   expect([stop.mock.calls.length, read.mock.calls.length]).toEqual([1, 0]);
+});
+
+it("does not let a call take its step on variables that a crash has erased", async () => {
+  const text = `process Server as server {
+      durable disk: 0..3 = 0
+      volatile cache: 0..3 = 0
+      action incr bound disk < 3 { assert cache = disk, "loaded"; cache += 1; disk := cache }
+      on restart { cache := disk }
+    }
+    fault crash { total: 1 }`;
+  const system = (isLost) => ({
+    start: () => ({ disk: 0, cache: 0 }),
+    actions: {
+      incr: (s) =>
+        later((_, read) => Object.assign(s, { disk: (isLost ? s.cache : read) + 1, cache: read + 1 }))(s, s.cache),
+      crash: (s) => (s.cache = 0),
+      restart: (s) => (s.cache = s.disk),
+    },
+    shows: ({ disk }) => ({ disk }),
+    ...{ uncompared: ["cache"], overlap: true },
+  });
+  const calls = ["server.incr {}", "server.incr {}", "+0ms server.crash {}", "server.restart {}", "20 times"];
+  expect((await replayed(text, system(false), ...calls)).system.overlaps.withFault).toBeGreaterThan(0);
+  expect((await rejectionOf(replayed(text, system(true), ...calls))).text).toContain("disk 1 2");
+});
+
+it("lets an answer that is live data show an overlapping call", async () => {
+  const text =
+    "state s: Set<1..1> = {1}\nghost all: Set<1..1> = {}\naction list { all := s }\naction clear { s := {} }";
+  const actions = { list: async (s) => s, clear: async (s) => s.clear() };
+  const system = { start: () => new Set([1]), actions, shows: (s) => ({ s }), answers: ["all"], overlap: true };
+  expect((await replayed(text, system, "list {}", "+0ms clear {}", "20 times")).system.overlaps.total).toBe(0);
+});
+
+it("gives each call of an overlap its own time limit", { tags: ["clock", "slow"] }, async () => {
+  const taking = (milliseconds) => (s) => setTimeout(milliseconds).then(() => s.n);
+  const calls = ["clear {}", "+0ms read {}", "+after read {}", "1 times"];
+  const systemWith = (first) => counter({ clear: taking(first), read: taking(1500) }, { timeout: 2500 });
+  expect((await replayed(model, systemWith(1), ...calls)).system.calls).toBe(3);
+  expect((await rejectionOf(replayed(model, systemWith(3500), ...calls))).text).toContain("did not finish");
+});
+
+it("names a `stop` that fails while a failure is shrunk", async () => {
+  let stops = 0;
+  const stop = () => (++stops === 2 ? timedOut() : undefined);
+  const system = counter({ incr: (s) => (s.n = 1) }, { stop, overlap: false });
+  expect((await failureOf(model, system)).text).toMatch(/also `stop` threw/);
 });
 
 it.each([

@@ -66,8 +66,8 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
   }
   const unanswered = coverage.unknown?.always ?? [];
   // The failure of a saved test may lie in what a call does after it has timed out.
-  if (coverage.method === "replay" ? !tally.known.size && unanswered[0] : unanswered[0])
-    return undecided(`every call of ${unanswered.join(", ")} had an unknown outcome`);
+  if (coverage.method === "replay" ? tally.unknownCalls === tally.calls && unanswered[0] : unanswered[0])
+    return undecided(`every enabled call of ${unanswered.join(", ")} had an unknown outcome`);
   if (coverage.method === "replay") return { verdict: "holds" };
   if (coverage.overlaps?.total === 0)
     return undecided(
@@ -141,7 +141,9 @@ function timingNotes({ overlaps, unknown }: SystemCoverage): readonly string[] {
   return [
     [`${plural(total, "overlap")}${faults}`, ...unknowns].join(" · "),
     ...(ordered > 0
-      ? [`${order}${isQueue ? "; check that the handlers do not share a connection, which would hide every race" : ""}`]
+      ? [
+          `${order}${isQueue ? "; that is normal if the system serves calls in order, but handlers that share a connection hide every race" : ""}`,
+        ]
       : []),
   ];
 }
