@@ -1,0 +1,98 @@
+/** Runs examples/etcd-cluster on real members, with forced timings. The extended tier samples them. */
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { lockstep } from "lockstep";
+import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
+import { Cluster, retry } from "../../../examples/etcd-cluster/cluster.mjs";
+import { definitionOf } from "../../../examples/etcd-cluster/index.mjs";
+import { requireProgram } from "../../programs.ts";
+import { expectNoLeftovers } from "./leftovers.ts";
+
+type Handler = (key: string, args: { self: string }) => Promise<unknown>;
+
+const cluster = new Cluster();
+const set = { Faults: 1 };
+const saved = (...replay: string[]) => ({ replayFormat: "lockstep/calls/2", replay: [...replay, "1 times"] });
+/** A busy machine may make any request time out. */
+const patient =
+  (handler: Handler): Handler =>
+  (...args) =>
+    retry(() => handler(...args));
+
+let folder: string;
+beforeAll(async () => {
+  requireProgram("etcd");
+  folder = mkdtempSync(join(tmpdir(), "lockstep-etcd-"));
+  vi.stubEnv("TMPDIR", folder);
+  await cluster.heal();
+  vi.unstubAllEnvs();
+});
+afterEach(() => vi.unstubAllEnvs());
+afterAll(async () => {
+  await cluster.close();
+  const left = readdirSync(folder);
+  rmSync(folder, { recursive: true });
+  expect(left).toEqual([]);
+});
+
+/** Writes while m3 is paused, and then reads from m3. The messages of its peers are held until the run ends. */
+function readAfterPause(serializable: boolean) {
+  const { system, ...example } = definitionOf(cluster, { serializable });
+  const [{ lag }, { read, write, pause }] = [cluster, system.actions];
+  let release: () => void;
+  const held = new Promise<void>((resolve) => (release = resolve));
+  const actions = {
+    ...system.actions,
+    pause(...args: Parameters<Handler>) {
+      cluster.lag = () => held;
+      pause(...args);
+    },
+    write: patient(write),
+    read: serializable ? patient(read) : read,
+  };
+  const stop = (): void => {
+    cluster.lag = lag;
+    release();
+  };
+  const calls = saved("m3.pause {}", 'm1.write {"next":1}', "m3.resume {}", "m3.read {}");
+  return lockstep({ ...example, set, system: { ...system, actions, stop } }, {}, calls);
+}
+
+it("finds a stale serializable read", async () => {
+  await expect(readAfterPause(true)).rejects.toThrow(/wrong answer to read.*m3 +read +read +answers 0.*seen +0 +1/s);
+});
+
+it("passes the same calls with a linearizable read, which times out instead", async () => {
+  expect((await readAfterPause(false)).system).toMatchObject({ calls: 4, unknown: { calls: 1, always: ["read"] } });
+});
+
+it("passes if the leader is killed during a write, and the others go on", async () => {
+  const { system, ...example } = definitionOf(cluster, { serializable: false });
+  const { read, write } = system.actions;
+  const actions = {
+    ...system.actions,
+    // The leader cannot answer before it is killed.
+    write(...args: Parameters<Handler>) {
+      cluster.pause("m1");
+      return write(...args);
+    },
+    read: patient(read),
+  };
+  const calls = saved('m1.write {"next":1}', "+0ms m1.crash {}", "m2.read {}", "m1.restart {}", "m1.read {}");
+  expect((await lockstep({ ...example, set, system: { ...system, actions } }, {}, calls)).system).toMatchObject({
+    calls: 5,
+    overlaps: { withFault: 1 },
+    unknown: { calls: 1 },
+  });
+});
+
+it.each(["SIGINT", "SIGKILL"] as const)("leaves nothing behind after %s", { tags: "slow" }, (signal) =>
+  expectNoLeftovers("examples/etcd-cluster/index.mjs", /[^\s=]*etcd-cluster-\w+/, signal),
+);
+
+it("says what to install if the program is missing", async () => {
+  vi.stubEnv("PATH", folder);
+  const definition = definitionOf(new Cluster(), { serializable: false });
+  await expect(lockstep(definition)).rejects.toThrow(/apt-get\s+install\s+etcd-server/);
+});
