@@ -1,8 +1,8 @@
 /**
  * Parses a documentation page into its examples. A `spec` block is a file, a model, or a fragment that is completed by
  * a hidden frame (`<!-- frame NAME … @@@ … -->`). A `console` block is a sequence of commands with their output. A
- * block in any other language is written as a file if it has `file=NAME`. With `append` or `line=N`, a block is added
- * to the previous version of its file, or replaces that line of it.
+ * block in any other language is written as a file if it has `file=NAME`. With `append`, a block is added to the
+ * previous version of its file. With `line=N` or `line=N-M`, it replaces those lines of it.
  */
 import { readFileSync } from "node:fs";
 import { type CommandBlock, shellCommands, tableCommands, workflowCommands } from "./commands.ts";
@@ -88,11 +88,11 @@ export function readPage(text: string): Page {
 /** The content of a file after a block. */
 function edited(previous: string, info: string, body: string): string {
   if (info.split(" ").includes("append")) return `${previous}\n${body}`;
-  const line = /\bline=(\d+)/.exec(info)?.[1];
-  if (line === undefined) return body;
+  const [, first, last = first] = /\bline=(\d+)(?:-(\d+))?/.exec(info) ?? [];
+  if (first === undefined) return body;
   return previous
     .split("\n")
-    .with(Number(line) - 1, body.trimEnd())
+    .toSpliced(Number(first) - 1, Number(last) - Number(first) + 1, body.trimEnd())
     .join("\n");
 }
 
