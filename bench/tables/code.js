@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { cases } from "../explore-cases.js";
-import { check, count, lockstep, measure, root, rounded, settings } from "../measure.js";
+import { check, count, lockstep, measure, medianRun, repeated, root, rounded, settings } from "../measure.js";
 
 export const explore = {
   columns: ["system", "result", "searched", "CPU seconds", "peak MiB"],
@@ -55,6 +55,40 @@ export const system = {
     const { tours, calls } = JSON.parse(stdout).lockstep.system;
     const counts = [states, tours.positions, tours.pairs, calls].map(count);
     return { cpu, cells: [`\`${bounds}\``, ...counts, rounded(cpu), count(mebibytes)] };
+  }),
+};
+
+const [raceSeeds, raceCalls] = [5, 2000];
+
+/** Counts the calls until a failure. The 50 walks of a pass make more than `raceCalls` calls. */
+function untilRace(build, action, seed) {
+  const sizes = settings("Teams=4 Users=8 Seats=4 MaxCredits=20");
+  const command = ["simulate", "./bench/teams", ...sizes, "--seed", `${1000 * seed}`, "--seeds", "50", "--json"];
+  const { stdout, status, cpu } = lockstep(build, command, { exits: [0, 12], env: { ...process.env, RACE: action } });
+  return { cpu, calls: status === 0 ? Infinity : JSON.parse(stdout).simulated.system.calls };
+}
+
+export const races = {
+  columns: ["race", "seeds that find it"],
+  rows: Object.entries({
+    join: "two users take the last seat",
+    leave: "the last two members leave",
+    earn: "an update is lost",
+    close: "a team closes as it earns a credit",
+  }).map(([action, race]) => (build) => {
+    const runs = Array.from({ length: raceSeeds }, (_, at) => untilRace(build, action, at + 1));
+    const found = runs.filter(({ calls }) => calls <= raceCalls);
+    return { cpu: medianRun(runs).cpu, cells: [race, `${found.length} of ${raceSeeds}`] };
+  }),
+};
+
+export const overlap = {
+  columns: ["`overlap`", "calls", "overlaps", "CPU seconds"],
+  rows: [false, true].map((isSet) => (build) => {
+    const env = { ...process.env, ALONE: isSet ? "" : "1" };
+    const { stdout, cpu } = repeated(3, () => lockstep(build, ["compare", "./bench/teams", "--json"], { env }));
+    const { calls, overlaps } = JSON.parse(stdout).lockstep.system;
+    return { cpu, cells: [isSet ? "`true`" : "not set", count(calls), count(overlaps?.total ?? 0), rounded(cpu)] };
   }),
 };
 
