@@ -38,5 +38,6 @@ export async function simulateSystem(
   }
   const ofModel = walked.flatMap(({ deprecations }) => deprecations);
   const warned = concludePass(caller, checks, warnings, { ofCode: [], ofModel, strict });
-  return withChecks({ ...walkStatistics(walked, seed ?? 1), ...warned }, checks);
+  const statistics = { ...walkStatistics(walked, seed ?? 1), ...warned };
+  return withChecks(Object.defineProperty(statistics, "system", { value: result.system!.coverage }), checks);
 }

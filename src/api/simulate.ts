@@ -5,6 +5,7 @@ import {
   asProtocol,
   type Options,
   type Protocol,
+  type SystemCoverage,
   realSystemOf,
   type SystemDefinition,
 } from "../conformance/protocol/definition/index.ts";
@@ -72,6 +73,8 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
   readonly neverTaken?: readonly string[];
   /** The limits of the model that have cut a run short. The property is not enumerable. */
   readonly cutBy?: readonly { readonly bound: string }[];
+  /** What the walks of a `system` have covered at the last size. The property is not enumerable. */
+  readonly system?: SystemCoverage;
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
   /** The warnings, any of which would fail a strict check. Absent if there were none. */

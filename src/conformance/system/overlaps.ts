@@ -138,11 +138,12 @@ export class Overlaps {
     });
   }
 
-  /** One call that changes the position. Time and the actions that never overlap get their turns here. */
+  /** One call, which mostly changes the position. Time and the actions that never overlap get their turns here. */
   #alone(position: Position, random: Random): Move | undefined {
+    const mayKeep = random.chance(0.3);
     return firstOf(() => {
       const move = this.#moveOf(position, this.#draw(position, this.#calls.handled, random));
-      if (!move || keepsPosition(move, position)) return undefined;
+      if (!move || (!mayKeep && keepsPosition(move, position))) return undefined;
       return (this.#faults.includes(move.call.handled) && this.#aimed(position, move.call, random)) || move;
     });
   }

@@ -55,11 +55,11 @@ const runsFor = (wanted: number, { repeats, failures }: Pick<ShrunkRun, "repeats
   Math.ceil((wanted * Math.max(repeats, 1)) / Math.max(failures, 0.5));
 
 /**
- * How often a saved test makes its calls, if the failure depends on timing. A race that failed in one run of ten gets 200.
+ * How often a saved test makes its calls, if they do not always fail. A race that failed in one run of ten gets 200.
  * The test then misses it once in 20,000 times on a machine that halves the rate.
  */
 export const savedRunsOf = (shrunk: ShrunkRun): number | undefined =>
-  dependsOnTiming(shrunk.run) ? Math.min(Math.max(runsFor(20, shrunk), 50), 2000) : undefined;
+  dependsOnTiming(shrunk.run) || shrunk.failures < shrunk.repeats ? Math.min(Math.max(runsFor(20, shrunk), 50), 2000) : undefined;
 
 export const shrink = (found: FailedRun, input: ShrinkInput): Promise<ShrunkRun> => new Shrinker(found, input).shrink();
 
@@ -71,7 +71,7 @@ class Shrinker {
   #best: Omit<ShrunkRun, "isFinished">;
   readonly #stopErrors = new Set<string>();
   #runsLeft = maxRuns;
-  /** How often to try calls whose failure depends on timing. */
+  /** How often to try smaller calls. If the failure depends on timing, it may do so without an overlap too. */
   #tries = 1;
 
   constructor(found: FailedRun, input: ShrinkInput) {
@@ -155,11 +155,10 @@ class Shrinker {
 
   readonly #keepIfFailing = async (calls: readonly Call[]): Promise<boolean> => {
     if (calls.length === 0 || sizeOf(calls) >= sizeOf(this.#calls)) return false;
-    const tries = hasUnknown(this.#best.run) || calls.some(({ partners }) => partners) ? this.#tries : 1;
-    for (let repeats = 1; repeats <= tries; repeats++) {
+    for (let repeats = 1; repeats <= this.#tries; repeats++) {
       const run = await this.#attempt(calls);
       if (!run) continue;
-      this.#best = hangs(run) ? { run, repeats, failures: 1 } : { run, repeats: 0, failures: 0 };
+      this.#best = hangs(run) || this.#tries > 1 ? { run, repeats, failures: 1 } : { run, repeats: 0, failures: 0 };
       return true;
     }
     return false;
