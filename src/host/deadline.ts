@@ -3,6 +3,7 @@
  * code runs in a later microtask, outside any script. If that code never returns, no timer fires, so a thread
  * terminates it through the inspector.
  */
+import timers from "node:timers";
 import { Worker } from "node:worker_threads";
 import { type CancellableResult, graceMilliseconds } from "../base/support/index.ts";
 
@@ -65,6 +66,9 @@ export async function withDeadline<T>(work: () => Promise<T>, milliseconds: numb
     clearTimeout(timer);
   }
 }
+
+/** A definition may install a fake clock when it is imported. */
+const { setInterval } = timers;
 
 /** Abandoned work may hold timers or sockets that would keep the process alive. */
 export function exitAfterVerdict(): void {

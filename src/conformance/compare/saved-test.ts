@@ -27,7 +27,7 @@ const replayFormat = `lockstep/replay/${replayVersion}`;
 /** The same for the calls of a definition with `system`. Plain calls keep version 1, which earlier releases read. */
 const callsVersion = 2;
 const callsFormatOf = (steps: readonly string[]): string =>
-  `lockstep/calls/${steps.every((step) => /^[^+]\S* \{/.test(step)) ? 1 : callsVersion}`;
+  `lockstep/calls/${steps.every((step) => /^[^+~]\S* \{/.test(step)) ? 1 : callsVersion}`;
 /** A real system may need longer than a test runner allows by default. Each of its calls has a limit of its own. */
 const systemTestMilliseconds = 600_000;
 

@@ -3,7 +3,14 @@ import { closest, type Diagnostic, type Span } from "../../base/source/index.ts"
 import type { Slot } from "../../checker/interpreter/index.ts";
 import { type Action, allCodeIn, isFixed, type Model, type Variable } from "../../language/ir/index.ts";
 import type { System } from "../protocol/definition/index.ts";
-import { assigns, declaredVariables, needsOwner, qualifiedName, undrivableConstruct } from "./model-interface.ts";
+import {
+  assigns,
+  canHoldEvents,
+  declaredVariables,
+  needsOwner,
+  qualifiedName,
+  undrivableConstruct,
+} from "./model-interface.ts";
 
 /** An action that has a handler. */
 export interface HandledAction {
@@ -24,6 +31,10 @@ export interface Binding {
   readonly compared: readonly Slot[];
   readonly uncompared: readonly Variable[];
   readonly answers: readonly Variable[];
+  /** The ghost to which the steps assign what the system must emit. */
+  readonly events: Variable | undefined;
+  /** The timers that `uncompared` lists, although no timer is ever compared. */
+  readonly timers: readonly Variable[];
 }
 
 /** A mistake in the definition, or a system that cannot be started or stopped. It says nothing about conformance. */
@@ -51,7 +62,14 @@ export function bindSystem(model: Model, system: System, declaredFaults: readonl
   if (refusal) throw new SetupError(refusal.message, refusal.hint, refusal.span);
   const variables = declaredVariables(model);
   const answers = resolve(system.answers, variables, "answers", "variable");
-  const uncompared = resolve(system.uncompared, variables, "uncompared", "variable");
+  const allTimers = model.variables.filter(({ role }) => role === "timer");
+  const listed = resolve(system.uncompared, [...variables, ...allTimers], "uncompared", "variable");
+  const [uncompared, timers] = [variables, allTimers].map((all) => listed.filter((one) => all.includes(one))) as [
+    Variable[],
+    Variable[],
+  ];
+  const [events] = resolve(system.events === undefined ? [] : [system.events], variables, "events", "variable");
+  if (events) validateEvents(events, model, [...answers, ...uncompared]);
   const assumed = resolve(system.assumeValid, model.actions, "assumeValid", "action");
   const ofFaults = declaredFaults.flatMap((kind) => handlersOfFaults[kind] ?? kind);
   const prefixes = ["", ...model.processes.map(({ name }) => `${name}.`)];
@@ -86,15 +104,18 @@ export function bindSystem(model: Model, system: System, declaredFaults: readonl
   for (const answer of answers) validateAnswer(answer, model, { handled, automatic, uncompared });
 
   const shown = variables.filter((one) => one.storage !== "ghost" && ![...uncompared, ...answers].includes(one));
-  if (shown.length === 0 && answers.length === 0)
-    throw new SetupError("nothing would be compared", "remove a variable from `uncompared`, or declare `answers`");
+  if (shown.length === 0 && answers.length === 0 && !events)
+    throw new SetupError(
+      "nothing would be compared",
+      "remove a variable from `uncompared`, or declare `answers` or `events`",
+    );
   if (shown[0] && !system.shows)
     throw new SetupError(
       "`shows` is missing",
       `return ${quoted(shown)}, or list them in \`uncompared\``,
       shown[0].span,
     );
-  return { handled, automatic, compared: shown.flatMap(slotsOf), uncompared, answers };
+  return { handled, automatic, compared: shown.flatMap(slotsOf), uncompared, answers, events, timers };
 }
 
 const quoted = (items: readonly { readonly name: string }[]): string =>
@@ -152,6 +173,23 @@ function answerOf(action: Action, answers: readonly Variable[]): Variable | unde
   return assigned[0];
 }
 
+function validateEvents(events: Variable, model: Model, others: readonly Variable[]): void {
+  const refuse = (problem: string, hint: string, span = events.span): never => {
+    throw new SetupError(`\`events\` names \`${events.name}\`, but ${problem}`, hint, span);
+  };
+  const example = `declare it at the top level, as in \`ghost ${events.name}: Seq<Event, 4> = []\``;
+  if (!canHoldEvents(events)) refuse("that is not a top-level ghost whose type is a sequence or a set", example);
+  if (events.initial.mode !== "value" || !isFixed(events.initial.value))
+    refuse("that has no constant initial value", example);
+  if (others.includes(events)) refuse("so does `answers` or `uncompared`", "remove it from that list");
+  const code = allCodeIn([model.actions, model.constraints]);
+  const updates = code.filter((one) => one.kind === "assign" && one.place.root.variable === events);
+  if (updates.length === 0) refuse("no action assigns it", "assign it in each action that causes an event");
+  const ofUpdates = new Set(allCodeIn(updates));
+  const read = code.find((one) => one.kind === "read" && one.variable === events && !ofUpdates.has(one));
+  if (read) refuse("the model reads it", "only properties and its own updates may read it; use a `let`", read.span);
+}
+
 function validateAnswer(
   answer: Variable,
   model: Model,
@@ -166,9 +204,18 @@ function validateAnswer(
   const code = allCodeIn([model.actions, model.constraints]);
   const read = code.find((one) => one.kind === "read" && one.variable === answer);
   if (read)
-    refuse("the model reads it", "only properties may read an answer; use a `let` or another variable", read.span);
+    refuse(
+      "the model reads it",
+      "only properties may read an answer; use a `let` or another variable, or `events` for callbacks",
+      read.span,
+    );
   const unasked = automatic.find((action) => assigns(action, answer));
-  if (unasked) refuse("an action without a handler assigns it", "assign it in the action that is called", unasked.span);
+  if (unasked)
+    refuse(
+      "an action without a handler assigns it",
+      "assign it in the action that is called; for callbacks and notifications, use `events`",
+      unasked.span,
+    );
   const foreign = code.find(
     (one) => one.kind === "assign" && one.place.root.variable === answer && one.place.root.owner?.kind !== "self",
   );

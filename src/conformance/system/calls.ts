@@ -14,6 +14,8 @@ export interface Call {
   readonly args: readonly Value[];
   /** The one or two calls that overlap this one. */
   readonly partners?: readonly Partner[];
+  /** Whether to leave out `shows` afterwards, unless only that can tell which outcome the system has chosen. */
+  readonly skipsShows?: boolean;
 }
 
 export interface Partner {
@@ -23,7 +25,7 @@ export interface Partner {
 }
 
 /** A call and its partners. Each is a new object, by which it is told from an equal call. */
-export const membersOf = ({ partners = [], ...first }: Call): readonly Call[] => [
+export const membersOf = ({ partners = [], skipsShows: _, ...first }: Call): readonly Call[] => [
   first,
   ...partners.map(({ call }) => ({ ...call })),
 ];

@@ -5,11 +5,14 @@ import type { Property } from "../../language/ir/index.ts";
 import type { Values } from "../compare/index.ts";
 import type { System, SystemCoverage } from "../protocol/definition/index.ts";
 import { createRandom, type Random } from "../simulation/index.ts";
-import { type HandledAction, isTime, SetupError } from "./binding.ts";
+import { SetupError } from "./binding.ts";
 import { type Call, Calls } from "./calls.ts";
+import { coverageOf } from "./coverage.ts";
 import { AbandonedCall, type Cause, Driver, type FailedRun, type Leftovers, type Script } from "./driver.ts";
 import { explainFailure, type SystemFailure } from "./explanation.ts";
 import { type CallGuard, defaultTimeout } from "./guarded-call.ts";
+import { Identification } from "./identification.ts";
+import { qualifiedName } from "./model-interface.ts";
 import { drawDelay, Overlaps } from "./overlaps.ts";
 import type { Move, Outcome, Positions } from "./positions.ts";
 import { readSavedCalls, savedTexts } from "./saved-calls.ts";
@@ -39,14 +42,17 @@ export interface SystemCheckInput {
 /** Why a check without a failure is not finished. */
 export type Unfinished =
   | { readonly kind: "stop"; readonly stop: Stop }
-  /** `unreachable`: the system no longer gets to the positions with untried pairs. */
-  | { readonly kind: "maxStates" | "maxMatchStates" | "unreachable" }
+  | { readonly kind: "maxStates" | "maxMatchStates" }
   | { readonly kind: "stale"; readonly call: string };
 
 export interface SystemOutcome {
   readonly coverage: SystemCoverage;
   readonly tally: Tally;
   readonly unfinished?: Unfinished | undefined;
+  /** Whether the definition asks for the guarantee of `complete`. */
+  readonly asksComplete?: boolean;
+  /** The timers that `uncompared` lists. */
+  readonly timers?: readonly string[];
   /** The actions with outcomes that the tours never saw. */
   readonly partlySeen?: readonly string[] | undefined;
   /** What the run that a limit has ended left behind. */
@@ -58,6 +64,8 @@ export interface SystemOutcome {
 const defaultRandomCalls = 2000;
 /** With `overlap`, one walk in this many is a long one without overlaps. */
 const walksPerPlainWalk = 8;
+/** The share of a time limit after which no more hidden state is identified by default. */
+const identificationDeadline = 0.75;
 
 /** Throws `SetupError`. */
 export const checkSystem = (input: SystemCheckInput): Promise<SystemOutcome> => new SystemCheck(input).run();
@@ -70,7 +78,7 @@ class SystemCheck {
   readonly #overlaps: Overlaps | undefined;
   /** Varies the delays of replayed overlaps. */
   readonly #jitter = createRandom(0);
-  #tours: Tours | undefined;
+  readonly #phases: { tours?: Tours; identification?: Identification } = {};
   #seed: number;
   #shownAt = 0;
 
@@ -91,13 +99,20 @@ class SystemCheck {
       if (error instanceof TooManyCandidates) return { kind: "maxMatchStates" };
       throw error;
     });
-    const [tally, coverage] = [this.#tally, this.#coverage()];
+    const tally = this.#tally;
+    const coverage = {
+      method: method.kind,
+      seed: this.#seed,
+      ...coverageOf(system, positions.binding, tally, this.#phases),
+    };
     if (!ending || "kind" in ending)
       return {
         coverage,
         tally,
         unfinished: ending,
-        partlySeen: this.#tours?.partlySeen,
+        asksComplete: system.complete === true,
+        timers: positions.binding.timers.map(qualifiedName),
+        partlySeen: this.#phases.tours?.partlySeen,
         leftovers: this.#driver.leftovers,
       };
     const shrunk =
@@ -109,31 +124,6 @@ class SystemCheck {
     return { coverage, tally, failure: explainFailure(shrunk, positions, system), savedCalls: savedTexts(calls, runs) };
   }
 
-  #coverage(): SystemCoverage {
-    const [{ method, system }, { handled }, tally, tours] = [this.#input, this.#calls, this.#tally, this.#tours];
-    const namesOf = (test: (one: HandledAction) => unknown, among = handled): readonly string[] => [
-      ...new Set(among.filter(test).map(({ handler }) => handler)),
-    ];
-    const overlapped = namesOf((one) => tally.overlapped.has(one));
-    const overlaps = {
-      ...tally.overlaps,
-      omitted: namesOf(({ mayOverlap, action }) => !mayOverlap && !isTime(action)),
-      never: namesOf(({ mayOverlap, handler }) => mayOverlap && !overlapped.includes(handler)),
-    };
-    const unknown = {
-      calls: tally.unknownCalls,
-      pairs: tours?.unknownPairs ?? 0,
-      always: namesOf((one) => tally.unanswered.has(one) && !tally.answered.has(one)),
-    };
-    return {
-      ...{ method: method.kind, seed: this.#seed, runs: tally.runs, calls: tally.calls },
-      answered: namesOf(({ answer }) => answer, this.#input.positions.binding.handled),
-      ...(tours && { tours: tours.coverage }),
-      ...(system.overlap && { overlaps }),
-      ...(system.unknown && { unknown }),
-    };
-  }
-
   #search(): Promise<FailedRun | Unfinished | undefined> {
     const { method } = this.#input;
     if (method.kind === "tours") return this.#tour(method.maxPositions);
@@ -141,30 +131,54 @@ class SystemCheck {
   }
 
   async #tour(maxPositions = Infinity): Promise<FailedRun | Unfinished | undefined> {
-    const { positions, supervisor } = this.#input;
+    const { positions, system, supervisor } = this.#input;
     const random = createRandom(this.#seed);
     const tours = new Tours(positions, this.#calls, this.#tally, random);
-    this.#tours = tours;
+    this.#phases.tours = tours;
     while (tours.needsRun) {
       const failed = await this.#run(tours.script);
       if (failed) return failed;
       if (tours.coverage.positions > maxPositions) return { kind: "maxStates" };
       if (supervisor.memory?.exceeded()) return { kind: "stop", stop: { limit: "memory", isForced: false } };
     }
+    const walks = (maxLength: number): Script => walkScript(positions, this.#calls, random, { maxLength });
+    const failed = await this.#randomCalls(walks, random);
+    // The default at most doubles the calls and the starts so far.
+    const budget = system.complete ? undefined : { calls: this.#tally.calls, runs: this.#tally.runs };
     const overlaps = this.#overlaps;
     return (
-      (await this.#randomCalls((maxLength) => walkScript(positions, this.#calls, random, { maxLength }))) ??
-      (overlaps && (await this.#randomCalls(() => overlaps.script(random)))) ??
-      (tours.coverage.untried > 0 ? { kind: "unreachable" } : undefined)
+      failed ??
+      (overlaps && (await this.#randomCalls(() => overlaps.script(random), random))) ??
+      (await this.#identify(new Identification(positions, tours.graph, budget)))
     );
   }
 
-  async #randomCalls(scriptOf: (left: number) => Script): Promise<FailedRun | undefined> {
+  async #identify(identification: Identification): Promise<FailedRun | undefined> {
+    const { system, guard, supervisor } = this.#input;
+    // What the default leaves out is only a note, so it must not use up the time for the check of the design.
+    const hasTime = (): boolean => system.complete === true || !supervisor.hasUsed(identificationDeadline);
+    this.#phases.identification = identification;
+    let pausedAt = guard.now();
+    for (const plan = identification.plan(); hasTime() && !plan.next().done; ) {
+      if (guard.now() - pausedAt < millisecondsBetweenPauses) continue;
+      supervisor.show("planning how to identify hidden state");
+      await guard.wait(1, new Promise(() => {}));
+      supervisor.throwIfStopped();
+      pausedAt = guard.now();
+    }
+    while (hasTime() && identification.needsRun) {
+      const failed = await this.#run(identification.script);
+      if (failed) return failed;
+    }
+    return undefined;
+  }
+
+  async #randomCalls(scriptOf: (left: number) => Script, random: Random): Promise<FailedRun | undefined> {
     const tally = this.#tally;
     // A model may allow only short runs, and a start costs more than a call.
     for (let left = this.#input.system.randomCalls ?? defaultRandomCalls; left > 0; ) {
       const before = tally.calls;
-      const failed = await this.#run(scriptOf(left));
+      const failed = await this.#run(this.#withSkippedShows(scriptOf(left), random));
       if (failed) return failed;
       left -= Math.max(20, tally.calls - before);
     }
@@ -179,7 +193,7 @@ class SystemCheck {
           ? this.#overlaps.script(random)
           : walkScript(this.#input.positions, this.#calls, random, { onCut: this.#tally.addCut });
       try {
-        const failed = await this.#run(script);
+        const failed = await this.#run(this.#withSkippedShows(script, random));
         if (!failed) continue;
         this.#seed = seed;
         return failed;
@@ -190,6 +204,17 @@ class SystemCheck {
       }
     }
     return undefined;
+  }
+
+  #withSkippedShows(script: Script, random: Random): Script {
+    if (!this.#input.system.skipShows) return script;
+    return function* (start) {
+      const moves = script(start);
+      for (let next = moves.next(); !next.done; ) {
+        const move = next.value;
+        next = moves.next(yield random.chance(0.5) ? { ...move, call: { ...move.call, skipsShows: true } } : move);
+      }
+    };
   }
 
   async #replay(texts: readonly string[]): Promise<FailedRun | Unfinished | undefined> {
@@ -279,7 +304,7 @@ class SystemCheck {
     if (guard.now() - this.#shownAt < millisecondsBetweenPauses) return;
     this.#shownAt = guard.now();
     const { calls, runs } = this.#tally;
-    const tours = this.#tours?.coverage;
+    const tours = this.#phases.tours?.coverage;
     supervisor.showCounts({ calls, runs, ...(tours && { positions: tours.positions, "pairs left": tours.untried }) });
   }
 }

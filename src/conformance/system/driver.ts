@@ -9,7 +9,7 @@ import { SetupError } from "./binding.ts";
 import { type Call, callText } from "./calls.ts";
 import { type CallError, type CallGuard, type CallResult, callErrorText, type GuardedWork } from "./guarded-call.ts";
 import { Handlers } from "./handlers.ts";
-import { agrees, type Observation, ObservationReader, type Observed, showsView } from "./observation.ts";
+import { agrees, itemTypeOf, type Observation, ObservationReader, type Observed, showsView } from "./observation.ts";
 import { type MadeCall, maxPending, wrongAnswerIn, wrongTimingIn } from "./orders.ts";
 import { type Move, type Outcome, type Position, type Positions, pendingCalls } from "./positions.ts";
 import type { Candidate } from "./transitions.ts";
@@ -37,6 +37,10 @@ export interface RunStep {
   readonly call: Call;
   readonly from: Position;
   readonly made: readonly MadeCall[];
+  /** What the system has emitted. */
+  readonly events: readonly Observed[];
+  /** Set if `shows` was left out. */
+  readonly isUnshown?: boolean;
 }
 
 /** What a run has left behind. */
@@ -57,6 +61,14 @@ export interface FailedRun extends Leftovers {
 
 /** Sees the start and each call that the model explains. It can fail the run. */
 export type RunListener = (outcome: Outcome, last?: RunStep) => Cause | undefined;
+
+interface Comparison {
+  readonly outcome: Outcome | Cause;
+  readonly isUnshown?: boolean;
+}
+
+const skipsShows = ({ call }: Move, expected: readonly Outcome[]): boolean =>
+  call.skipsShows === true && expected.every((one) => showsView(expected[0]!.view, one));
 
 /** Ctrl-C also kills a server that the system has started, and that failure may be noticed before the signal. */
 const signalMilliseconds = 50;
@@ -79,6 +91,8 @@ export class Driver {
   /** The latest call of a handler or of `shows`, until it ends. */
   #running: { readonly subject: () => string; readonly ended: Promise<unknown> } | undefined;
   #hasPending = false;
+  /** What the system of this run has emitted since the last step. */
+  #emitted: Observed[] = [];
 
   constructor(system: System, positions: Positions, values: Values, guard: CallGuard, supervisor: Supervisor) {
     this.#system = system;
@@ -115,7 +129,14 @@ export class Driver {
 
   /** The instance is wrapped, so that it is awaited only once. */
   async #start(): Promise<{ readonly instance: unknown }> {
-    const start = async () => ({ instance: await this.#system.start(parametersOf(this.#positions.machine.model)) });
+    const { machine, binding } = this.#positions;
+    // A system that has been stopped may still emit, but only to the list of its own run.
+    const emitted: Observed[] = [];
+    this.#emitted = emitted;
+    const emit = (event: unknown): void => void emitted.push(this.#reader.value(itemTypeOf(binding.events!), event));
+    const start = async () => ({
+      instance: await this.#system.start(parametersOf(machine.model), ...(binding.events ? [emit] : [])),
+    });
     let starting: ReturnType<typeof start> | undefined;
     const result = await this.#guard.call(() => (starting = start()), { mustFinish: true });
     if ("value" in result) return result.value;
@@ -149,21 +170,23 @@ export class Driver {
       throw new SetupError(`after \`start\`, ${callErrorText("`shows`", first.result, this.#system)}`, unstartedHint);
     if ("kind" in first) return first;
     let here: Reached = first;
+    this.#emitted.length = 0;
     this.#hasPending = false;
     let cause = listener(here);
     const moves = script(here);
     for (let next = moves.next(); !cause && !next.done; next = moves.next(here)) {
       const [move, from] = [next.value, here];
-      if (move.failure) calls.push({ call: move.call, from, made: [] });
+      if (move.failure) calls.push({ call: move.call, from, made: [], events: [] });
       if (move.failure) return { kind: "model", failure: move.failure };
       const { made, result } = await this.#make(instance, move);
-      const step = { call: move.call, from, made };
-      calls.push(step);
-      if (!("value" in result)) return { kind: "handler", result };
       const isUnknown = made.some((one) => one.isUnknown);
-      const outcome = await (move.orders || isUnknown
-        ? this.#compareOrders(instance, move, step)
-        : this.#compare(instance, move, step));
+      const { outcome, isUnshown = false } = !("value" in result)
+        ? { outcome: { kind: "handler", result } as const }
+        : await (move.orders || isUnknown
+            ? this.#compareOrders(instance, move, from, made)
+            : this.#compare(instance, move, from, made[0]!.answer));
+      const step = { call: move.call, from, made, events: this.#emitted.splice(0), isUnshown };
+      calls.push(step);
       if ("kind" in outcome) return outcome;
       here = isUnknown ? { ...outcome, isUnknown } : outcome;
       this.#hasPending = pendingCalls(here) > 0;
@@ -172,7 +195,9 @@ export class Driver {
     }
     if (cause || !this.#system.settle || this.#hasPending) return cause;
     // No later call would notice if the last one had a second, late effect.
-    const last = await this.#observe(instance, [here], here.answer, "end");
+    const last = await this.#observe(instance, [{ ...here, events: [] }], here.answer, "end");
+    const step = calls.pop();
+    if (step) calls.push({ ...step, events: [...step.events, ...this.#emitted], isUnshown: false });
     return "kind" in last ? last : undefined;
   }
 
@@ -191,34 +216,29 @@ export class Driver {
     return { made: [...made], result };
   }
 
-  async #compareOrders(instance: unknown, move: Move, { from, made }: RunStep): Promise<Outcome | Cause> {
+  async #compareOrders(instance: unknown, move: Move, from: Position, made: readonly MadeCall[]): Promise<Comparison> {
     const ends = this.#positions.endsOf(from, move, made);
     const possible = ends.filter((end) => !wrongAnswerIn(end, made) && !wrongTimingIn(end, made, this.#system.settle));
     const expected = this.#positions.outcomesOf(possible);
-    if (expected.length === 0) return { kind: "difference", observation: { answer: undefined }, expected, ends };
+    if (expected.length === 0)
+      return { outcome: { kind: "difference", observation: { answer: undefined }, expected, ends } };
+    const isUnshown = skipsShows(move, expected);
     // `shows` need not be atomic, and each pending call may take effect in the middle of it.
     for (let retries = Math.max(...expected.map(pendingCalls)); ; retries--) {
-      const seen = await this.#observe(instance, expected, undefined, "end");
-      if (!("kind" in seen) || seen.kind !== "difference") return seen;
-      if (retries === 0) return { ...seen, ends };
+      const seen = await this.#observe(instance, expected, undefined, "end", isUnshown);
+      if (!("kind" in seen) || seen.kind !== "difference") return { outcome: seen, isUnshown };
+      if (retries === 0) return { outcome: { ...seen, ends }, isUnshown };
     }
   }
 
-  async #compare(
-    instance: unknown,
-    { outcomes, isEnabled, mustLast }: Move,
-    { from, made }: RunStep,
-  ): Promise<Outcome | Cause> {
-    const { answer } = made[0]!;
+  async #compare(instance: unknown, move: Move, from: Position, answer: Observed): Promise<Comparison> {
+    const { outcomes, isEnabled, mustLast } = move;
     const expected = outcomes.filter((outcome) => agrees(answer, outcome.answer));
-    if (expected.length === 0) return { kind: "difference", observation: { answer }, expected: outcomes };
+    if (expected.length === 0) return { outcome: { kind: "difference", observation: { answer }, expected: outcomes } };
+    const isUnshown = skipsShows(move, expected);
     const mustChange = expected.length === 1 && !showsView(from.view, expected[0]!);
-    return this.#observe(
-      instance,
-      expected,
-      answer,
-      mustChange && !mustLast ? "match" : isEnabled ? "end" : "mismatch",
-    );
+    const until = mustChange && !mustLast && !isUnshown ? "match" : isEnabled ? "end" : "mismatch";
+    return { outcome: await this.#observe(instance, expected, answer, until, isUnshown), isUnshown };
   }
 
   /**
@@ -231,11 +251,12 @@ export class Driver {
     expected: readonly Outcome[],
     answer: Observed,
     until: "match" | "mismatch" | "end",
+    isUnshown = false,
   ): Promise<Outcome | Cause> {
     const { settle = 0 } = this.#system;
     const end = this.#guard.now() + settle;
     const visible = expected[0]!.view;
-    const isHidden = visible.every((value) => value === undefined);
+    const isHidden = isUnshown || visible.every((value) => value === undefined);
     const read = async () => this.#reader.view(await this.#system.shows!(instance), visible);
     for (let [delay, isLast] = [0, settle === 0]; ; ) {
       const result = await this.#call(
@@ -244,10 +265,12 @@ export class Driver {
         delay,
       );
       if ("value" in result) {
-        const view = result.value;
-        const outcome = expected.find((one) => showsView(view, one));
+        const [view, events] = [result.value, [...this.#emitted]];
+        const outcome = expected.find(
+          (one) => showsView(view, one) && this.#positions.transitions.areEvents(events, one.events),
+        );
         if (isLast || until === (outcome ? "match" : "mismatch"))
-          return outcome ?? { kind: "difference", observation: { view, answer }, expected };
+          return outcome ?? { kind: "difference", observation: { view, answer, events }, expected };
       } else if (isLast || until === "mismatch" || !("error" in result)) return { kind: "shows", result };
       const left = Math.ceil(end - this.#guard.now());
       delay = Math.max(0, Math.min(2 * delay + 1, Math.ceil(settle / 10), 100, left));

@@ -10,7 +10,7 @@ import { type Call, callText, membersOf } from "./calls.ts";
 import type { Cause, FailedRun, RunStep } from "./driver.ts";
 import { callErrorText } from "./guarded-call.ts";
 import { slotName } from "./model-interface.ts";
-import { agrees, type Observation, type Observed, observedText, Unreadable } from "./observation.ts";
+import { agrees, eventsText, type Observation, type Observed, observedText, Unreadable } from "./observation.ts";
 import { orderReasons } from "./order-explanation.ts";
 import type { Outcome, Positions } from "./positions.ts";
 import { hasOverlap, type ShrunkRun } from "./shrink.ts";
@@ -45,7 +45,8 @@ interface Ending extends Pick<SystemFailure, "rule" | "span"> {
 
 interface Mismatch extends Slot {
   readonly observed: Observed;
-  readonly expected: Value;
+  readonly code: string;
+  readonly model: string;
 }
 
 const uncaughtNote =
@@ -222,7 +223,6 @@ function differenceEnding(
   { settle }: System,
 ): Ending {
   const { machine } = positions;
-  const show = valueFormatter(machine);
   const { outcome, mismatches } = expected
     .map((outcome) => ({ outcome, mismatches: mismatchesOf(observation, outcome, call, positions) }))
     .reduce((best, one) => (one.mismatches.length < best.mismatches.length ? one : best));
@@ -234,9 +234,11 @@ function differenceEnding(
     ? "the system does not start in an initial state of the model"
     : !observation.view
       ? `the system gives a wrong answer to ${name}`
-      : isEnabled
-        ? `after ${name}, the system differs from the model`
-        : `${name} is disabled, but the system changes`;
+      : mismatches[0]!.variable === positions.binding.events
+        ? `at ${name}, the system emits other events than the model`
+        : isEnabled
+          ? `after ${name}, the system differs from the model`
+          : `${name} is disabled, but the system changes`;
   const unreadable = mismatches.flatMap((one) =>
     one.observed instanceof Unreadable ? `${slotName(one, machine.model)}: ${one.observed.reason}` : [],
   );
@@ -256,30 +258,33 @@ function differenceEnding(
       { label: "why", text: `${text} (${lineOf(span, machine.model)})` },
       ...remarks.map((text) => ({ label: "note", text })),
     ],
-    differences: mismatches.map((one) => {
-      const [{ observed }, { type }] = [one, one.variable];
-      return {
-        what: slotName(one, machine.model),
-        code: observedText(observed, type, machine),
-        model: show(one.expected, type),
-      };
-    }),
+    differences: mismatches.map((one) => ({ what: slotName(one, machine.model), code: one.code, model: one.model })),
   };
 }
 
 const modelValue = (observed: Observed): Value | undefined => (observed instanceof Unreadable ? undefined : observed);
 
 function mismatchesOf(
-  { view, answer }: Observation,
+  { view, answer, events = [] }: Observation,
   outcome: Outcome,
   call: Call | undefined,
-  { binding }: Positions,
+  { binding, machine, transitions }: Positions,
 ): readonly Mismatch[] {
-  if (!view)
-    return [{ variable: call!.handled.answer!, owner: undefined, observed: answer, expected: outcome.answer! }];
-  return binding.compared.flatMap((slot, at) =>
-    agrees(view[at], outcome.view[at]) ? [] : [{ ...slot, observed: view[at], expected: outcome.view[at]! }],
+  const mismatch = (slot: Slot, observed: Observed, expected: Value | undefined): Mismatch => {
+    const [code, model] = [observed, expected].map((one) => observedText(one, slot.variable.type, machine)) as [
+      string,
+      string,
+    ];
+    return { ...slot, observed, code, model };
+  };
+  if (!view) return [mismatch({ variable: call!.handled.answer!, owner: undefined }, answer, outcome.answer)];
+  const shown = binding.compared.flatMap((slot, at) =>
+    agrees(view[at], outcome.view[at]) ? [] : mismatch(slot, view[at], outcome.view[at]),
   );
+  if (transitions.areEvents(events, outcome.events)) return shown;
+  const [code, model] = [events, outcome.events].map((some) => eventsText(some, binding, machine)) as [string, string];
+  const observed = events.find((one) => one instanceof Unreadable);
+  return [...shown, { variable: binding.events!, owner: undefined, observed, code, model }];
 }
 
 function reasonFor(
@@ -293,6 +298,11 @@ function reasonFor(
   if (blame?.obstacle)
     return { text: `the model skips ${blame.text}, because ${blame.obstacle.text}`, span: blame.obstacle.span };
   if (blame) return { text: `${blame.within} sets ${variable.name} by ${blame.text}`, span: blame.span };
+  if (variable === positions.binding.events)
+    return {
+      text: `no step of the model assigns ${variable.name} here`,
+      span: call?.handled.action.span ?? variable.span,
+    };
   if (!call) return { text: `the model gives ${variable.name} another initial value`, span: variable.span };
   const { name, span } = call.handled.action;
   return { text: `${name} does not change ${variable.name} in this way`, span };

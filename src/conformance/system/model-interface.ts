@@ -37,5 +37,8 @@ export const needsOwner = <T extends Action | Variable>({ name, process }: T, al
 export const slotName = ({ variable, owner }: Slot, model: Model): string =>
   owner !== undefined && needsOwner(variable, declaredVariables(model)) ? `${owner}.${variable.name}` : variable.name;
 
+export const canHoldEvents = ({ storage, process, type }: Variable): boolean =>
+  storage === "ghost" && !process && (type.kind === "seq" || type.kind === "set");
+
 export const assigns = ({ body }: Action, variable: Variable): boolean =>
   allCodeIn(body).some((code) => code.kind === "assign" && code.place.root.variable === variable);

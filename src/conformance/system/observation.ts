@@ -28,6 +28,8 @@ export interface Observation {
   /** Absent if the answer alone was wrong. */
   readonly view?: readonly Observed[];
   readonly answer: Observed;
+  /** Set with the view. */
+  readonly events?: readonly Observed[];
 }
 
 export const observedText = (observed: Observed, type: Type, machine: Machine): string =>
@@ -38,6 +40,13 @@ export const agrees = (observed: Observed, expected: Value | undefined): boolean
 
 export const showsView = (observed: readonly Observed[], { view }: { readonly view: View }): boolean =>
   view.every((value, at) => agrees(observed[at], value));
+
+/** Formats events as a list, in the order in which they came. */
+export function eventsText(events: readonly Observed[], { events: ghost }: Binding, machine: Machine): string {
+  return `[${events.map((event) => observedText(event, itemTypeOf(ghost!), machine)).join(", ")}]`;
+}
+
+export const itemTypeOf = ({ type }: Variable): Type => (type as Extract<Type, { kind: "seq" | "set" }>).item;
 
 export class ObservationReader {
   readonly #values: Values;

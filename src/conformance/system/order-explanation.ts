@@ -5,7 +5,7 @@ import type { Value } from "../../checker/interpreter/index.ts";
 import type { Type } from "../../language/ir/index.ts";
 import { type Call, callText } from "./calls.ts";
 import { slotName } from "./model-interface.ts";
-import { agrees, type Observation, type Observed, observedText, Unreadable } from "./observation.ts";
+import { agrees, eventsText, type Observation, type Observed, observedText, Unreadable } from "./observation.ts";
 import { type MadeCall, wrongAnswerIn, wrongTimingIn } from "./orders.ts";
 import type { Positions } from "./positions.ts";
 import type { Candidate } from "./transitions.ts";
@@ -19,7 +19,7 @@ export const letterOf = (at: number): string => "abc"[at]!;
 export function orderReasons(
   ends: readonly Candidate[],
   made: readonly MadeCall[],
-  { view }: Observation,
+  { view, events }: Observation,
   positions: Positions,
   settle: number | undefined,
 ): readonly string[] {
@@ -48,7 +48,10 @@ export function orderReasons(
       const [, path, from, to] = /^([^"]*?): ([^"]*) → ([^"]*)$/.exec(part ?? "") ?? [];
       return path ? `${path} would be ${from}, not ${to}` : `${name} would be ${contrast(expected!, observed, type)}`;
     });
-    return [...answers, ...shown];
+    const emitted = positions.transitions.eventsOf(end);
+    const isEmitted = !events || positions.transitions.areEvents(events, emitted);
+    const texts = isEmitted ? [] : [emitted, events].map((some) => eventsText(some, binding, machine));
+    return [...answers, ...shown, ...(isEmitted ? [] : [`the events would be ${texts.join(", not ")}`])];
   }
 
   // If no order gives the answers, it does not matter which pending calls follow the last one.

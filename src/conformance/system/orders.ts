@@ -33,9 +33,9 @@ export interface MadeCall {
 /** A run ends with this many pending calls. Each weakens the check, and multiplies its cost. */
 export const maxPending = 3;
 
-/** Whether an action can change more than its answer. A read with an unknown outcome is simply forgotten. */
-export const mayWrite = ({ action }: Call["handled"], { relevant }: Transitions): boolean =>
-  relevant.some(({ variable }) => assigns(action, variable));
+/** Whether an action can do more than answer. A read with an unknown outcome is simply forgotten. */
+export const mayWrite = ({ action }: Call["handled"], { relevant, binding: { events } }: Transitions): boolean =>
+  relevant.some(({ variable }) => assigns(action, variable)) || (events !== undefined && assigns(action, events));
 
 /**
  * Returns the end of each order of `calls`, and of any pending calls among them, whatever the answers and the times. If
@@ -52,7 +52,11 @@ export function endsOfOrders(
     const order = next.effects.flatMap(({ call, answer }) =>
       calls.includes(call) ? [calls.indexOf(call), answer] : [],
     );
-    cached(found, `${transitions.keyOf(next)}|${transitions.textOf(order)}`, () => next);
+    cached(
+      found,
+      `${transitions.keyOf(next)}|${transitions.textOf(order)}|${transitions.textOf(transitions.eventsOf(next))}`,
+      () => next,
+    );
     if (found.size > maxCandidates) throw new TooManyCandidates();
   };
   const writes = unknown.filter(({ handled }) => mayWrite(handled, transitions));

@@ -36,7 +36,8 @@ export interface Position {
 export interface Outcome extends Position {
   /** The answer of a call that is made alone. */
   readonly answer: Value | undefined;
-  /** Identifies the view and the answer. */
+  readonly events: readonly Value[];
+  /** Identifies the view, the answer and the events. */
   readonly appearance: string;
   /** The candidates, and those that other orders of the calls have made equal to one of them. */
   readonly explanations: readonly Candidate[];
@@ -67,6 +68,8 @@ interface Final {
   readonly candidate: Candidate;
 }
 
+const maxEvents = 500;
+
 export class Positions {
   readonly machine: Machine;
   readonly binding: Binding;
@@ -80,6 +83,13 @@ export class Positions {
     this.transitions = new Transitions(machine, binding);
     this.#maxCandidates = maxCandidates;
     const { states, failures } = machine.initialStates();
+    const { events } = binding;
+    if (events && states.some((state) => [...(state.get(events, undefined) as Iterable<Value>)].length > 0))
+      throw new SetupError(
+        `\`events\` names \`${events.name}\`, but that does not start empty`,
+        undefined,
+        events.span,
+      );
     const start = failures[0]
       ? { failure: failures[0] }
       : this.#settled(states.map((state) => continuing({ state, steps: [], effects: [], pending: [] })));
@@ -149,8 +159,11 @@ export class Positions {
     const answerOf = ({ effects }: Candidate): Value | undefined => effects[0]?.answer;
     const found = new Map<string, Final>();
     const add = (candidate: Candidate): void => {
-      const key = transitions.keyOf(candidate);
-      cached(found, `${key}|${transitions.textOf([answerOf(candidate)])}`, () => ({ key, candidate }));
+      const [key, events] = [transitions.keyOf(candidate), transitions.eventsOf(candidate)];
+      // An urgent action that emits for ever would otherwise give a new candidate each time.
+      if (events.length > maxEvents && candidate.steps.length > maxEvents)
+        throw this.#endlessActions(candidate.steps.at(-2)!.target);
+      cached(found, `${key}|${transitions.textOf([answerOf(candidate), ...events])}`, () => ({ key, candidate }));
       if (found.size > this.#maxCandidates) throw new TooManyCandidates();
     };
     successors.forEach(add);
@@ -173,14 +186,19 @@ export class Positions {
       binding.compared.map(({ variable, owner }) =>
         transitions.isRunning(state, variable, owner) ? state.get(variable, owner) : undefined,
       );
-    const seen = finals.map((one) => ({ ...one, view: viewOf(one.candidate), answer: answerOf(one.candidate) }));
-    const groups = groupBy(seen, ({ view, answer }) => transitions.textOf([...view, answer]));
+    const seen = finals.map((one) => ({
+      ...one,
+      view: viewOf(one.candidate),
+      answer: answerOf(one.candidate),
+      events: transitions.eventsOf(one.candidate),
+    }));
+    const groups = groupBy(seen, ({ view, answer, events }) => transitions.textOf([...view, answer, ...events]));
     return Array.from(groups, ([appearance, group]) => {
       const members = group.length === 1 ? group : distinct(group, ({ key }) => key);
       const [candidates, keys] = [members.map(({ candidate }) => candidate), members.map(({ key }) => key)];
-      const { view, answer } = group[0]!;
+      const { view, answer, events } = group[0]!;
       return {
-        ...{ candidates, view, answer, appearance },
+        ...{ candidates, view, answer, events, appearance },
         key: keys.sort().join("\n"),
         bound: transitions.constraintOf(candidates),
         explanations: group.map(({ candidate }) => candidate),

@@ -4,6 +4,7 @@
  *     broker.reserve {"w":1}          a call, with its process and arguments
  *     +0.25ms broker.reserve {"w":2}  starts that long after the previous call, without waiting for it
  *     +after broker.kick {}           starts when the previous call has returned, while an earlier one may still run
+ *     ~broker.kick {}                 `shows` is not called after it and its partners
  *     120 times                       how often to make all the calls, if the failure depends on timing
  *
  * The format `lockstep/calls/1` has only the first kind.
@@ -29,7 +30,10 @@ const partnerText = ({ call, delay }: Partner): string =>
   `+${delay === "after" ? delay : `${Number(delay.toFixed(2))}ms`} ${textOf(call)}`;
 
 export const savedTexts = (calls: readonly Call[], runs: number | undefined): readonly string[] => [
-  ...calls.flatMap((call) => [textOf(call), ...(call.partners ?? []).map(partnerText)]),
+  ...calls.flatMap((call) => [
+    `${call.skipsShows ? "~" : ""}${textOf(call)}`,
+    ...(call.partners ?? []).map(partnerText),
+  ]),
   ...(runs === undefined ? [] : [`${runs} times`]),
 ];
 
@@ -40,7 +44,11 @@ export function readSavedCalls(texts: readonly string[], handled: readonly Handl
     const [, after, milliseconds, rest] = /^\+(?:(after)|(\d+(?:\.\d+)?)ms) (.*)$/s.exec(text) ?? [];
     const first = rest === undefined ? undefined : steps.pop();
     if (!first) {
-      steps.push({ text, meanings: meaningsOf(text, handled) });
+      const meanings = meaningsOf(text.replace(/^~/, ""), handled);
+      steps.push({
+        text,
+        meanings: text.startsWith("~") ? meanings.map((call) => ({ ...call, skipsShows: true })) : meanings,
+      });
       continue;
     }
     const delay = after ? "after" : Number(milliseconds);

@@ -7,7 +7,7 @@ import { SetupError } from "./binding.ts";
 import type { Call } from "./calls.ts";
 import type { FailedRun, Leftovers } from "./driver.ts";
 import type { Positions } from "./positions.ts";
-import { removeRanges, shortcutsOf, simplerOverlaps, withoutCycles } from "./simpler-runs.ts";
+import { removeRanges, shortcutsOf, simplerForms, withoutCycles } from "./simpler-runs.ts";
 import { TooManyCandidates } from "./transitions.ts";
 
 export interface ShrunkRun {
@@ -46,9 +46,9 @@ const hasUnknown = ({ calls }: FailedRun): boolean => calls.some(({ made }) => m
 const dependsOnTiming = (run: FailedRun): boolean => hasOverlap(run) || hasUnknown(run);
 const hangs = ({ cause }: FailedRun): boolean => "result" in cause && "ended" in cause.result;
 const callsOf = (calls: FailedRun["calls"]): readonly Call[] => calls.map(({ call }) => call);
-/** An overlap is harder to read than its calls in a row. */
+/** An overlap is harder to read than its calls in a row, and a skipped `shows` suggests that it matters. */
 const sizeOf = (calls: readonly Call[]): number =>
-  calls.reduce((sum, one) => sum + 1 + 2 * (one.partners?.length ?? 0), 0);
+  calls.reduce((sum, one) => sum + 1 + 2 * (one.partners?.length ?? 0) + (one.skipsShows ? 0.1 : 0), 0);
 
 /** How many runs should have this many failures. Without a failure, it assumes that the next few runs had one. */
 const runsFor = (wanted: number, { repeats, failures }: Pick<ShrunkRun, "repeats" | "failures">): number =>
@@ -59,7 +59,9 @@ const runsFor = (wanted: number, { repeats, failures }: Pick<ShrunkRun, "repeats
  * The test then misses it once in 20,000 times on a machine that halves the rate.
  */
 export const savedRunsOf = (shrunk: ShrunkRun): number | undefined =>
-  dependsOnTiming(shrunk.run) || shrunk.failures < shrunk.repeats ? Math.min(Math.max(runsFor(20, shrunk), 50), 2000) : undefined;
+  dependsOnTiming(shrunk.run) || shrunk.failures < shrunk.repeats
+    ? Math.min(Math.max(runsFor(20, shrunk), 50), 2000)
+    : undefined;
 
 export const shrink = (found: FailedRun, input: ShrinkInput): Promise<ShrunkRun> => new Shrinker(found, input).shrink();
 
@@ -114,7 +116,7 @@ class Shrinker {
       await this.#keepIfFailing(callsOf(withoutCycles(this.#best.run.calls)));
       await removeRanges(() => this.#calls, this.#keepIfFailing);
       for (let at = this.#calls.length - 1; at >= 0; at--)
-        for (const form of simplerOverlaps(this.#calls[at]))
+        for (const form of simplerForms(this.#calls[at]))
           if (await this.#keepIfFailing(this.#calls.toSpliced(at, 1, ...form))) break;
       if (sizeOf(this.#calls) < before || before > maxCallsForPairs) continue;
       for (let first = 0; first < this.#calls.length; first++)

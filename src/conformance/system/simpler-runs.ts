@@ -29,8 +29,12 @@ export function withoutCycles(calls: FailedRun["calls"]): FailedRun["calls"] {
   return kept;
 }
 
-/** The simpler forms of an overlap: one call at a time, without one call, or with one call before or after the others. */
-export function* simplerOverlaps(call: Call | undefined): Generator<readonly Call[]> {
+/**
+ * The simpler forms of a step. One calls `shows`. An overlap is made one call at a time, without one call, or with one call
+ * before or after the others.
+ */
+export function* simplerForms(call: Call | undefined): Generator<readonly Call[]> {
+  if (call?.skipsShows) yield [{ ...call, skipsShows: false }];
   if (!call?.partners) return;
   const members = membersOf(call);
   yield members;
@@ -39,7 +43,8 @@ export function* simplerOverlaps(call: Call | undefined): Generator<readonly Cal
     const rest = second
       ? { ...first, partners: [{ call: second, delay: call.partners[at === 2 ? 0 : 1]!.delay }] }
       : first;
-    yield* second ? [[rest], [member, rest], [rest, member]] : [[rest]];
+    const kept = { ...rest, skipsShows: call.skipsShows === true };
+    yield* second ? [[kept], [member, kept], [kept, member]] : [[kept]];
   }
 }
 

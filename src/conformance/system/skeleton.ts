@@ -1,7 +1,7 @@
 /** Writes a definition with `system` for a model. Each function throws until the user has filled it in. */
 import type { Model, Type, Variable } from "../../language/ir/index.ts";
 import { propertyKey, quoted, TypeText, union } from "../compare/index.ts";
-import { declaredVariables } from "./model-interface.ts";
+import { canHoldEvents, declaredVariables } from "./model-interface.ts";
 import { actionsOfKey, argumentFields, type Outline, outlineOf, shortestName } from "./outline.ts";
 
 /** `path` leads from the definition to the model, which must be drivable. */
@@ -34,9 +34,18 @@ export function systemSkeleton(model: Model, declaredFaults: readonly string[], 
     ...indented(shownLines(outline)),
     "}),",
     "uncompared: [],",
+    "// Reading can repair a system, as lazy expiry does. Remove this only if `shows` waits for an effect.",
+    "skipShows: true,",
     "",
     "// The handler of an action that assigns one of these variables must return its value.",
     ...(answers.length > 0 ? ["answers: [", ...indented(answers), "],"] : ["answers: [],"]),
+    ...declaredVariables(model)
+      .filter(canHoldEvents)
+      .slice(0, 1)
+      .flatMap(({ name }) => [
+        "// To compare callbacks, pass each to `emit`, which `start` then gets as its second argument.",
+        `// events: ${quoted(name)},`,
+      ]),
     "",
     "// To find races, let calls overlap. `unknown` accepts the errors after which a call may still take effect.",
     "// overlap: true,",

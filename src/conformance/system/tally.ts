@@ -5,7 +5,7 @@ import type { Action, Bound, Property } from "../../language/ir/index.ts";
 import type { HandledAction } from "./binding.ts";
 import type { Call } from "./calls.ts";
 import type { RunListener, RunStep } from "./driver.ts";
-import { showsView, type View } from "./observation.ts";
+import { agrees, showsView, type View } from "./observation.ts";
 import { type MadeCall, orderIn } from "./orders.ts";
 import type { Candidate, Transitions } from "./transitions.ts";
 
@@ -18,7 +18,9 @@ export class Tally {
   readonly cuts = new Map<string, { readonly bound: Bound; steps: number }>();
   readonly cutActions = new Map<Action, Bound>();
   readonly unreached: Set<Property>;
-  /** Whether an answer was compared, or the system has shown a change. Otherwise, empty handlers would pass too. */
+  /** The number of events that the system has emitted. */
+  events = 0;
+  /** Whether the system has emitted, shown a change, or answered more than a refusal. Otherwise, one that refuses every call would pass. */
   hasSeenEffect = false;
   /** `ordered`: the system showed which of two calls took effect first. `reversed`: that was the one that started later. */
   readonly overlaps = { total: 0, withFault: 0, ordered: 0, reversed: 0 };
@@ -45,7 +47,12 @@ export class Tally {
     const made = last?.made ?? [];
     if (last) this.addCalls(last, explanations);
     else this.#firstView = view;
-    this.hasSeenEffect ||= made.some(({ answer }) => answer !== undefined) || !showsView(this.#firstView, { view });
+    this.events += last?.events.length ?? 0;
+    const isMoreThanRefusal = ({ call: { handled }, answer }: MadeCall): boolean =>
+      answer !== undefined &&
+      !agrees(answer, this.#transitions.machine.value(handled.answer!.initial.value, candidates[0]!.state));
+    this.hasSeenEffect ||=
+      this.events > 0 || made.some(isMoreThanRefusal) || (!last?.isUnshown && !showsView(this.#firstView, { view }));
     const steps = candidates.flatMap((one) => one.steps);
     for (const action of new Set(steps.map(({ label }) => label.action)))
       this.taken.set(action, (this.taken.get(action) ?? 0) + 1);

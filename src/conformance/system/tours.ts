@@ -11,6 +11,7 @@ import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
 import type { Call, Calls } from "./calls.ts";
 import type { Reached, Script } from "./driver.ts";
+import { PositionGraph } from "./position-graph.ts";
 import { keepsPosition, type Move, type Outcome, type Positions, pendingCalls } from "./positions.ts";
 import type { Tally } from "./tally.ts";
 
@@ -58,6 +59,7 @@ const callsPerRun = 200;
 const [maxDetours, maxIdleRuns] = [50, 200];
 
 export class Tours {
+  readonly graph: PositionGraph;
   readonly #positions: Positions;
   readonly #calls: Calls;
   readonly #tally: Tally;
@@ -71,6 +73,7 @@ export class Tours {
   #idleRuns = 0;
 
   constructor(positions: Positions, calls: Calls, tally: Tally, random: Random) {
+    this.graph = new PositionGraph(positions);
     this.#positions = positions;
     this.#calls = calls;
     this.#tally = tally;
@@ -102,6 +105,7 @@ export class Tours {
     this.#idleRuns++;
     if (!this.#visits.get(start.key)?.arrivals.has(undefined)) this.#counts.unseenOutcomes--;
     let [position, here]: [Reached, Arrival] = [start, this.#arrive(start, undefined)];
+    this.graph.starts.add(this.graph.nodeOf(start));
     let route: Route = [];
     let [length, maxLength, detours] = [0, Infinity, 0];
     while (length < maxLength && detours < maxDetours) {
@@ -115,10 +119,12 @@ export class Tours {
       if (!task && !leg) return;
       let done = task?.pairs.length ?? 0;
       for (const [at, call] of (task?.calls ?? [leg!.call]).entries()) {
+        const from = position;
         position = yield { ...(this.#positions.move(position, call) as Move), mustLast: !visit.leaving.get(call) };
         length++;
         if (position.isUnknown) done = task ? this.#interrupt(here, task, at) : 0;
         else this.#countOutcome(visit, call, position);
+        if (!position.isUnknown && visit.choices.has(call)) this.graph.see(from, call, position);
         // After an unknown outcome, the tour goes on only if the system has shown the call's effect, or if it has none.
         if (pendingCalls(position) > 0) break;
         if (visit.leaving.has(call)) {
@@ -190,12 +196,14 @@ export class Tours {
   #survey(position: Outcome): Visit {
     const [keeping, leaving]: [Call[], Call[]] = [[], []];
     const choices: Visit["choices"] = new Map();
+    const moves: Move[] = [];
     for (const call of this.#calls.all(position.candidates.map(({ state }) => state))) {
       const move = this.#positions.move(position, call);
       if ("cut" in move) {
         this.#tally.addCut(call, move.cut);
         continue;
       }
+      moves.push(move);
       (keepsPosition(move, position) ? keeping : leaving).push(call);
       this.#counts[move.isEnabled ? "enabled" : "disabled"]++;
       const outcomes = move.outcomes.length;
@@ -203,6 +211,7 @@ export class Tours {
       choices.set(call, { outcomes, seen: new Set(), tries: 0 });
       this.#counts.unseenOutcomes += outcomes;
     }
+    this.graph.add(position, moves);
     const oneOfEachAction = new Map(this.#shuffled(leaving).map((call) => [call.handled, call]));
     const afterSweep = keeping.length > 0 ? [...oneOfEachAction.values()] : [];
     this.#addPairs(afterSweep.length);

@@ -4,9 +4,9 @@ import { equal, type Slot, type Value } from "../../checker/interpreter/index.ts
 import type { DivergenceExplanation } from "../compare/index.ts";
 import { slotsOf } from "./binding.ts";
 import { type Call, callText, membersOf } from "./calls.ts";
-import type { Cause, FailedRun } from "./driver.ts";
+import type { Cause, RunStep } from "./driver.ts";
 import { slotName } from "./model-interface.ts";
-import { observedText } from "./observation.ts";
+import { eventsText, observedText } from "./observation.ts";
 import { letterOf } from "./order-explanation.ts";
 import type { MadeCall } from "./orders.ts";
 import type { Positions } from "./positions.ts";
@@ -16,7 +16,7 @@ type Row = DivergenceExplanation["rows"][number];
 
 /** Calls that overlap share a number, and the last of their rows has the changes. `cause` is set for the last step. */
 export function rowsOf(
-  { call: first, made: given }: FailedRun["calls"][number],
+  { call: first, made: given, events: emitted, isUnshown }: RunStep,
   candidate: Candidate,
   number: number,
   positions: Positions,
@@ -53,7 +53,9 @@ export function rowsOf(
       changes: [
         ...endingOf(one, made.length > 1 && given.length > 0, positions),
         ...(isLast ? late.map(({ call }) => `the pending ${callText(call, machine)} takes effect (model)`) : []),
-        ...(isLast ? changesIn(candidate, positions) : []),
+        ...(isLast && emitted.length > 0 ? [`emits ${eventsText(emitted, positions.binding, machine)}`] : []),
+        ...(isLast && isUnshown ? ["`shows` is not called"] : []),
+        ...(isLast ? changesIn(candidate, positions, isUnshown) : []),
       ],
       sent: [],
     };
@@ -76,15 +78,20 @@ function endingOf(
   return answer === undefined ? [] : [`answers ${observedText(answer, call.handled.answer!.type, machine)}`];
 }
 
-/** The changes of uncompared variables are only the model's, and are marked so. */
-function changesIn({ state, previous }: Candidate, { machine, binding }: Positions): readonly string[] {
+/** The changes of variables that were not shown are only the model's, and are marked so. */
+function changesIn(
+  { state, previous }: Candidate,
+  { machine, binding }: Positions,
+  isUnshown = false,
+): readonly string[] {
   const changesOf = (slot: Slot): readonly string[] => {
     const [before, after] = [previous!.state, state].map((one) => one.get(slot.variable, slot.owner)) as [Value, Value];
     const name = slotName(slot, machine.model);
     return equal(before, after) ? [] : differences(slot.variable.type, before, after, name, valueFormatter(machine));
   };
+  const unshown = [...(isUnshown ? binding.compared : []), ...binding.uncompared.flatMap(slotsOf)];
   return [
-    ...binding.compared.flatMap(changesOf),
-    ...binding.uncompared.flatMap(slotsOf).flatMap((slot) => changesOf(slot).map((text) => `${text} (model)`)),
+    ...(isUnshown ? [] : binding.compared.flatMap(changesOf)),
+    ...unshown.flatMap((slot) => changesOf(slot).map((text) => `${text} (model)`)),
   ];
 }

@@ -25,11 +25,15 @@ import { variablesOf } from "../../traces/matching/index.ts";
 import { type Binding, slotsOf } from "./binding.ts";
 import { type Call, callKey } from "./calls.ts";
 import { assigns } from "./model-interface.ts";
+import { type Observed, Unreadable } from "./observation.ts";
+
+/** A step of the model, with what it assigns to the ghost in `events`. */
+export type EmittingStep = Step & { readonly events?: readonly Value[] };
 
 /** One way for a call to take effect. A disabled call has no step. */
 export interface Effect {
   readonly call: Call;
-  readonly step: Step | undefined;
+  readonly step: EmittingStep | undefined;
   readonly answer: Value | undefined;
   /** Set if the call's process was down or paused, so that the model itself would not have taken the step. */
   readonly isForced?: true;
@@ -38,7 +42,7 @@ export interface Effect {
 /** A model state, and how the last calls led to it. */
 export interface Candidate {
   readonly state: State;
-  readonly steps: readonly Step[];
+  readonly steps: readonly EmittingStep[];
   /** The candidate before those calls. The chain ends with an initial state. */
   readonly previous?: Candidate;
   /** The calls that took effect, in their order. */
@@ -86,7 +90,8 @@ export class Transitions {
     this.#flags = model.variables.filter(({ role }) => role === "up" || role === "paused");
     const keepsGhosts = dependsOnGhosts(model, binding);
     this.relevant = this.#slots.filter(
-      ({ variable }) => !binding.answers.includes(variable) && (keepsGhosts || variable.storage !== "ghost"),
+      ({ variable }) =>
+        ![binding.events, ...binding.answers].includes(variable) && (keepsGhosts || variable.storage !== "ghost"),
     );
   }
 
@@ -98,9 +103,9 @@ export class Transitions {
   /** Returns an effect for each step of an enabled call, one for a disabled call, and none for an impossible call. */
   effectsOf(state: State, call: Call): readonly Effect[] | Obstacle {
     const attempt = this.take(state, call);
-    const { steps } = attempt;
     const obstacle = this.#obstacleOf(attempt, call.handled.action);
     if (obstacle) return obstacle;
+    const steps = this.#withEvents(state, attempt.steps, (from) => this.take(from, call));
     const answers = this.#answersOf(state, call, steps);
     if (steps.length > 0) return steps.map((step, at) => ({ call, step, answer: answers[at] }));
     return this.#mayBeRefused(state, call) ? [{ call, step: undefined, answer: answers[0] }] : [];
@@ -130,18 +135,18 @@ export class Transitions {
   }
 
   /** The steps of the urgent actions that have no handler. */
-  automaticSteps(state: State): readonly Step[] | Obstacle {
-    const steps: Step[] = [];
+  automaticSteps(state: State): readonly EmittingStep[] | Obstacle {
+    const steps: EmittingStep[] = [];
     for (const action of this.binding.automatic) {
       const attempt = this.machine.take(state, { action });
       const obstacle = this.#obstacleOf(attempt, action);
       if (obstacle) return obstacle;
-      steps.push(...attempt.steps);
+      steps.push(...this.#withEvents(state, attempt.steps, (from) => this.machine.take(from, { action })));
     }
     return steps;
   }
 
-  afterStep(from: Candidate, step: Step): Candidate {
+  afterStep(from: Candidate, step: EmittingStep): Candidate {
     return { ...from, state: step.target, steps: [...from.steps, step] };
   }
 
@@ -165,6 +170,22 @@ export class Transitions {
   keyOf({ state, pending }: Candidate): string {
     const text = this.textOf(this.relevant.map(({ variable, owner }) => state.get(variable, owner)));
     return [text, ...pending.map((call) => callKey(call, this.machine)).sort()].join("?");
+  }
+
+  /** What the steps of a candidate emit, in a form that is equal for two lists that agree. */
+  eventsOf({ steps }: Candidate): readonly Value[] {
+    return this.binding.events ? this.#inEventOrder(steps.flatMap(({ events = [] }) => events)) : [];
+  }
+
+  /** Whether the system has emitted what `eventsOf` returned. */
+  areEvents(observed: readonly Observed[], expected: readonly Value[]): boolean {
+    if (observed.length !== expected.length || observed.some((one) => one instanceof Unreadable)) return false;
+    return this.#inEventOrder(observed as Value[]).every((one, at) => equal(one, expected[at]!));
+  }
+
+  /** The order of events counts only if their ghost is a sequence. Repetitions always count. */
+  #inEventOrder(events: readonly Value[]): readonly Value[] {
+    return this.binding.events?.type.kind === "set" ? events.toSorted(this.machine.compare) : events;
   }
 
   textOf(values: readonly (Value | undefined)[]): string {
@@ -212,6 +233,19 @@ export class Transitions {
     return answering.map(({ target }) => target.get(answer, owner));
   }
 
+  /** If the ghost still has earlier events, the steps are taken again from an empty one, as for an answer. */
+  #withEvents(state: State, steps: readonly Step[], retake: (from: State) => Attempt): readonly EmittingStep[] {
+    const { events: ghost } = this.binding;
+    if (!ghost || steps.length === 0) return steps;
+    const itemsIn = (one: State): readonly Value[] => [...(one.get(ghost, undefined) as Iterable<Value>)];
+    const emptied = (): State =>
+      this.#replaced(state, ({ variable }) =>
+        variable === ghost ? this.machine.value(ghost.initial.value, state) : undefined,
+      );
+    const emitting = itemsIn(state).length === 0 ? steps : retake(emptied()).steps;
+    return steps.map((step, at) => ({ ...step, events: itemsIn(emitting[at]!.target) }));
+  }
+
   #replaced(state: State, replacement: (slot: Slot) => Value | undefined): State {
     const values = this.#slots.map((slot) => replacement(slot) ?? state.get(slot.variable, slot.owner));
     return this.machine.assemble(
@@ -221,14 +255,18 @@ export class Transitions {
   }
 }
 
-/** Whether a constraint or an answer may depend on a ghost. Otherwise, states that differ only in ghosts are one. */
-function dependsOnGhosts({ constraints }: Model, { handled }: Binding): boolean {
+/** Whether a constraint, an answer or an event may depend on a ghost. Otherwise, states that differ only in ghosts are one. */
+function dependsOnGhosts({ constraints, actions }: Model, { handled, events }: Binding): boolean {
   const read: Expr[] = [...constraints];
-  for (const { action, answer } of handled)
-    eachStatement(answer ? action.body : [], (statement) => {
-      if (statement.kind === "assert" || (statement.kind === "assign" && statement.place.root.variable !== answer))
+  const outputs = [
+    ...handled.flatMap(({ action, answer }) => (answer ? { action, output: answer } : [])),
+    ...actions.flatMap((action) => (events && assigns(action, events) ? { action, output: events } : [])),
+  ];
+  for (const { action, output } of outputs)
+    eachStatement(action.body, (statement) => {
+      if (statement.kind === "assert" || (statement.kind === "assign" && statement.place.root.variable !== output))
         return;
       read.push(...expressionsOf(statement));
     });
-  return [...variablesOf(read)].some(({ storage }) => storage === "ghost");
+  return [...variablesOf(read)].some((variable) => variable.storage === "ghost" && variable !== events);
 }

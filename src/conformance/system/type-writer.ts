@@ -3,7 +3,7 @@ import { cached } from "../../base/support/index.ts";
 import type { Action, Model, Type, Variable } from "../../language/ir/index.ts";
 import { type Declarations, parametersOf, property, quoted, TypeText, union } from "../compare/index.ts";
 import { isTime } from "./binding.ts";
-import { declaredVariables, qualifiedName, undrivableConstruct } from "./model-interface.ts";
+import { canHoldEvents, declaredVariables, qualifiedName, undrivableConstruct } from "./model-interface.ts";
 import { actionsOfKey, argumentFields, canAnswer, type Outline, outlineOf, shortestName } from "./outline.ts";
 
 /** Returns undefined for a model that handlers cannot drive. */
@@ -35,11 +35,14 @@ class SystemWriter {
     const parameters = Object.entries(parametersOf(model)).map(([key, value]) => property(key, typeof value));
     const answers = literals(spellings(this.#outline.answers));
     const overlapping = [...spellings(model.actions.filter((one) => !isTime(one))), ...this.#outline.unusedHandlers];
+    const events = declaredVariables(model).filter(canHoldEvents);
+    const timers = model.variables.filter(({ role }) => role === "timer");
     const members = [
-      `start(parameters: ${inline(parameters)}): ${this.#awaitable(this.#instance)}`,
+      `start(parameters: ${inline(parameters)}${events.length > 0 ? ", emit?: any" : ""}): ${this.#awaitable(this.#instance)}`,
       property("actions", this.#actions()),
       `shows?(system: ${this.#instance}): ${this.#awaitable(this.#shown())}`,
-      property("uncompared", `readonly (${literals(spellings(declaredVariables(model)))})[]`, true),
+      property("uncompared", `readonly (${literals(spellings([...declaredVariables(model), ...timers]))})[]`, true),
+      property("events", literals(spellings(events)), true),
       property("answers", `readonly (${this.#answers} | ${answers})[]`, true),
       property("assumeValid", `readonly (${literals(spellings(model.actions))})[]`, true),
       property("overlap", `boolean | readonly (${literals(overlapping)})[]`, true),

@@ -173,3 +173,14 @@ it("reports two overlapping calls that both never yield", { tags: ["clock", "slo
   );
   expect(node("loop.mjs")).toMatchObject({ status: 1, stderr: expect.stringContaining("did not finish") });
 });
+
+it("ends although the definition has installed a fake clock when it was imported", async () => {
+  const { cwd, node } = await racyCounter();
+  writeFileSync(
+    join(cwd, "faked.mjs"),
+    `import counter from "./counter.mjs";
+    globalThis.setInterval = () => { throw new Error("the fake clock was given a timer"); };
+    export default { ...counter, system: { ...counter.system, overlap: false } };`,
+  );
+  expect(node(`${cli} compare faked.mjs`)).toMatchObject({ status: 0, stderr: "" });
+});

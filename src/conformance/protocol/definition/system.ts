@@ -18,8 +18,11 @@ import type { Protocol, Search } from "./protocol.ts";
  * };
  */
 export interface System<Instance = any> {
-  /** Creates a new system in its initial state, for one run. It gets the values of the model's parameters. */
-  start(parameters: NodeContext["parameters"]): Instance | PromiseLike<Instance>;
+  /**
+   * Creates a new system in its initial state, for one run. It gets the values of the model's parameters. With `events`,
+   * it also gets a function `emit(event)`.
+   */
+  start(parameters: NodeContext["parameters"], emit?: any): Instance | PromiseLike<Instance>;
   /**
    * A handler for each action and fault, which gets the action's arguments by name. An `urgent` action without a handler
    * is one that the system takes by itself. An exception fails the check, so catch those that mean a refusal.
@@ -36,6 +39,18 @@ export interface System<Instance = any> {
    * variable's initial value if the action is disabled or skips the assignment.
    */
   readonly answers?: readonly string[];
+  /**
+   * A top-level ghost whose type is a sequence or a set. During a call, the system must `emit` what the model's steps assign
+   * to it: the call's own step, and then the urgent actions. The order counts for a sequence, and repetitions always count.
+   */
+  readonly events?: string;
+  /** Whether to leave out `shows` after half of the random calls, because reading may repair the system. */
+  readonly skipShows?: boolean;
+  /**
+   * Whether `compare` starts the system again for each sequence that identifies hidden state, and makes all of them. A
+   * deterministic system with no more states than its model then cannot differ unnoticed.
+   */
+  readonly complete?: boolean;
   /** The actions to call only when they are enabled. */
   readonly assumeValid?: readonly string[];
   /** The time limit of each call of these functions, in milliseconds (default 10,000). */
@@ -84,6 +99,8 @@ export interface SystemCoverage {
   readonly calls: number;
   /** The actions whose answers were compared. */
   readonly answered: readonly string[];
+  /** With `events`, how many were compared. */
+  readonly events?: number;
   readonly tours?: {
     /** The positions that the system reached. A position is the set of model states that explain a run so far. */
     readonly positions: number;
@@ -95,6 +112,20 @@ export interface SystemCoverage {
     readonly untried: number;
     /** The outcomes that the model allows, but that the system never chose. */
     readonly unseenOutcomes: number;
+  };
+  /** Set if some positions look the same, or with `complete`. */
+  readonly identification?: {
+    /** How many sequences of calls identify the state that a call leads to, and how many of them were made. */
+    readonly sequences: number;
+    readonly made: number;
+    /** False if the search for such sequences was cut short. */
+    readonly isPlanned: boolean;
+    /** The uncompared variables that no calls reveal. */
+    readonly unrevealed: readonly string[];
+    /** With `complete`: once all are made, a deterministic system with at most this many states cannot differ unnoticed. */
+    readonly states?: number;
+    /** Why there is no such guarantee. */
+    readonly obstacle?: "choices" | "unshown" | "bounds";
   };
   /** Set for a definition with `overlap`. */
   readonly overlaps?: {

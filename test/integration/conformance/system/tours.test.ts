@@ -1,7 +1,7 @@
 /** Compares the calls of the tours with the pairs that a plain search of a random automaton lists. */
 import { expect, it } from "vitest";
 import { createRandom } from "../../../../src/conformance/simulation/index.ts";
-import { counter, failureOf, toured } from "./systems.ts";
+import { counter, toured } from "./systems.ts";
 
 it.each([1, 2, 3, 4, 5, 6, 7, 8])("tries every pair of random automaton %i", async (seed) => {
   const random = createRandom(seed);
@@ -36,12 +36,14 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])("tries every pair of random automaton %i", asy
   expect(pairs).toBe(new Set(arrivals.values()).size);
 });
 
-it("is inconclusive if the system does not repeat a choice", async () => {
+it("names the pairs behind a choice that the system does not repeat", async () => {
   const model = `state n: 0..3 = 0
     action add when n = 0 { pick k in 1..2 { n := k } }
     action clear when n > 0 { n := 3 }`;
   let calls = 0;
   const system = counter({ add: (s) => (s.n ||= calls++ === 0 ? 2 : 1), clear: (s) => (s.n &&= 3) });
-  const { checks } = await failureOf(model, system);
-  expect(checks[0]).toMatchObject({ verdict: "undecided", reason: expect.stringContaining("1 untried pair") });
+  const { notChecked } = await toured(model, system);
+  expect(notChecked).toContainEqual(
+    expect.objectContaining({ name: "1 pair", reason: expect.stringContaining("did not repeat") }),
+  );
 });

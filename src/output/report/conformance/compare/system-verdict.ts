@@ -9,6 +9,7 @@ import { assumptionChecks } from "../code/assumptions.ts";
 import { undecidedByStop } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 import { claimNotes, cutNotes, extentOf } from "./search-extent.ts";
+import { identificationNotes, raceOmissions, timingNotes, tourOmissions } from "./system-coverage.ts";
 
 export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome): readonly Checked[] {
   const { code, file, search, statistics } = facts;
@@ -16,30 +17,18 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
   const main: Checked = { ...suite, name: `behaves like ${facts.name}`, ...outcomeOf(facts, system) };
   if (system.failure) return [{ ...main, ...(system.failure.span && { place: system.failure.span }) }];
   const { sampled = [], uncompared = [], assumedValid = [] } = statistics;
+  const { timers = [] } = system;
   const declared: readonly Omission[] = [
     uncompared.length > 0 && [`comparison of ${uncompared.join(", ")}`, "listed in `uncompared`"],
     assumedValid.length > 0 && [`disabled calls of ${assumedValid.join(", ")}`, "listed in `assumeValid`"],
+    timers.length > 0 && [`comparison of ${timers.join(", ")}`, "timers are never compared"],
     system.coverage.answered.length === 0 && ["answers", "the definition declares no `answers`"],
   ];
   return [
     main,
     ...assumptionChecks({ sampled }, suite),
     ...omissions(suite, declared, "not requested"),
-    ...omissions(suite, timingOmissions(system.coverage)),
-  ];
-}
-
-function timingOmissions({ method, overlaps, unknown }: SystemCoverage): readonly Omission[] {
-  const givenUp = unknown?.pairs
-    ? ([plural(unknown.pairs, "pair"), "the outcome of the call stayed unknown"] as const)
-    : false;
-  if (!overlaps) return [givenUp, ["races", "calls did not overlap; set `overlap`, or use `explore`"]];
-  const { omitted, never } = overlaps;
-  return [
-    givenUp,
-    ["every timing of an overlap", "timings are sampled"],
-    omitted.length > 0 && [`races of ${omitted.join(", ")}`, "not listed in `overlap`"],
-    never.length > 0 && method !== "replay" && [`races of ${never.join(", ")}`, "the calls never overlapped"],
+    ...omissions(suite, [...tourOmissions(system), ...raceOmissions(system.coverage)]),
   ];
 }
 
@@ -47,18 +36,20 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
   const { failure, unfinished, coverage, tally } = system;
   if (failure) return { verdict: "violated", rule: failure.rule, reason: failure.explanation.title };
   const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
-  const untried = plural(coverage.tours?.untried ?? 0, "untried pair");
+  const { tours, identification } = coverage;
+  const untried = plural(tours?.untried ?? 0, "untried pair");
+  const left = identification ? identification.sequences - identification.made : 0;
+  const sequencesLeft = `${plural(left, "identifying sequence")} left`;
   switch (unfinished?.kind) {
     case "stop":
-      return undecidedByStop(unfinished.stop, coverage.tours?.untried ? `with at least ${untried}` : "");
+      return undecidedByStop(
+        unfinished.stop,
+        tours?.untried ? `with at least ${untried}` : left > 0 ? `with ${sequencesLeft}` : "",
+      );
     case "maxStates":
       return undecided(`the ${optionNamer("compare", asked.syntax)("maxStates")} limit on positions was reached`);
     case "maxMatchStates":
       return undecided("too many states of the model explain a run; show more variables, or raise `maxMatchStates`");
-    case "unreachable":
-      return undecided(
-        `the tours ended with ${untried}, because the system did not repeat the choices that lead there`,
-      );
     case "stale":
       return undecided(
         `the model or \`overlap\` no longer allows the saved call \`${unfinished.call}\` there; save the test again`,
@@ -73,11 +64,13 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
     return undecided(
       "no two calls overlapped; `overlap` needs handlers that return before their call has ended, and `randomCalls` above 0",
     );
-  const blocked = coverage.tours && [...tally.cutActions].find(([action]) => !tally.taken.has(action));
+  if (identification?.states !== undefined && left + tours!.untried + (coverage.unknown?.pairs ?? 0) > 0)
+    return undecided("`complete` is set, but unknown outcomes kept some calls from being checked");
+  const blocked = tours && [...tally.cutActions].find(([action]) => !tally.taken.has(action));
   if (blocked) return undecided(`every enabled call of ${blocked[0].name} was cut by ${blocked[1].text}`);
   return tally.hasSeenEffect
     ? { verdict: "holds" }
-    : undecided("no call changed a compared variable, or had an answer");
+    : undecided("no call changed a compared variable, or had an answer other than that of a refusal");
 }
 
 export const noDifference = (code: string, model: string): string => `no difference found between ${code} and ${model}`;
@@ -104,8 +97,8 @@ export const systemSizeText = (outcomes: readonly SystemOutcome[], seconds: numb
 
 /** The notes that follow the statistics, unless there is a failure. */
 export function systemNotes(
-  { statistics, search }: ComparisonReportInput,
-  { coverage, partlySeen = [], leftovers: { stopError, runningCall } = {} }: SystemOutcome,
+  { statistics, search, asked }: ComparisonReportInput,
+  { coverage, unfinished, partlySeen = [], leftovers: { stopError, runningCall } = {} }: SystemOutcome,
 ): readonly string[] {
   const { tours, answered } = coverage;
   const { isComplete, never } = statistics;
@@ -113,8 +106,15 @@ export function systemNotes(
   const isAlone = isComplete && !search?.isOneOfSeveral;
   return [
     coverageText(coverage),
+    ...(unfinished && tours?.untried
+      ? [
+          `for a server or a large model, use \`simulate\` with ${optionNamer("simulate", asked.syntax)("seeds")}, which needs one start for each seed`,
+        ]
+      : []),
+    ...identificationNotes(coverage, isComplete),
     ...timingNotes(coverage),
     ...(answered.length > 0 ? [`answers compared: ${answered.join(", ")}`] : []),
+    ...(coverage.events === undefined ? [] : [`${plural(coverage.events, "event")} compared`]),
     ...(isComplete && tours?.unseenOutcomes
       ? [
           `the system never chose ${plural(tours.unseenOutcomes, "outcome")} that the model allows for ${partlySeen.join(", ") || "its start"}`,
@@ -125,26 +125,6 @@ export function systemNotes(
     ...cutNotes(extent),
     ...(isAlone && never.length > 0 ? [`never taken: ${never.join(", ")}`] : []),
     ...(isAlone ? claimNotes(extent, tours !== undefined) : []),
-  ];
-}
-
-/** With fewer overlaps whose order showed, it may be chance that none was reversed. */
-const minOrderedOverlaps = 20;
-
-function timingNotes({ overlaps, unknown }: SystemCoverage): readonly string[] {
-  const unknowns = unknown ? [plural(unknown.calls, "unknown outcome")] : [];
-  if (!overlaps) return unknowns;
-  const { total, withFault, ordered, reversed } = overlaps;
-  const faults = withFault > 0 ? `, ${count(withFault)} of them with a fault` : "";
-  const order = `the later call took effect first in ${count(reversed)} of the ${plural(ordered, "overlap")} whose order showed`;
-  const isQueue = reversed === 0 && ordered >= minOrderedOverlaps;
-  return [
-    [`${plural(total, "overlap")}${faults}`, ...unknowns].join(" · "),
-    ...(ordered > 0
-      ? [
-          `${order}${isQueue ? "; that is normal if the system serves calls in order, but handlers that share a connection hide every race" : ""}`,
-        ]
-      : []),
   ];
 }
 

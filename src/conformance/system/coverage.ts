@@ -1,0 +1,39 @@
+/** Collects what a check of a system has covered, for its reports. */
+import type { System, SystemCoverage } from "../protocol/definition/index.ts";
+import { type Binding, type HandledAction, isTime } from "./binding.ts";
+import { actorsOf } from "./calls.ts";
+import type { Identification } from "./identification.ts";
+import type { Tally } from "./tally.ts";
+import type { Tours } from "./tours.ts";
+
+export function coverageOf(
+  system: System,
+  { handled }: Binding,
+  tally: Tally,
+  phases: { readonly tours?: Tours; readonly identification?: Identification },
+): Omit<SystemCoverage, "method" | "seed"> {
+  const namesOf = (test: (one: HandledAction) => unknown): readonly string[] => [
+    ...new Set(handled.filter(test).map(({ handler }) => handler)),
+  ];
+  const isCallable = (one: HandledAction): boolean => actorsOf(one).length > 0 && !isTime(one.action);
+  const overlapped = namesOf((one) => tally.overlapped.has(one));
+  const overlaps = {
+    ...tally.overlaps,
+    omitted: namesOf((one) => isCallable(one) && !one.mayOverlap),
+    never: namesOf((one) => isCallable(one) && one.mayOverlap && !overlapped.includes(one.handler)),
+  };
+  const unknown = {
+    calls: tally.unknownCalls,
+    pairs: phases.tours?.unknownPairs ?? 0,
+    always: namesOf((one) => tally.unanswered.has(one) && !tally.answered.has(one)),
+  };
+  const identification = phases.identification?.coverage;
+  return {
+    ...{ runs: tally.runs, calls: tally.calls, answered: namesOf(({ answer }) => answer) },
+    ...(system.events !== undefined && { events: tally.events }),
+    ...(phases.tours && { tours: phases.tours.coverage }),
+    ...(identification && { identification }),
+    ...(system.overlap && { overlaps }),
+    ...(system.unknown && { unknown }),
+  };
+}

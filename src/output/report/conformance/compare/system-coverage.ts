@@ -1,0 +1,78 @@
+/** Words what the check of a `system` has covered of hidden state and of races, and what it has left out. */
+import type { SystemCoverage } from "../../../../conformance/protocol/definition/index.ts";
+import type { SystemOutcome } from "../../../../conformance/system/index.ts";
+import type { Omission } from "../../checks/checked.ts";
+import { count, plural } from "../../text/numbers.ts";
+
+const guarantee = "the guarantee of `complete`";
+const obstacles = {
+  choices: "the model lets the system choose between outcomes",
+  unshown: "a process shows nothing while it is down or paused",
+  bounds: "some positions differ only in calls that are not made, because of a bound or `assumeValid`",
+};
+
+export function tourOmissions({ coverage, unfinished, asksComplete }: SystemOutcome): readonly Omission[] {
+  const { method, tours, unknown, identification } = coverage;
+  const { sequences = 0, made = 0, isPlanned = true, unrevealed = [], obstacle } = identification ?? {};
+  const remedy = asksComplete
+    ? "the system did not repeat the choices that lead to the others"
+    : "`complete: true` makes all";
+  const share = isPlanned
+    ? `${count(made)} of ${plural(sequences, "identifying sequence")}`
+    : "only some identifying sequences";
+  return [
+    !unfinished &&
+      !!tours?.untried && [plural(tours.untried, "pair"), "the system did not repeat the choices that lead there"],
+    !!unknown?.pairs && [plural(unknown.pairs, "pair"), "the outcome of the call stayed unknown"],
+    !unfinished && (made < sequences || !isPlanned) && ["hidden state after some calls", `made ${share}; ${remedy}`],
+    unrevealed.length > 0 && [`effect of ${unrevealed.join(", ")}`, "no calls tell its values apart"],
+    obstacle && [guarantee, obstacles[obstacle]],
+    asksComplete && method === "walks" && [guarantee, "only `compare` gives it"],
+  ];
+}
+
+export function identificationNotes(
+  { identification, tours, unknown }: SystemCoverage,
+  isFinished: boolean,
+): readonly string[] {
+  const { sequences = 0, made = 0, isPlanned, states } = identification ?? {};
+  if (!isFinished || !isPlanned || made < sequences) return [];
+  return [
+    ...(made > 0 ? [`made all ${plural(made, "sequence")} that identify hidden state`] : []),
+    ...(states !== undefined && !tours?.untried && !unknown?.pairs
+      ? [
+          `complete: if the system is deterministic, always starts in the same state and has at most ${plural(states, "state")}, it does not differ in any calls within the bounds, made one at a time and each followed by \`shows\``,
+        ]
+      : []),
+  ];
+}
+
+export function raceOmissions({ method, overlaps }: SystemCoverage): readonly Omission[] {
+  if (!overlaps) return [["races", "calls did not overlap; set `overlap`, or use `explore`"]];
+  const { omitted, never } = overlaps;
+  return [
+    ["every timing of an overlap", "timings are sampled"],
+    omitted.length > 0 && [`races of ${omitted.join(", ")}`, "not listed in `overlap`"],
+    never.length > 0 && method !== "replay" && [`races of ${never.join(", ")}`, "the calls never overlapped"],
+  ];
+}
+
+/** With fewer overlaps whose order showed, it may be chance that none was reversed. */
+const minOrderedOverlaps = 20;
+
+export function timingNotes({ overlaps, unknown }: SystemCoverage): readonly string[] {
+  const unknowns = unknown ? [plural(unknown.calls, "unknown outcome")] : [];
+  if (!overlaps) return unknowns;
+  const { total, withFault, ordered, reversed } = overlaps;
+  const faults = withFault > 0 ? `, ${count(withFault)} of them with a fault` : "";
+  const order = `the later call took effect first in ${count(reversed)} of the ${plural(ordered, "overlap")} whose order showed`;
+  const isQueue = reversed === 0 && ordered >= minOrderedOverlaps;
+  return [
+    [`${plural(total, "overlap")}${faults}`, ...unknowns].join(" · "),
+    ...(ordered > 0
+      ? [
+          `${order}${isQueue ? "; that is normal if the system serves calls in order, but handlers that share a connection hide every race" : ""}`,
+        ]
+      : []),
+  ];
+}

@@ -1,0 +1,201 @@
+/** Tests the identification of hidden state on random machines, against a plain search over pairs of states. */
+import { expect, it } from "vitest";
+import { createRandom } from "../../../../src/conformance/simulation/index.ts";
+import { lockstep, simulate } from "../../../../src/index.ts";
+import { slowIf } from "../../../tiers.ts";
+import { definitionOf, failureOf, rejectionOf, toured } from "./systems.ts";
+
+const names = ["a", "b", "c"];
+/** The next state by state and call. In a model, a bound cuts the calls that have none. */
+type Table = readonly (readonly (number | undefined)[])[];
+const lookOf = (n: number) => n % 3 === 2;
+
+function randomMachine(seed: number, size: number) {
+  const random = createRandom(seed);
+  const isCut = (n: number, call: number) => seed % 2 === 0 && call > 0 && n > 0 && random.chance(0.15);
+  // The first call reaches every state.
+  const table = Array.from({ length: size }, (_, n) =>
+    names.map((_, call) =>
+      isCut(n, call) ? undefined : call === 0 && n + 1 < size ? n + 1 : random.between(0, size - 1),
+    ),
+  );
+  const actions = names.map((name, call) => {
+    const column = table.map((row) => row[call] ?? size);
+    return `action ${name} bound [${column}][n + 1] < ${size} { n := [${column}][n + 1]; shown := n mod 3 = 2 }`;
+  });
+  return { table, text: `state n: 0..${size} = 0\nstate shown: Bool = False\n${actions.join("\n")}` };
+}
+
+/** Whether some calls that the model allows from `from` make the system look different from `other`. */
+function differs(model: Table, from: number, system: Table, other: number): boolean {
+  const pairs = new Map([[`${from} ${other}`, [from, other]]]);
+  for (const [one, two] of pairs.values()) {
+    if (lookOf(one) !== lookOf(two)) return true;
+    for (const [call, to] of model[one].entries())
+      if (to !== undefined && system[two][call] !== undefined)
+        pairs.set(`${to} ${system[two][call]}`, [to, system[two][call]]);
+  }
+  return false;
+}
+
+/** Every change of one transition to a state that looks the same. A call that the model cuts keeps the system's state. */
+function mutantsOf(table: Table): readonly Table[] {
+  const total = table.map((row, n) => row.map((to) => to ?? n));
+  return table.flatMap((row, n) =>
+    row.flatMap((to, call) =>
+      [...table.keys()]
+        .filter((wrong) => to !== undefined && wrong !== to && lookOf(wrong) === lookOf(to))
+        .map((wrong) => total.with(n, total[n].with(call, wrong))),
+    ),
+  );
+}
+
+const systemOf = (table: Table, others: object, runs: number[][] = []) => ({
+  start: () => ({ n: 0, calls: runs[runs.push([]) - 1] }),
+  actions: Object.fromEntries(
+    names.map((name, call) => [name, (s) => s.calls.push(call) && Object.assign(s, { n: table[s.n][call] })]),
+  ),
+  shows: ({ n }) => ({ shown: lookOf(n) }),
+  uncompared: ["n"],
+  ...others,
+});
+const passes = (text: string, system) =>
+  toured(text, system).then(
+    () => true,
+    (error) => (error.checks?.[0].verdict === "violated" ? false : Promise.reject(error)),
+  );
+const reasons = ({ notChecked }) => notChecked.map(({ name, reason }) => `${name}: ${reason}`).join("\n");
+
+for (const seed of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]) {
+  const size = seed <= 2 ? 4 : 6;
+
+  it(`finds every wrong transition of random machine ${seed} with \`complete\``, slowIf(seed > 2), async () => {
+    const { table, text } = randomMachine(seed, size);
+    const { states, obstacle } = (await toured(text, systemOf(table, { complete: true }))).system.identification;
+    const isMinimal = table.every((_, one) =>
+      table.every((_, other) => one === other || differs(table, one, table, other)),
+    );
+    expect(states === size, obstacle).toBe(isMinimal);
+    // Otherwise these systems have more states than the guarantee covers.
+    for (const mutant of isMinimal ? mutantsOf(table) : [])
+      expect(await passes(text, systemOf(mutant, { complete: true })), JSON.stringify(mutant)).toBe(
+        !differs(table, 0, mutant, 0),
+      );
+  });
+
+  it(`finds nearly every wrong transition of random machine ${seed} by default`, slowIf(seed > 1), async () => {
+    const { table, text } = randomMachine(seed, size);
+    const wrong = mutantsOf(table).filter((mutant) => differs(table, 0, mutant, 0));
+    let survivors = 0;
+    for (const mutant of wrong) if (await passes(text, systemOf(mutant, { randomCalls: 100 }))) survivors++;
+    expect(survivors).toBeLessThanOrEqual(Math.floor(wrong.length / 25));
+  });
+
+  it(`tells the target of each call from each similar state of random machine ${seed}`, async () => {
+    const [{ table, text }, runs] = [randomMachine(seed, 12), [] as number[][]];
+    const { identification, runs: total } = (await toured(text, systemOf(table, { complete: true }, runs))).system;
+    expect([identification.made, total]).toEqual([identification.sequences, runs.length]);
+    const told = new Set<string>();
+    for (const calls of runs) {
+      const states = [0];
+      for (const call of calls) states.push(table[states.at(-1)][call]);
+      for (const [at, call] of calls.entries())
+        for (const other of table.keys())
+          for (let [n, next] = [other, at + 1]; n !== undefined && next < states.length; n = table[n][calls[next++]])
+            if (lookOf(n) !== lookOf(states[next])) told.add(`${states[at]} ${call} ${other}`);
+    }
+    const wanted = table.flatMap((row, n) =>
+      row.flatMap((to, call) =>
+        [...table.keys()].flatMap((other) =>
+          to !== undefined && differs(table, to, table, other) ? `${n} ${call} ${other}` : [],
+        ),
+      ),
+    );
+    expect(wanted.filter((one) => !told.has(one))).toEqual([]);
+  });
+}
+
+it("at most doubles the calls and the starts, after the same first calls, and names what is left", async () => {
+  const text =
+    "state n: 0..40 = 0\nstate shown: Bool = False\naction a { n := min(n + 1, 40); shown := n = 40 }\naction b { }\naction c { }";
+  const table = Array.from({ length: 41 }, (_, n) => [Math.min(n + 1, 40), n, n]);
+  const run = async (others) => {
+    const runs = [];
+    const system = { ...systemOf(table, others, runs), shows: ({ n }) => ({ shown: n === 40 }) };
+    return { result: await toured(text, system), runs };
+  };
+  const [chained, complete] = [await run({}), await run({ complete: true })];
+  const before = complete.runs.slice(0, -complete.result.system.identification.made);
+  expect(chained.runs.slice(0, before.length)).toEqual(before);
+  expect(chained.runs.length).toBeLessThanOrEqual(2 * before.length);
+  expect(chained.runs.flat().length).toBeLessThanOrEqual(2 * before.flat().length);
+  expect(reasons(chained.result)).toMatch(
+    /hidden state after some calls: made \d+ of \d+ .*`complete: true` makes all/,
+  );
+  expect(complete.result.system.identification.states).toBe(41);
+});
+
+const flag = { start: () => ({ on: false }), shows: ({ on }) => ({ on }), complete: true };
+
+it.each([
+  ["choices", "state on: Bool = False\naction a { pick b in Bool { on := b } }", { a: (s) => (s.on = !s.on) }],
+  [
+    "unshown",
+    "process P as p { durable on: Bool = False\n action a { on := True } }\nfault pause { total: 1 }",
+    { a: (s) => (s.on = true), pause: Object, resume: Object },
+  ],
+])("states no guarantee because of %s", async (obstacle, text, actions) => {
+  const result = await toured(text, { ...flag, actions });
+  expect(result.system.identification).toEqual(expect.objectContaining({ obstacle }));
+  expect(reasons(result)).toContain("the guarantee of `complete`");
+});
+
+it("states no guarantee if a bound makes one position like two that differ, nor for walks", async () => {
+  const text = "state n: 0..2 = 0\nghost low: Bool = False\naction a bound n < 2 { low := n = 0; n += 1 }";
+  const system = {
+    start: () => ({ n: 0 }),
+    actions: { a: (s) => s.n++ === 0 },
+    uncompared: ["n"],
+    answers: ["low"],
+    complete: true,
+  };
+  expect((await toured(text, system)).system.identification.obstacle).toBe("bounds");
+  expect(reasons(await simulate(definitionOf(text, system), { seeds: 2 }))).toContain("only `compare` gives it");
+});
+
+it("is inconclusive with `complete` if it is not finished", async () => {
+  const { table, text } = randomMachine(1, 6);
+  const { system } = await toured(text, systemOf(table, { complete: true }));
+  const runs = [];
+  const base = systemOf(table, { complete: true, unknown: () => true }, runs);
+  const late = (work) => (s) => (runs.length < system.runs ? work(s) : Promise.reject(new Error("timed out")));
+  const actions = Object.fromEntries(Object.entries(base.actions).map(([name, work]) => [name, late(work)]));
+  expect((await failureOf(text, { ...base, actions })).checks[0].reason).toContain("`complete` is set, but");
+});
+
+it("names an uncompared variable that no calls reveal", async () => {
+  const text =
+    "state on: Bool = False\nstate spare: Bool = False\naction a { on := not on }\naction b { spare := not spare }";
+  const result = await toured(text, {
+    ...flag,
+    actions: { a: (s) => (s.on = !s.on), b: Object },
+    uncompared: ["spare"],
+  });
+  expect(result.system.identification).toMatchObject({ unrevealed: ["spare"], states: 2 });
+});
+
+it("works with `settle` and `overlap`", async () => {
+  const { table, text } = randomMachine(1, 4);
+  const base = systemOf(table, { complete: true, settle: 1, overlap: true, randomCalls: 20 });
+  const actions = Object.fromEntries(
+    Object.entries(base.actions).map(([name, work]) => [name, async (s) => work(await s)]),
+  );
+  const { identification, overlaps } = (await toured(text, { ...base, actions })).system;
+  expect([identification.made, overlaps.total > 0]).toEqual([identification.sequences, true]);
+});
+
+it("recommends `simulate` if the tours do not finish", async () => {
+  const { table, text } = randomMachine(1, 12);
+  const { text: report } = await rejectionOf(lockstep(definitionOf(text, systemOf(table, {}), { maxStates: 1 })));
+  expect(report).toContain("use `simulate` with `seeds`");
+});
