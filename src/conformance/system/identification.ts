@@ -1,5 +1,5 @@
 /**
- * Plans the runs that identify the state that each call leads to: each call at each position is followed by each telling
+ * Plans the runs that identify the state that each call leads to: each call at each position is followed by each identifying
  * sequence of the position that it should reach.
  *
  * By default, these *tests* are chained within long runs. With `complete`, each has a run of its own, which reaches its
@@ -10,10 +10,10 @@ import { cached, groupBy } from "../../base/support/index.ts";
 import type { SystemCoverage } from "../protocol/definition/index.ts";
 import type { Call } from "./calls.ts";
 import type { Reached, Script } from "./driver.ts";
+import { IdentifyingSequences, isPrefix, type Sequence } from "./identifying-sequences.ts";
 import { qualifiedName } from "./model-interface.ts";
 import { type Node, onlyEdge, type PositionGraph } from "./position-graph.ts";
 import type { Positions } from "./positions.ts";
-import { isPrefix, type Sequence, TellingSequences } from "./telling-sequences.ts";
 
 /** A call, and where it must lead for the rest to apply. */
 interface Leg {
@@ -49,7 +49,7 @@ const workPerEdge = 200;
 export class Identification {
   readonly #positions: Positions;
   readonly #graph: PositionGraph;
-  readonly #telling: TellingSequences;
+  readonly #identifiers: IdentifyingSequences;
   /** It is undefined with `complete`. */
   readonly #budget: Budget | undefined;
   readonly #tests = new Map<Node, Test[]>();
@@ -61,21 +61,21 @@ export class Identification {
     this.#positions = positions;
     this.#graph = graph;
     this.#budget = budget;
-    this.#telling = new TellingSequences(graph.reached);
+    this.#identifiers = new IdentifyingSequences(graph.reached);
   }
 
   /** Yields often, so that the caller can look for an interrupt. */
   *plan(): Generator<void> {
     const { reached, starts } = this.#graph;
     const maxWork = this.#budget ? workPerEdge * reached.reduce((sum, { moves }) => sum + moves.size, 1000) : Infinity;
-    const search = this.#telling.search();
-    while (!this.#isSearched && this.#telling.work < maxWork) {
+    const search = this.#identifiers.search();
+    while (!this.#isSearched && this.#identifiers.work < maxWork) {
       this.#isSearched = search.next().done === true;
       yield;
     }
     for (const start of starts) {
       const routes = routesFrom(start, () => false);
-      const sequences = this.#telling.of(start).filter((sequence) => !this.#isCovered(start, sequence));
+      const sequences = this.#identifiers.of(start).filter((sequence) => !this.#isCovered(start, sequence));
       const tests = sequences.map((sequence) => ({ leg: undefined, sequence, tries: 0 }));
       this.#ofStarts.set(start, { tests, routes, open: [...routes.keys()].reverse() });
       this.#counts.sequences += tests.length;
@@ -158,12 +158,12 @@ export class Identification {
 
   #listTests(node: Node): Test[] {
     // The tours have made each call here, but perhaps only in a wrong state that looks the same.
-    const alone: readonly Sequence[] = !this.#budget && this.#telling.of(node).length > 0 ? [[]] : [];
+    const alone: readonly Sequence[] = !this.#budget && this.#identifiers.of(node).length > 0 ? [[]] : [];
     const routes = this.#ofStarts.size === 1 ? [...this.#ofStarts.values()][0]!.routes : undefined;
     return [...node.moves].flatMap(([call, edges]) =>
       edges.flatMap(({ to, isSeen }) => {
         const sequences =
-          !isSeen || !to.isReached ? [] : this.#telling.of(to).length > 0 ? this.#telling.of(to) : alone;
+          !isSeen || !to.isReached ? [] : this.#identifiers.of(to).length > 0 ? this.#identifiers.of(to) : alone;
         const isRoute = routes?.get(to)?.from === node && routes.get(to)!.call === call;
         return sequences
           .filter((sequence) => !(isRoute && this.#isCovered(to, sequence)))
@@ -175,13 +175,13 @@ export class Identification {
   /** With `complete`, whether a test of `node` begins with this sequence, so that it follows the route to there anyway. */
   #isCovered(node: Node, [first, ...rest]: Sequence): boolean {
     const next = !this.#budget && first && onlyEdge(node, first)?.to;
-    return Boolean(next && (rest.length === 0 || this.#telling.of(next).some((one) => isPrefix(rest, one))));
+    return Boolean(next && (rest.length === 0 || this.#identifiers.of(next).some((one) => isPrefix(rest, one))));
   }
 
   #guarantee(): Pick<NonNullable<SystemCoverage["identification"]>, "states" | "obstacle"> {
     if (this.#graph.hasChoices) return { obstacle: "choices" };
     if (this.#graph.hasUnshownViews) return { obstacle: "unshown" };
-    const states = this.#telling.countStates();
+    const states = this.#identifiers.countStates();
     return states === undefined ? { obstacle: "bounds" } : { states };
   }
 
@@ -192,7 +192,7 @@ export class Identification {
         (one) => one[1],
       );
       const isAlike = (nodes: readonly Node[]): boolean =>
-        nodes.every((one) => nodes.every((other) => this.#telling.areAlike(one, other)));
+        nodes.every((one) => nodes.every((other) => this.#identifiers.areAlike(one, other)));
       return groups.length > 0 && groups.every(isAlike) ? qualifiedName(variable) : [];
     });
   }

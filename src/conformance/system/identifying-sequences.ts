@@ -1,5 +1,5 @@
 /**
- * Finds, for each position, the *telling sequences*: calls after which it looks or answers differently from each position
+ * Finds, for each position, the *identifying sequences*: calls after which it looks or answers differently from each position
  * that looks the same now. For example, two accounts are unlocked, with one miss and with two. A wrong password tells
  * them apart, since it locks only the second.
  *
@@ -31,7 +31,7 @@ const including = (sequences: readonly Sequence[], added: Sequence): readonly Se
 
 const pairKey = (one: Node, other: Node): number => Math.min(one.id, other.id) * 2 ** 26 + Math.max(one.id, other.id);
 
-export class TellingSequences {
+export class IdentifyingSequences {
   /** The number of edges that the search has looked at. */
   work = 0;
   readonly #nodes: readonly Node[];
