@@ -54,10 +54,15 @@ export interface Paces {
  * storm of elections. This way, some runs have rare timeouts and many commands, and some have one slow link.
  */
 export function drawPaces(random: Random, { delivery }: MeanDelays): Paces {
-  const [inputs, links] = [new Map<string, number>(), new Map<string, number>()];
+  const [inputs, links] = [new Map<string, number>(), new Map<string, Map<string, number>>()];
   return {
     ofInput: (type) => cached(inputs, type, () => delivery * random.pick([4, 16, 64, 256])),
-    ofLink: (from, to) => cached(links, `${from} ${to}`, () => delivery * random.pick([1, 1, 1, 10])),
+    ofLink: (from, to) =>
+      cached(
+        cached(links, from, () => new Map()),
+        to,
+        () => delivery * random.pick([1, 1, 1, 10]),
+      ),
   };
 }
 

@@ -13,7 +13,9 @@ export interface PendingEvent {
   /** Returns the mean time until the event happens, or undefined if it never does. */
   meanDelay(delays: MeanDelays, paces: Paces): number | undefined;
   /** Runs the event, whole and with a crash at each point in it, and matches it with the model. */
-  run(): Iterable<Successor>;
+  run(pair: ProductState): Iterable<Successor>;
+  /** Set once the event has turned out to have no effect. */
+  isIdle: boolean;
 }
 
 interface Product {
@@ -21,24 +23,57 @@ interface Product {
   readonly successors: Successors;
 }
 
-/** Returns undefined for a model with rounds or urgent actions, where only all successors together decide a state. */
-export function pendingEventsOf(product: Product, pair: ProductState): readonly PendingEvent[] | undefined {
+/**
+ * Lists the events of one state after another. A step often changes nothing, as when a message that the network retains is
+ * answered again. The events then stay the same, and so do those that are known to be idle.
+ */
+export class PendingEvents {
+  readonly #product: Product;
+  #last: { readonly pair: ProductState; readonly events: readonly PendingEvent[] | undefined } | undefined;
+
+  constructor(product: Product) {
+    this.#product = product;
+  }
+
+  /** Returns undefined for a model with rounds or urgent actions, where only all successors together decide a state. */
+  in(pair: ProductState): readonly PendingEvent[] | undefined {
+    if (!this.#last || !isSameState(this.#last.pair, pair))
+      this.#last = { pair, events: eventsIn(this.#product, pair) };
+    return this.#last.events;
+  }
+}
+
+const areIdentical = (these: readonly unknown[], those: readonly unknown[]): boolean =>
+  these.length === those.length && these.every((one, at) => one === those[at]);
+
+const isSameState = (one: ProductState, other: ProductState): boolean =>
+  areIdentical(one.states, other.states) &&
+  areIdentical(one.nodes, other.nodes) &&
+  areIdentical(one.waiting, other.waiting) &&
+  one.payload === other.payload;
+
+function eventsIn(product: Product, pair: ProductState): readonly PendingEvent[] | undefined {
   const triggers = product.successors.pendingTriggers(pair);
   if (!triggers) return undefined;
   const isRestarting = triggers.some((_own, at) => product.successors.isRestarting(pair, at));
   return [
     ...(isRestarting ? [] : eventsOfModel(product, pair)),
-    ...triggers.flatMap((own, at) => eventsOfNode(product, pair, at, own)),
+    ...triggers.flatMap((own, at) => eventsOfNode(product, at, own)),
   ];
 }
 
-function eventsOfModel({ sides: { model }, successors }: Product, pair: ProductState): readonly PendingEvent[] {
-  const state = pair.states[0]!;
+function eventsOfModel({ sides: { model }, successors }: Product, { states }: ProductState): readonly PendingEvent[] {
+  const state = states[0]!;
   return model.moveSources.map((source): PendingEvent => {
-    const run = () => successors.ofAdversary(pair, source);
+    const run = (pair: ProductState) => successors.ofAdversary(pair, source);
     if ("node" in source) {
       const kind = model.isPaused(state, source.node) ? "resume" : "pause";
-      return { name: `${source.node.name} ${kind}`, run, meanDelay: (delays) => meanDelayOf(kind, delays) };
+      return {
+        name: `${source.node.name} ${kind}`,
+        run,
+        meanDelay: (delays) => meanDelayOf(kind, delays),
+        isIdle: false,
+      };
     }
     const { action, self = "" } = source;
     const meanDelay: PendingEvent["meanDelay"] = (delays, paces) => {
@@ -49,20 +84,20 @@ function eventsOfModel({ sides: { model }, successors }: Product, pair: ProductS
       const { length } = model.inFlightMessages.inFlight(state);
       return length === 0 ? undefined : mean / length;
     };
-    return { name: `${self} ${action.kind} ${action.name}`, run, meanDelay };
+    return { name: `${self} ${action.kind} ${action.name}`, run, meanDelay, isIdle: false };
   });
 }
 
 function eventsOfNode(
   { sides, successors }: Product,
-  pair: ProductState,
   at: number,
   triggers: readonly Trigger[],
 ): readonly PendingEvent[] {
   const node = sides.nodes[at]!.name;
   const names = triggers.map((trigger) => `${node} ${triggerName(trigger)}`);
   const counts = new Map<string, number>();
-  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  for (const [index, name] of names.entries())
+    if ("input" in triggers[index]!) counts.set(name, (counts.get(name) ?? 0) + 1);
   return triggers.map((trigger, index): PendingEvent => {
     const name = names[index]!;
     const meanDelay: PendingEvent["meanDelay"] = (delays, paces) => {
@@ -83,7 +118,7 @@ function eventsOfNode(
       }
     };
     const timer = trigger.kind === "timer" ? { at, input: trigger.input } : undefined;
-    return { name, timer, meanDelay, run: () => successors.after(pair, at, trigger) };
+    return { name, timer, meanDelay, run: (pair) => successors.after(pair, at, trigger), isIdle: false };
   });
 }
 

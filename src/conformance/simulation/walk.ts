@@ -45,7 +45,7 @@ import { type Call, effectsOf, type Protocol } from "../protocol/definition/inde
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
 import { drawMeanDelays, drawPaces, type MeanDelays, meanDelayOf, type Paces, withoutFaults } from "./mean-delays.ts";
-import { type PendingEvent, pendingEventsOf } from "./pending-events.ts";
+import { type PendingEvent, PendingEvents } from "./pending-events.ts";
 import { createRandom, type Random } from "./random.ts";
 import { choosesEventFirst } from "./seeds.ts";
 import { actionKey } from "./taken-actions.ts";
@@ -149,6 +149,7 @@ export class ModelWalk {
   readonly #setup: WalkSetup;
   readonly #show: ReturnType<typeof valueFormatter>;
   readonly #checker: InvariantChecker;
+  readonly #pending: PendingEvents;
   /** The timers that the model does not have, by node and timer. */
   readonly #due = new Map<string, StartedTimer>();
   readonly #path: StepLabel[] = [];
@@ -173,6 +174,7 @@ export class ModelWalk {
     this.#mayGrow = mayGrow;
     const { protocol, sides } = setup;
     this.#setup = setup;
+    this.#pending = new PendingEvents(setup);
     this.#show = valueFormatter(sides.model.machine);
     // Omit the contract here: it is already checked on all possible steps, not only on those taken.
     this.#checker = new InvariantChecker(
@@ -196,7 +198,7 @@ export class ModelWalk {
     const paces = choosesEventFirst(seed) ? drawPaces(random.fork(), delays) : undefined;
     return this.#go(seed, random, (pair) => {
       const { length } = this.#path;
-      const pending = paces && length < maxSteps ? pendingEventsOf(this.#setup, pair) : undefined;
+      const pending = paces && length < maxSteps ? this.#pending.in(pair) : undefined;
       if (pending && length < earlySteps && pair.nodes.some(({ history }) => history.requested)) this.#allSteps(pair);
       const first =
         pending && this.#race(pair, pending, length < faultPhaseSteps ? delays : faultFreeDelays, paces!, random);
@@ -222,7 +224,6 @@ export class ModelWalk {
     let at = 0;
     return this.#go(seed, createRandom(seed), (pair) => {
       let all: readonly Reached[] | undefined;
-      let pending: readonly PendingEvent[] | undefined;
       while (at < path.length) {
         const { text, event } = path[at++]!;
         const isWanted = (step: Reached): boolean => this.#textOf(step) === text;
@@ -232,9 +233,8 @@ export class ModelWalk {
           if (found) return found;
           continue;
         }
-        pending ??= pendingEventsOf(this.#setup, pair) ?? [];
-        for (const one of pending.filter(({ name }) => name === event)) {
-          const found = this.#stepsAmong(pair, one.run()).steps.find(isWanted);
+        for (const one of this.#pending.in(pair)?.filter(({ name }) => name === event) ?? []) {
+          const found = this.#stepsAmong(pair, one.run(pair)).steps.find(isWanted);
           if (found) return { ...found, pending: event };
         }
       }
@@ -406,15 +406,19 @@ export class ModelWalk {
     random: Random,
   ): Chosen | undefined {
     const { nodes } = this.#setup.sides;
-    const timed = pending.flatMap((event) => {
+    const timed: { readonly event: PendingEvent; readonly at: number }[] = [];
+    for (const event of pending) {
       const mean = event.meanDelay(delays, paces);
-      if (mean === undefined) return [];
+      if (mean === undefined) continue;
       const timer = event.timer && this.#due.get(timerKey(nodes[event.timer.at]!, event.timer.input));
-      return { event, at: timer?.expiry ?? this.#timeAfter(mean, random) };
-    });
+      // An idle event draws its time too, so that a run does not depend on what is cached.
+      const at = timer?.expiry ?? this.#timeAfter(mean, random);
+      if (!event.isIdle) timed.push({ event, at });
+    }
     const crashes = delays.interruption !== undefined && random.chance(interruptionWeight / delays.interruption);
     for (const { event, at } of timed.sort((one, other) => one.at - other.at)) {
-      const { steps } = this.#stepsAmong(pair, event.run());
+      const { steps } = this.#stepsAmong(pair, event.run(pair));
+      event.isIdle = steps.length === 0;
       const interrupted = crashes ? steps.filter(isInterrupted) : [];
       const wanted = interrupted.length > 0 ? interrupted : steps.filter((step) => !isInterrupted(step));
       if (wanted.length === 0) continue;

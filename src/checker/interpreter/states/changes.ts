@@ -4,7 +4,7 @@
  * The caller is responsible for knowing what the steps depend on.
  */
 import { assert } from "../../../base/support/index.ts";
-import type { Value } from "../values/values.ts";
+import { equal, type Value } from "../values/values.ts";
 import { insert, networkOf, takeOut } from "./network.ts";
 import { type Branch, parcel, StoredState } from "./state.ts";
 import type { Parcel, Step } from "./steps.ts";
@@ -43,6 +43,7 @@ export function changesOf(universe: Universe, before: StoredState, steps: readon
   return { slots, parcels };
 }
 
+/** Returns `state` itself if nothing changes, so that what is cached for it stays valid. */
 export function applyChanges(universe: Universe, state: StoredState, { slots, parcels }: Changes): StoredState {
   const now = state.slots.slice();
   for (const [slot, value] of slots) now[slot] = value;
@@ -56,7 +57,10 @@ export function applyChanges(universe: Universe, state: StoredState, { slots, pa
       takeOut(network, into, position);
     }
   }
-  return new StoredState(universe, now, into.networks);
+  const isSame =
+    into.networks.every((list, id) => list === state.networks[id]) &&
+    slots.every(([slot, value]) => equal(value, state.slots[slot]!));
+  return isSame ? state : new StoredState(universe, now, into.networks);
 }
 
 const parcelOf = (universe: Universe, { message, from, to, fields }: Step["sent"][number]["envelope"]): Parcel =>

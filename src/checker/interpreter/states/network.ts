@@ -225,8 +225,8 @@ export function insert(
       ? (positions.find((at) => parcels[at]!.text === text) ?? -1)
       : parcels.findIndex((found) => found.text === text);
     if (known >= 0) {
-      const count = network.discipline === "unordered" ? parcels[known]!.count + 1 : 1;
-      branch.networks[network.id] = parcels.with(known, { ...parcels[known]!, count });
+      if (network.discipline === "unordered")
+        branch.networks[network.id] = parcels.with(known, { ...parcels[known]!, count: parcels[known]!.count + 1 });
       return;
     }
   }

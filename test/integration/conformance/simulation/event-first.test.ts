@@ -1,6 +1,10 @@
 /** Tests the model-driven runs of negative seeds, which choose an event before they run it. */
+import { setImmediate } from "node:timers/promises";
 import { type Process, type Protocol, simulate } from "lockstep";
-import { expect, it } from "vitest";
+import paxos from "lockstep/protocols/paxos";
+import { expect, it, vi } from "vitest";
+import { PendingEvents } from "../../../../src/conformance/simulation/pending-events.ts";
+import { collectGarbage } from "../../../../src/host/collect-garbage.ts";
 import { server } from "../../../unit/conformance/compare/lock.ts";
 import { simulatorOf } from "../../../unit/conformance/simulation/simulators.ts";
 import { inlineModels } from "../compare/inline-model.ts";
@@ -93,6 +97,53 @@ it("matches the crashes inside the chosen step, even in a run without crashes", 
   };
   const simulator = simulatorOf(lockWith({ ...server, step }));
   for (let seed = -1; seed >= -10; seed--) expect(simulator.run(seed).violation?.kind, `${seed}`).toBe("model");
+});
+
+it("takes the same runs if it lists the events anew in a state that a step has left unchanged", () => {
+  const { workload, goal, properties, timing, object, contract, requests, ...bare } = paxos;
+  const { in: listed } = PendingEvents.prototype;
+  const runWith = (isCaching: boolean) => {
+    const [lists, path] = [new Set<unknown>(), [] as string[]];
+    const spy = vi.spyOn(PendingEvents.prototype, "in").mockImplementation(function (this: PendingEvents, pair) {
+      const { event } = pair.from ?? {};
+      path.push(JSON.stringify(event?.kind === "code" ? [event.node.name, event.input] : event?.kind));
+      const events = listed.call(this, isCaching ? pair : { ...pair, payload: new Map(pair.payload) });
+      lists.add(events);
+      return events;
+    });
+    const simulator = simulatorOf(bare);
+    const attempts = [-1, -2].map((seed) => simulator.run(seed));
+    spy.mockRestore();
+    return { lists: lists.size, path, attempts };
+  };
+  const [cached, plain] = [runWith(true), runWith(false)];
+  expect(plain.lists).toBe(plain.path.length);
+  expect(cached.lists).toBeLessThan(plain.lists / 2);
+  expect({ ...cached, lists: 0 }).toEqual({ ...plain, lists: 0 });
+});
+
+it("frees the states of earlier runs", async () => {
+  const protocol = counter();
+  const { Clerk } = protocol.processes as { Clerk: Process };
+  const states: WeakRef<object>[] = [];
+  const step: Process["step"] = (state, input, me) => {
+    states.push(new WeakRef(state), new WeakRef(me));
+    return Clerk.step(state, input, me);
+  };
+  const simulator = simulatorOf({ ...protocol, processes: { Clerk: { ...Clerk, step } } });
+  simulator.run(-1);
+  const early = states.splice(0);
+  const countKept = async (): Promise<number> => {
+    // A weak reference keeps its target until the current job ends.
+    await setImmediate();
+    collectGarbage();
+    return early.filter((state) => state.deref()).length;
+  };
+  expect(await countKept()).toBeGreaterThan(400);
+  // The caches are dropped after 25 runs of 400 steps.
+  for (let runs = 0; runs < 25; runs++) simulator.run(-1);
+  expect(await countKept()).toBe(0);
+  expect(simulator.run(-1).steps).toBe(400);
 });
 
 it("forgets the states of earlier runs, which does not change a later one", { tags: "slow" }, () => {
