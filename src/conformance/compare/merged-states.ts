@@ -47,8 +47,8 @@ export function sumOfMergedStates(entries: readonly MergedStates[]): readonly Me
  * from the one that the search used.
  */
 export function refutationOf(trace: Divergence, sides: Omit<Sides, "calls">): Divergence | undefined {
-  if (trace.pair.nodes.length === 0 || !sides.nodes.some(({ stateGraph }) => stateGraph?.merges.length))
-    return undefined;
+  const isInDoubt = ({ stateGraph: graph }: CodeNode) => graph && (graph.isWalked || graph.merges.length > 0);
+  if (trace.pair.nodes.length === 0 || !sides.nodes.some(isInDoubt)) return undefined;
   if (!sides.nodes.every(({ stateGraph }) => stateGraph?.isResponsive ?? true)) return undefined;
   try {
     for (const { node, disk, inputs } of incarnationsIn(trace, sides)) {
@@ -61,6 +61,10 @@ export function refutationOf(trace: Divergence, sides: Omit<Sides, "calls">): Di
     throw implementationError;
   }
 }
+
+/** In the state from which a start is taken, its node no longer counts as waiting. */
+const isStartOf = (node: CodeNode, event: ProductEvent | undefined): boolean =>
+  event?.kind === "code" && event.node === node && event.input.type === "start" && !event.received;
 
 /** A node from one boot to its next crash. */
 interface Incarnation {
@@ -90,7 +94,7 @@ function incarnationsIn(
   for (const [at, node] of sides.nodes.entries()) {
     boot(node, {});
     // A start without an effect is no step of the trace, but the node has received it.
-    if (initial.waiting.includes(at)) continue;
+    if (initial.waiting.includes(at) || isStartOf(node, steps[0]!.event)) continue;
     const [readings] = node.readings.choices("start", initial.nodes[at]!.history, initial.states[0]!);
     give(node, startOf(node), readings, sharedIn(sides, initial));
   }

@@ -256,6 +256,7 @@ export class ModelWalk {
   *#go(seed: number, random: Random, choose: Choice): Pausable<WalkOutcome> {
     const { first, sides, guessTest } = this.#setup;
     this.#choosesFirst = choosesEventFirst(seed);
+    for (const { stateGraph } of sides.nodes) if (stateGraph) stateGraph.isWalked = this.#choosesFirst;
     if ("pair" in first) return this.#ended(first);
     let pair = startRecording(sides, random.pick(first));
     this.#trial = guessTest.start(witnessStart(sides.model.machine.model, pair.states[0]!));

@@ -19,6 +19,7 @@ import {
   isSameAnswer,
   mergeError,
   nondeterminismError,
+  type Origin,
   recordedAnswer,
   type Transition,
   type Vertex,
@@ -28,8 +29,16 @@ import {
 const maxLiveHandles = 64;
 /** The first transitions are run twice, so that most nondeterminism is reported at the step that has it. */
 const repeatedTransitions = 200;
+/** Each repeat replays a history, and those of a walk are long. The whole walk is repeated at its end instead. */
+const repeatedInWalks = 10;
 
 const stateField = "#state";
+
+/** A node in the program's memory. It has received exactly the history of `last`. */
+interface LiveHandle {
+  readonly handle: Handle;
+  readonly last: Origin;
+}
 
 export class StateGraph {
   readonly me: Self;
@@ -40,12 +49,17 @@ export class StateGraph {
   readonly testedMerges = new Set<Transition>();
   /** The number of requests sent so far. */
   requests = 0;
+  /**
+   * Whether the next step usually starts where the last one ended. A node is then kept even if its state had another
+   * history already, as after an input without an effect.
+   */
+  isWalked = false;
   readonly #session: StatefulSession;
   readonly #boots = new Map<string, Transition>();
   readonly #vertices: Vertex[] = [];
   readonly #byIdentity = new Map<string, Vertex>();
-  /** The nodes that have received exactly the history of a state, oldest first. */
-  readonly #live = new Map<Vertex, Handle>();
+  /** The nodes that are in a state, oldest first. */
+  readonly #live = new Map<Vertex, LiveHandle>();
 
   constructor(session: StatefulSession, me: Self) {
     this.#session = session;
@@ -141,13 +155,15 @@ export class StateGraph {
   #transition(from: Vertex | undefined, event: string): Transition {
     const known = from?.transitions ?? this.#boots;
     if (known.has(event)) return known.get(event)!;
-    const { handle, answer } = this.#execute(from, event);
-    const transition: Transition = { from, event, effects: answer.effects, to: undefined, error: answer.error };
-    transition.to = answer.error ? undefined : this.#vertexFor(transition, answer);
+    const { handle, answer, previous } = this.#execute(from, event);
+    const { effects, error } = answer;
+    const transition: Transition = { from, previous, event, effects, to: undefined, error };
+    transition.to = error ? undefined : this.#vertexFor(transition, answer);
     const { to } = transition;
-    if (to?.origin === transition) this.#keep(to, handle);
+    if (to && (to.origin === transition || (this.isWalked && !this.#live.has(to))))
+      this.#keep(to, { handle, last: transition });
     else this.#session.drop(handle);
-    if (this.transitions.length < repeatedTransitions) this.verify([transition]);
+    if (this.transitions.length < (this.isWalked ? repeatedInWalks : repeatedTransitions)) this.verify([transition]);
     known.set(event, transition);
     this.transitions.push(transition);
     if (to && to.origin !== transition) this.merges.push(transition);
@@ -155,23 +171,33 @@ export class StateGraph {
   }
 
   /** Brings a node into the state `from`, and gives it the event. */
-  #execute(from: Vertex | undefined, event: string): { readonly handle: Handle; readonly answer: Answer } {
+  #execute(
+    from: Vertex | undefined,
+    event: string,
+  ): { readonly handle: Handle; readonly answer: Answer; readonly previous: Origin | undefined } {
+    const previous = from && this.#lastTransitionTo(from);
     const events = [event];
     let start: Handle | undefined;
-    for (let at = from; at; at = at.origin.from) {
-      start = this.#take(at);
+    for (let [at, last] = [from, previous]; at && last; [at, last] = [last.from, last.previous]) {
+      if (this.#live.get(at)?.last === last) start = this.#take(at);
       if (start) break;
-      events.push(at.origin.event);
+      events.push(last.event);
     }
     const { handle, answers } = this.#run(start, events.reverse(), Math.max(0, events.length - 2));
-    if (!from || events.length === 1) return { handle, answer: answers[0]! };
+    if (!from || events.length === 1) return { handle, answer: answers[0]!, previous };
     // The last replayed event is answered in full, which shows whether the replay has reached the same state.
     const history = historyOf(from.origin);
     const missing = events.length - 1 - answers.length;
     if (missing > 0) throw this.#failedReplay(history.slice(0, -missing), answers);
     const [first, then] = [recordedAnswer({ to: from, effects: from.origin.effects }), answers[events.length - 2]!];
     if (!isSameAnswer(first, then)) throw nondeterminismError(this.me.name, history, first, then);
-    return { handle, answer: answers.at(-1)! };
+    return { handle, answer: answers.at(-1)!, previous };
+  }
+
+  /** Returns the last transition of the node that is in this state, or else the state's origin. */
+  #lastTransitionTo(vertex: Vertex): Origin {
+    const live = this.#live.get(vertex);
+    return live && this.#session.isAlive(live.handle) ? live.last : vertex.origin;
   }
 
   /** The error for a replay that ended with a failure of the node, although the same inputs once succeeded. */
@@ -193,8 +219,8 @@ export class StateGraph {
     return vertex;
   }
 
-  #keep(vertex: Vertex, handle: Handle): void {
-    this.#live.set(vertex, handle);
+  #keep(vertex: Vertex, live: LiveHandle): void {
+    this.#live.set(vertex, live);
     if (this.#live.size <= maxLiveHandles) return;
     const oldest = this.#take(this.#live.keys().next().value!);
     if (oldest) this.#session.drop(oldest);
@@ -202,7 +228,7 @@ export class StateGraph {
 
   /** Removes the node that is in this state, if there is one, and returns it. */
   #take(vertex: Vertex): Handle | undefined {
-    const handle = this.#live.get(vertex);
+    const handle = this.#live.get(vertex)?.handle;
     this.#live.delete(vertex);
     return handle && this.#session.isAlive(handle) ? handle : undefined;
   }

@@ -19,6 +19,8 @@ export interface Vertex {
 export interface Origin {
   /** Undefined for a boot. */
   readonly from: Vertex | undefined;
+  /** The last transition of the node that answered. It is the origin of `from`, unless the graph `isWalked`. */
+  readonly previous: Origin | undefined;
   /** The JSON of the input, or of the disk for a boot. */
   readonly event: string;
   readonly effects: Answer["effects"];
@@ -33,7 +35,7 @@ export interface Transition extends Origin {
 /** Returns the events that lead to a transition, including its own: a disk, and then inputs. */
 export function historyOf(last: Origin): readonly string[] {
   const events = [];
-  for (let at: Origin | undefined = last; at; at = at.from?.origin) events.push(at.event);
+  for (let at: Origin | undefined = last; at; at = at.previous) events.push(at.event);
   return events.reverse();
 }
 

@@ -5,6 +5,8 @@ import { LiveNode, LostStateError } from "../../../../src/conformance/protocol/r
 import { Coprocess } from "../../../../src/host/coprocess.ts";
 import { type Call, lockstep, type Process, simulate } from "../../../../src/index.ts";
 import { failureOf } from "../../../unit/conformance/compare/failure.ts";
+import { simulatorOf } from "../../../unit/conformance/simulation/simulators.ts";
+import { inlineModels } from "./inline-model.ts";
 import { type Behaviour, type Input, type MemoryNode, statefulProgram } from "./stateful-program.ts";
 
 const lockModel = "test/unit/conformance/compare/lock.spec";
@@ -203,6 +205,97 @@ it("sends a stateless program only the requests that it knows", async () => {
   const process = programProcess("./old", () => ({ ask, end: () => ({}), kill() {} }));
   expect(await lockstep(lockModel, { Server: process })).not.toHaveProperty("merged");
   expect([...fields]).toEqual([]);
+});
+
+describe("a walk that chooses its events first", () => {
+  const modelOf = inlineModels();
+
+  /** Counts `add`, and says that `look` changes nothing. */
+  class Counter implements MemoryNode {
+    n = 0;
+    looks = 0;
+
+    step({ type }: Input): ReturnType<MemoryNode["step"]> {
+      if (type === "look") this.looks++;
+      if (type !== "add") return "unchanged";
+      this.n += this.increment();
+      return undefined;
+    }
+
+    increment(): number {
+      return 1;
+    }
+
+    show() {
+      return { n: this.n };
+    }
+  }
+
+  const inputs = () => ["add", "look"].map((type) => ({ type, from: "client" }));
+  const protocolOf = (Clerk: Process) => ({
+    model: modelOf(`model Counter
+process Clerk as clerk {
+  volatile n: 0..500 = 0
+  action add { n += 1 }
+}`),
+    processes: { Clerk: { ...Clerk, inputs } },
+  });
+  const programOf = (Class: typeof Counter) => statefulProgram(() => new Class(), { identity: "history" });
+  const walk = (Clerk: Process, seed: number) => simulatorOf(protocolOf(Clerk)).run(seed);
+  const reportOf = (Class: typeof Counter) =>
+    simulate(protocolOf(programOf(Class).process), { seeds: 3, sizes: [] }).catch(({ message }) => message);
+
+  it.each([-1, -2, -3])("takes the run of pure functions with seed %i, and replays it only once", (seed) => {
+    const asked: string[] = [];
+    class Recording extends Counter {
+      override step(input: Input) {
+        asked.push(`${this.n} ${input.type}`);
+        return super.step(input);
+      }
+    }
+    const step: Process["step"] = ({ n }, input) => {
+      const node = Object.assign(new Recording(), { n });
+      return node.step(input) === "unchanged" ? undefined : { state: node.show() };
+    };
+    const plain = walk({ recover: () => ({ n: 0 }), step }, seed);
+    const expected = new Set(asked.splice(0));
+    const { process, usage } = programOf(Recording);
+    expect(walk(process, seed)).toEqual(plain);
+    expect(new Set(asked)).toEqual(expected);
+    // Each input is given once, and those that had an effect once more. The last state needs a replay too.
+    expect(usage.steps).toBeLessThan(4 * expected.size);
+  });
+
+  it("blames the merge if an input that is said to change nothing has a late effect", async () => {
+    class Distracted extends Counter {
+      override increment(): number {
+        return this.n > 50 && this.looks > 0 ? 2 : 1;
+      }
+    }
+    expect(await reportOf(Distracted)).toMatch(/two states that were merged.*report that only if/s);
+  });
+
+  it("notices nondeterminism after the first steps, even if no states are merged", async () => {
+    let boots = 0;
+    class Drifting extends Counter {
+      id = boots++;
+
+      // Its start has an effect too, which makes that the first step of the trace.
+      override step(input: Input) {
+        return input.type === "add" ? super.step(input) : undefined;
+      }
+
+      override show() {
+        return { n: this.n, note: this.n === 50 ? this.id : 0 };
+      }
+    }
+    const { process } = programOf(Drifting);
+    const protocol = {
+      ...protocolOf(process),
+      processes: { Clerk: { ...process, inputs: () => inputs().slice(0, 1) } },
+    };
+    await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow("not deterministic");
+  });
 });
 
 describe("simulation", () => {
