@@ -21,8 +21,6 @@ import { ampleBounds, hugeBounds, raisedFor, raisedForWholeWalk } from "./walk-s
 export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: Models, rules: StrictRules): WalkSetup {
   const growing = new Set(source.grow ?? bounding);
   const written = new RaisedBounds(source, { raised: growing, limiting: growing }).fork({ isStorageOnly: true });
-  const atLeast = (bounds: RaisedBounds, least: number) =>
-    bounds.withValues(growing, (value) => Math.max(least, value));
   const withOwnInputs = Object.entries(protocol.processes).flatMap(([name, code]) =>
     code?.inputs ? [name, ...(code.also ?? [])] : [],
   );
@@ -44,7 +42,12 @@ export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: 
         new ModelSide(machine, nodes, { isOneEnough, maxMatchStates, sequences, rules });
       let huge: LargerModels<ModelSide> | undefined;
       const unbounded = () => {
-        huge ??= new LargerModels(ample, bounds, atLeast(bounds, hugeBounds), sideOf);
+        huge ??= new LargerModels(
+          ample,
+          bounds,
+          bounds.enlarged(growing, (value) => Math.max(hugeBounds, value)),
+          sideOf,
+        );
         return huge;
       };
       let bounded: ModelSide | undefined;
@@ -75,7 +78,7 @@ export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: 
       );
     });
   // If the model rejects larger bounds, keep its own.
-  return (setUp(atLeast(written, ampleBounds)) || setUp(written)) as WalkSetup;
+  return (setUp(written.withValues(growing, (value) => Math.max(ampleBounds, value))) || setUp(written)) as WalkSetup;
 }
 
 /** Without `grow`, a type that no growing parameter sizes gets room for more values, once. */

@@ -9,10 +9,12 @@ import type { StepEffects } from "./node.ts";
 
 export { widenedEnvelope };
 
-/** `model` is the smaller model, to which the state belongs. */
+/** `model` is the one to which the state belongs. It may have more variables, for a fault whose budget is 0 in the other. */
 export function widenedState(larger: Machine, state: State, model: Model): State {
-  const values = model.variables.map((variable, at) => {
-    const wider = larger.model.variables[at] ?? variable;
+  const values = larger.model.variables.map((wider) => {
+    const variable = model.variables.find(
+      ({ name, role, process }) => name === wider.name && role === wider.role && process?.name === wider.process?.name,
+    )!;
     return (variable.process?.members ?? [undefined]).map((member) => widened(wider.type, state.get(variable, member)));
   });
   const envelopes = model.networks.map(({ id }) =>

@@ -214,14 +214,14 @@ export class RaisedBounds {
     return this.fork({ raised: this.all.map((one) => (names.has(one.name) ? { ...one, to: change(one.to) } : one)) });
   }
 
-  /** Returns a fork with the same variables, and twice the value for each parameter that no action names. */
-  enlarged(): RaisedBounds {
+  /** Like `withValues`, but the model keeps its variables. By default, it doubles each parameter that no action names. */
+  enlarged(names: Iterable<string> = boundingParameters(this.source.unit), change = doubled): RaisedBounds {
     const { unit } = this.source;
     // A budget of 0 removes a fault and its variables.
     const budgets = unit.declarations.filter(({ kind }) => kind === "fault").flatMap(namesIn);
     const isOff = (name: string): boolean =>
       budgets.includes(name) && this.all.some((one) => one.name === name && one.to === 0);
-    return this.withValues(new Set([...boundingParameters(unit)].filter((name) => !isOff(name))), doubled);
+    return this.withValues(new Set([...names].filter((name) => !isOff(name))), change);
   }
 
   #isFrozen(dimension: Dimension): boolean {
