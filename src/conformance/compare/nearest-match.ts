@@ -32,8 +32,8 @@ interface Candidate {
   readonly weight: number;
   /** The number of messages that only the model sends, in actions that explain no variable. */
   readonly invented: number;
-  /** The number of the code's messages for which the model sends none of the same type to the same receiver. */
-  readonly unanswered: number;
+  /** Whether the model sends a message of each type that the code sends. */
+  readonly hasSameTypes: boolean;
   /** Compared lexicographically; lower is closer. */
   readonly rank: readonly number[];
 }
@@ -101,13 +101,13 @@ const isTied = (one: Candidate, best: Candidate): boolean =>
   one.differences.every(({ what }) => !best.differences.some((difference) => difference.what === what));
 
 /**
- * Whether `one` differs only in the fields of its messages, and needs fewer actions than `other`. Suppose
+ * Whether `one` differs only in the fields or receivers of its messages, and needs fewer actions than `other`. Suppose
  * that a server stores a value and replies with a wrong one. A permissive model can reproduce that reply, by ignoring the
  * request and then sending an unrelated message. But the handler alone, with another reply, is the likelier intent.
  */
 const isMoreDirect = (one: Candidate, other: Candidate): boolean =>
   one.differences.every(({ variable, isParameter }) => !variable && !isParameter) &&
-  one.unanswered === 0 &&
+  one.hasSameTypes &&
   one.explained.steps.length < other.explained.steps.length;
 
 const closest = (candidates: readonly Candidate[]): Candidate | undefined =>
@@ -177,11 +177,11 @@ function candidatesOf(
     };
     const texts = sent.map(textOf);
     const invented = inventedIn(path.steps.filter(isPointless));
-    const unanswered = effects.sent.filter((one) => !hasCounterpart(sent)(one)).length;
+    const hasSameTypes = effects.sent.every(({ message }) => sent.some((one) => one.message.id === message.id));
     const rest = [
       invented,
       effects.sent.filter((one) => !texts.includes(textOf(one))).length,
-      unanswered,
+      effects.sent.filter((one) => !hasCounterpart(sent)(one)).length,
       // A crash resets volatile variables, so prefer the steps that had the code's values before it.
       effects.interrupted ? [...model.differences(path, node, effects)].length : 0,
       // Any action explains more than none, and a longer path has come closer to the code's values.
@@ -195,7 +195,7 @@ function candidatesOf(
       const rank = [weight, ...rest];
       return weight === 0
         ? []
-        : [{ model, before, effects, explained, differences, weight, invented, unanswered, rank }];
+        : [{ model, before, effects, explained, differences, weight, invented, hasSameTypes, rank }];
     });
   });
 }

@@ -84,6 +84,17 @@ describe.each([
     expect(/ or .*respond.* is just as near; it differs in s\d\.log/.test(report)).toBe(isTied);
   });
 
+  it("is blamed for a reply to the wrong server", async () => {
+    const step: Process["step"] = (state, input, me) => {
+      const to = me.peers.find((peer) => peer !== input.from);
+      const misled = changed(server, "AppendEntriesResponse", { message: () => (input.entries?.length ? { to } : {}) });
+      return misled.step(state, input, me);
+    };
+    const set = { ...bare(raft).set, ...settings.set, Servers: 3 };
+    const report = await reportOf({ ...bare(raft), ...settings, set, processes: { Server: { ...server, step } } });
+    expect(report).toMatch(blamesMessages);
+  });
+
   it("is blamed for a wrong variable", async () => {
     const report = await reportWith(changed(server, "RequestVote", { state: () => ({ role: "Candidate" }) }));
     expect(report).toMatch(/must leave s\d\.role unchanged on RequestVote/);
