@@ -50,7 +50,10 @@ export function isAdaptedFromBundled(protocol: Protocol): boolean {
   );
 }
 
-/** The package is searched last, and only for its own protocols: a bundled model must not stand in for a user's missing file. */
+/**
+ * The package is searched last, and only for its own protocols or for a name such as `lockstep/models/raft.spec`: a bundled
+ * model must not stand in for a user's missing file.
+ */
 export function pathOfProtocolModel(
   protocol: Protocol,
   program: string | undefined,
@@ -58,8 +61,9 @@ export function pathOfProtocolModel(
 ): string | undefined {
   const found = pathOfModel(protocol.model, program, files);
   const file = fileOfModel(protocol.model);
-  if (found !== undefined || !(bundledMark in protocol) || typeof file !== "string") return found;
-  return pathOfModel(resolve(files.packageFolder, file), undefined, files);
+  if (found !== undefined || typeof file !== "string") return found;
+  const bundled = bundledMark in protocol ? file : /^lockstep\/(models\/.+)$/.exec(file)?.[1];
+  return bundled && pathOfModel(resolve(files.packageFolder, bundled), undefined, files);
 }
 
 /** A folder and all its ancestors. */

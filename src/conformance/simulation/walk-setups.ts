@@ -11,7 +11,15 @@ import {
   withoutBounds,
   withoutGhosts,
 } from "../../traces/logs/index.ts";
-import { CodeNode, LargerModels, ModelSide, nodesOf, type StrictRules, Values } from "../compare/index.ts";
+import {
+  CodeNode,
+  LargerModels,
+  ModelSide,
+  nodesOf,
+  type StrictRules,
+  uncomparedOf,
+  Values,
+} from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Models } from "./config.ts";
 import { createWalkSetup, type WalkSetup } from "./walk.ts";
@@ -21,8 +29,9 @@ import { ampleBounds, hugeBounds, raisedFor, raisedForWholeWalk } from "./walk-s
 export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: Models, rules: StrictRules): WalkSetup {
   const growing = new Set(source.grow ?? bounding);
   const written = new RaisedBounds(source, { raised: growing, limiting: growing }).fork({ isStorageOnly: true });
+  // Each value that a choice may give an uncompared variable is a state to follow, so it costs as much as a listed one.
   const withOwnInputs = Object.entries(protocol.processes).flatMap(([name, code]) =>
-    code?.inputs ? [name, ...(code.also ?? [])] : [],
+    code?.inputs && uncomparedOf(model, protocol.processes, name)?.length === 0 ? [name, ...(code.also ?? [])] : [],
   );
   const isListed = ({ process }: Action): boolean => !process || !withOwnInputs.includes(process.name);
   const setups = new Map<string, WalkSetup | false>();

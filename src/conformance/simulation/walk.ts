@@ -127,6 +127,8 @@ const maxTime = 10_000;
 const maxSteps = 400;
 /** Paces differ too much for a limit on time, so a walk that draws them counts its phase of faults in steps. */
 const faultPhaseSteps = 300;
+/** In every other walk, this many timers in a row let another event go first, so that a 1 ms heartbeat leaves room for requests. */
+const maxTimersInRow = 3;
 /** Divided by the mean delay of an interruption, this is the share of the chosen events that a crash interrupts. */
 const interruptionWeight = 4;
 /** With more hidden requests in their states, the walks would share few cached steps. */
@@ -162,6 +164,9 @@ export class ModelWalk {
   readonly #cutBy = new Set<string>();
   /** The events that the model allows in the last state in which all were run. */
   #allowed: Reached["event"][] = [];
+  /** The number of states in which each type of timer of each node has been running. */
+  readonly #timerStates = new Map<string, number>();
+  #timersInRow = 0;
   #choosesFirst = false;
   #now = 0;
   #steps = 0;
@@ -200,8 +205,10 @@ export class ModelWalk {
       const { length } = this.#path;
       const pending = paces && length < maxSteps ? this.#pending.in(pair) : undefined;
       if (pending && length < earlySteps && pair.nodes.some(({ history }) => history.requested)) this.#allSteps(pair);
-      const first =
-        pending && this.#race(pair, pending, length < faultPhaseSteps ? delays : faultFreeDelays, paces!, random);
+      if (pending) this.#checkTimers(pair, pending);
+      const areTimersLate = seed % 2 === 0 && this.#timersInRow >= maxTimersInRow;
+      const phase = length < faultPhaseSteps ? delays : faultFreeDelays;
+      const first = pending && this.#race(pair, pending, { delays: phase, paces: paces!, areTimersLate }, random);
       if (first) return first;
       // A state in which nothing happens, and the last state of a walk, are checked in full.
       const candidates = this.#allSteps(pair);
@@ -398,12 +405,24 @@ export class ModelWalk {
 
   // ----------------------------------------------------------------------------------------------------------- time
 
+  /**
+   * A timeout that the reply always cancels would never be chosen. So each type of timer is also run and matched, without
+   * being taken, in the 1st, 2nd, 4th, 8th… state of a walk in which it is running.
+   */
+  #checkTimers(pair: ProductState, pending: readonly PendingEvent[]): void {
+    for (const event of pending) {
+      if (!event.timer) continue;
+      const count = (this.#timerStates.get(event.name) ?? 0) + 1;
+      this.#timerStates.set(event.name, count);
+      if (Number.isInteger(Math.log2(count))) this.#stepsAmong(pair, event.run(pair));
+    }
+  }
+
   /** Draws a time for each event, and runs the events in that order until one has an effect. */
   #race(
     pair: ProductState,
     pending: readonly PendingEvent[],
-    delays: MeanDelays,
-    paces: Paces,
+    { delays, paces, areTimersLate }: { delays: MeanDelays; paces: Paces; areTimersLate: boolean },
     random: Random,
   ): Chosen | undefined {
     const { nodes } = this.#setup.sides;
@@ -416,14 +435,16 @@ export class ModelWalk {
       const at = timer?.expiry ?? this.#timeAfter(mean, random);
       if (!event.isIdle) timed.push({ event, at });
     }
+    const isLate = ({ event }: (typeof timed)[number]): number => Number(areTimersLate && event.timer !== undefined);
     const crashes = delays.interruption !== undefined && random.chance(interruptionWeight / delays.interruption);
-    for (const { event, at } of timed.sort((one, other) => one.at - other.at)) {
+    for (const { event, at } of timed.sort((one, other) => isLate(one) - isLate(other) || one.at - other.at)) {
       const { steps } = this.#stepsAmong(pair, event.run(pair));
       event.isIdle = steps.length === 0;
       const interrupted = crashes ? steps.filter(isInterrupted) : [];
       const wanted = interrupted.length > 0 ? interrupted : steps.filter((step) => !isInterrupted(step));
       if (wanted.length === 0) continue;
       this.#now = Math.max(this.#now, at);
+      this.#timersInRow = event.timer ? this.#timersInRow + 1 : 0;
       return { ...random.pick(wanted), pending: event.name };
     }
     return undefined;

@@ -161,3 +161,79 @@ it("forgets the states of earlier runs, which does not change a later one", { ta
   for (let runs = 0; runs < 10; runs++) expect(simulator.run(-1).steps).toBe(steps);
   expect(recoveries).toBe(2 * before);
 });
+
+it("checks a timeout that the reply always cancels", async () => {
+  const model = modelOf(`model Call
+message Ask { id: 1..2 } from Client to Server
+message Answer from Server to Client
+network set
+process Client as c {
+  volatile phase: Idle | Waiting | Done = Idle
+  action call when phase = Idle { phase := Waiting; send Ask { id: 1 } to server }
+  on Answer { phase := Done }
+}
+process Server as server {
+  volatile seen: Bool = False
+  on Ask when not seen { seen := True; reply Answer }
+}
+terminal when c.phase = Done`);
+  const clientWith = (retryId: number): Process => ({
+    recover: () => ({ phase: "Idle" }),
+    step({ phase }, { type }) {
+      const ask = { type: "Ask", id: 1, to: "server" };
+      if (type === "call" && phase === "Idle")
+        return { state: { phase: "Waiting" }, send: ask, later: { type: "retry", after: 30_000 } };
+      if (type === "Answer") return { state: { phase: "Done" }, later: { type: "retry", after: null } };
+      return type === "retry" ? { send: { ...ask, id: retryId } } : undefined;
+    },
+  });
+  const reportWith = (id: number) => failureOf(simulate({ model, grow: [], processes: { Client: clientWith(id) } }));
+  expect(await reportWith(2)).toContain("fails with seed -1");
+  expect(await reportWith(1)).toBe("it passes");
+});
+
+it("leaves room for requests between fast timers", () => {
+  const model = modelOf(`model Beat
+param Max = 20
+process Node as node {
+  volatile count: 0..Max = 0
+  volatile flip: Bool = False
+  action work bound count < Max { count += 1 }
+  action beat { flip := not flip }
+}`);
+  let most = 0;
+  const later = { type: "beat", after: 1 };
+  const step: Process["step"] = (state, { type }) => {
+    most = Math.max(most, state.count);
+    if (type === "work") return { state: { ...state, count: state.count + 1 } };
+    return type === "beat" ? { state: { ...state, flip: !state.flip }, later } : { later };
+  };
+  const Node = { inputs: () => [{ type: "work", from: "client" }], recover: () => ({ count: 0, flip: false }), step };
+  simulatorOf({ model, grow: ["Max"], processes: { Node } }).run(-2);
+  expect(most).toBeGreaterThan(50);
+});
+
+it("does not enlarge a choice for an uncompared variable along with a counter", () => {
+  const model = modelOf(`model Pick
+param Max = 3
+param Size = 2
+process Node as node {
+  volatile count: 0..Max = 0
+  volatile hidden: 0..Size = 0
+  action roll bound count < Max { pick a in 0..Size; hidden := a; count += 1 }
+}`);
+  const Node: Process = {
+    inputs: () => [{ type: "roll", from: "client" }],
+    recover: () => ({ count: 0 }),
+    step: ({ count }, { type }) => (type === "roll" ? { state: { count: count + 1 } } : undefined),
+    uncompared: ["hidden"],
+  };
+  const simulator = simulatorOf({ model, grow: ["Max", "Size"], maxMatchStates: 200, processes: { Node } });
+  expect(simulator.run(-1)).toMatchObject({ steps: 400, isCutShort: false });
+});
+
+it("finds a bundled model by the name that `use` has for it", async () => {
+  const { values, set, grow, waits, processes } = paxos;
+  const protocol = { model: "lockstep/models/paxos.spec", values, set, grow, waits, processes, sizes: [] };
+  expect((await simulate(protocol, { seeds: 1 })).runs).toBe(1);
+});
