@@ -22,7 +22,7 @@ export type CoprocessRequest = { readonly lines: readonly string[] } | "end" | "
 
 export function runCoprocess(start: typeof spawn, send: typeof sendReply, { words, folder, end }: CoprocessData): void {
   const maxLineLength = 16 * 2 ** 20;
-  const maxEarlyErrors = 2 ** 16;
+  const maxRecentErrors = 2 ** 16;
   // The program runs in its own process group, next to a watchdog shell. The watchdog kills the group when its pipe
   // closes, which also happens if this thread or this process is killed.
   const script = '(read -r _; kill -s KILL 0) <&3 >/dev/null 2>&1 & exec "$@" 3<&-';
@@ -46,9 +46,10 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
   let unfinished = "";
   /** The answers to the current request. */
   let answers: string[] = [];
-  /** The end of standard error, until the program prints its first line. */
-  let earlyErrors: string | undefined = "";
-  /** Standard error that waits for that line or for a second, so that a failure to start can be reported in brief. */
+  /** The end of standard error since the program last printed a line, which may have the message of a panic. */
+  let recentErrors = "";
+  let hasPrinted = false;
+  /** Standard error that waits for the first line or for a second, so that a failure to start can be reported in brief. */
   let held: Buffer[] | undefined = [];
 
   // This thread's `process.stderr` would wait for the calling thread, which is blocked.
@@ -65,7 +66,7 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
     held?.forEach(passThrough);
     held = undefined;
   };
-  const stderr = (): Reply => (earlyErrors ? { stderr: earlyErrors } : {});
+  const stderr = (): Reply => (recentErrors ? { stderr: recentErrors } : {});
   const reply = (found: Reply) => {
     if (request === undefined) return;
     request = undefined;
@@ -94,7 +95,7 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
     const { exitCode: code, signalCode: by } = child;
     if (by) return fail(`was killed by ${by}`);
     // The program itself may exit with the same codes as the shell that fails to start it.
-    const isFromShell = hasShell && earlyErrors?.startsWith("sh: ");
+    const isFromShell = hasShell && !hasPrinted && recentErrors.startsWith("sh: ");
     if (isFromShell && code === 127) return failToStart("command not found");
     if (isFromShell && code === 126) return failToStart("it is not executable");
     return fail(code === null ? "closed its standard output" : `exited with code ${code}`);
@@ -103,7 +104,7 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
   // If the program is exiting, its exit code arrives shortly and gives a better message.
   output.on("end", () => setTimeout(reportEnd, 500));
   child.stderr!.on("data", (bytes: Buffer) => {
-    if (earlyErrors !== undefined) earlyErrors = `${earlyErrors}${bytes}`.slice(-maxEarlyErrors);
+    recentErrors = `${recentErrors}${bytes}`.slice(-maxRecentErrors);
     if (!held) passThrough(bytes);
     else if (held.push(bytes) === 1) setTimeout(() => failure ?? release(), 1000).unref();
   });
@@ -121,7 +122,7 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
     }
     if (lines.length > 0) {
       release();
-      earlyErrors = undefined;
+      [recentErrors, hasPrinted] = ["", true];
     }
     const wanted = typeof request === "object" ? request.lines.length : 0;
     const added = lines.splice(0, wanted - answers.length);

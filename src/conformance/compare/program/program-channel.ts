@@ -28,7 +28,7 @@ export interface Reply {
    * Output other than the answer. If there is no answer, it was printed before the request, which was then not sent.
    */
   readonly surplus?: string;
-  /** The end of the standard error of a program that has failed before its first answer. */
+  /** The end of the standard error that a program which has failed wrote since its last answer. */
   readonly stderr?: string;
 }
 
