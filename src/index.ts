@@ -58,6 +58,8 @@ export {
   type Own,
   type Process,
   type Processes,
+  type ProgramSystem,
+  type ProgramSystemDefinition,
   type Protocol,
   type RecordOptions,
   type Report,

@@ -741,7 +741,7 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
  * @example
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
-export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds> | SystemDefinition, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<LockstepResult>;
+export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds> | SystemDefinition | ProgramSystemDefinition, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<LockstepResult>;
 /** How far a lock-step search got within its bounds. */
 export interface SearchExtent {
   /** The bounds that cut steps, starting with the one that cut the most. Their `steps` add up to `cut`. */
@@ -892,6 +892,8 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
   readonly cutBy?: readonly {
     readonly bound: string;
   }[];
+  /** What the walks of a `system` have covered at the last size. The property is not enumerable. */
+  readonly system?: SystemCoverage;
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
   /** The warnings, any of which would fail a strict check. Absent if there were none. */
@@ -908,7 +910,7 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
  * @example
  * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
  */
-export declare function simulate(protocol: Protocol | SystemDefinition, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
+export declare function simulate(protocol: Protocol | SystemDefinition | ProgramSystemDefinition, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
 /** Simulates a protocol. This signature comes last, so that `Parameters<typeof simulate>[0]` is `Protocol`. */
 export declare function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
 /** A state of a model as plain data: numbers, strings, arrays and objects, encoded as in logs. */
@@ -1400,6 +1402,18 @@ export interface Processes {
   readonly [kind: string]: AnyProcess;
 }
 /**
+ * A system that is an external program. It gets each call as one input, and shows its answers among its variables.
+ *
+ * @example
+ * const system: ProgramSystem = { ...program("python3 driver.py"), answers: ["found"] };
+ */
+export interface ProgramSystem extends Pick<Process, "recover" | "step">, Omit<System, "start" | "actions" | "shows" | "stop" | "settle" | "skipShows" | "overlap" | "unknown"> {
+}
+/** A definition whose `system` is an external program. */
+export interface ProgramSystemDefinition extends Omit<SystemDefinition, "system"> {
+  readonly system: ProgramSystem;
+}
+/**
  * The definition of a protocol, which is the default export of its folder. The same definition drives lock-step
  * checking, simulation and real clusters. Only `model` and `processes` are required; most other properties enable
  * additional checks.
@@ -1693,8 +1707,11 @@ export interface Step<K extends Kind = Untyped, O extends Extensions = object> {
  * };
  */
 export interface System<Instance = any> {
-  /** Creates a new system in its initial state, for one run. It gets the values of the model's parameters. */
-  start(parameters: NodeContext["parameters"]): Instance | PromiseLike<Instance>;
+  /**
+   * Creates a new system in its initial state, for one run. It gets the values of the model's parameters. With `events`,
+   * it also gets a function `emit(event)`.
+   */
+  start(parameters: NodeContext["parameters"], emit?: any): Instance | PromiseLike<Instance>;
   /**
    * A handler for each action and fault, which gets the action's arguments by name. An `urgent` action without a handler
    * is one that the system takes by itself. An exception fails the check, so catch those that mean a refusal.
@@ -1713,6 +1730,18 @@ export interface System<Instance = any> {
    * variable's initial value if the action is disabled or skips the assignment.
    */
   readonly answers?: readonly string[];
+  /**
+   * A top-level ghost whose type is a sequence or a set. During a call, the system must `emit` what the model's steps assign
+   * to it: the call's own step, and then the urgent actions. The order counts for a sequence, and repetitions always count.
+   */
+  readonly events?: string;
+  /** Whether to leave out `shows` after half of the random calls, because reading may repair the system. */
+  readonly skipShows?: boolean;
+  /**
+   * Whether `compare` starts the system again for each sequence that identifies hidden state, and makes all of them. A
+   * deterministic system with no more states than its model then cannot differ unnoticed.
+   */
+  readonly complete?: boolean;
   /** The actions to call only when they are enabled. */
   readonly assumeValid?: readonly string[];
   /** The time limit of each call of these functions, in milliseconds (default 10,000). */
@@ -1739,6 +1768,8 @@ export interface SystemCoverage {
   readonly calls: number;
   /** The actions whose answers were compared. */
   readonly answered: readonly string[];
+  /** With `events`, how many were compared. */
+  readonly events?: number;
   readonly tours?: {
     /** The positions that the system reached. A position is the set of model states that explain a run so far. */
     readonly positions: number;
@@ -1750,6 +1781,20 @@ export interface SystemCoverage {
     readonly untried: number;
     /** The outcomes that the model allows, but that the system never chose. */
     readonly unseenOutcomes: number;
+  };
+  /** Set if some positions look the same, or with `complete`. */
+  readonly identification?: {
+    /** How many sequences of calls identify the state that a call leads to, and how many of them were made. */
+    readonly sequences: number;
+    readonly made: number;
+    /** False if the search for such sequences was cut short. */
+    readonly isPlanned: boolean;
+    /** The uncompared variables that no calls reveal. */
+    readonly unrevealed: readonly string[];
+    /** With `complete`: once all are made, a deterministic system with at most this many states cannot differ unnoticed. */
+    readonly states?: number;
+    /** Why there is no such guarantee. */
+    readonly obstacle?: "choices" | "unshown" | "bounds";
   };
   /** Set for a definition with `overlap`. */
   readonly overlaps?: {

@@ -8,6 +8,7 @@ import {
   type Model,
   type Options,
   type ProcessesOf,
+  type ProgramSystemDefinition,
   type Protocol,
   type Report,
   realSystemOf,
@@ -73,7 +74,7 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
 export function lockstep<Kinds = UntypedKinds>(
-  of: string | URL | Model<Kinds> | Protocol<Kinds> | SystemDefinition,
+  of: string | URL | Model<Kinds> | Protocol<Kinds> | SystemDefinition | ProgramSystemDefinition,
   processes?: ProcessesOf<NoInfer<Kinds>>,
   options: Options = {},
 ): Promise<LockstepResult> {

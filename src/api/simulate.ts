@@ -4,9 +4,10 @@ import { againValues, ignoredOptions, isOptionsObject, valueText } from "../base
 import {
   asProtocol,
   type Options,
+  type ProgramSystemDefinition,
   type Protocol,
-  type SystemCoverage,
   realSystemOf,
+  type SystemCoverage,
   type SystemDefinition,
 } from "../conformance/protocol/definition/index.ts";
 import { defaultSeedOf, endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
@@ -93,13 +94,13 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
  * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
  */
 export function simulate(
-  protocol: Protocol | SystemDefinition,
+  protocol: Protocol | SystemDefinition | ProgramSystemDefinition,
   options?: SimulateOptions,
 ): Promise<SimulateResult & WithChecks>;
 /** Simulates a protocol. This signature comes last, so that `Parameters<typeof simulate>[0]` is `Protocol`. */
 export function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
 export async function simulate(
-  of: Protocol | SystemDefinition,
+  of: Protocol | SystemDefinition | ProgramSystemDefinition,
   options: SimulateOptions = {},
   misplaced: unknown = undefined,
 ): Promise<SimulateResult & WithChecks> {

@@ -18,7 +18,7 @@ export function programIn(folder: string, command: string): Process | undefined 
 /** `name` stands for the program in messages. */
 export function programOf(name: string, words: readonly [string, ...string[]], folder: string): Process {
   for (const word of words) noteInput(resolve(folder, word.replace(/^-[\w-]+=/, "")));
-  return programProcess(name, () => new Coprocess(words, folder, answerTimeoutSeconds));
+  return programProcess(name, (seconds = answerTimeoutSeconds) => new Coprocess(words, folder, seconds));
 }
 
 const oneWord = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;

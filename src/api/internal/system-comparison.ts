@@ -2,13 +2,14 @@
 import type { Job } from "../../checker/driver/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import { Values } from "../../conformance/compare/index.ts";
-import { realSystemOf } from "../../conformance/protocol/definition/index.ts";
+import { isProgramSystem, realSystemOf, type System } from "../../conformance/protocol/definition/index.ts";
 import {
   bindSystem,
   checkSystem,
   defaultTimeout,
   type Method,
   Positions,
+  ProgramRunner,
   SetupError,
   statisticsOf,
   TooManyCandidates,
@@ -26,18 +27,25 @@ const defaultMaxCandidates = 10_000;
 export function prepareSystemComparison(request: ComparisonRequest, job: Job): NotCompared | PreparedComparison {
   const { protocol, files, runner } = request;
   try {
-    const binding = bindSystem(job.model, realSystemOf(protocol)!, declaredFaults(job, files));
+    const given = realSystemOf(protocol)!;
+    const program = isProgramSystem(given) ? new ProgramRunner(given, job.model) : undefined;
+    const system = program?.system ?? (given as System);
+    const binding = bindSystem(job.model, system, declaredFaults(job, files));
     const limit = protocol.maxMatchStates ?? defaultMaxCandidates;
     const positions = runner.runBriefly(() => new Positions(createMachine(job.model), binding, limit));
     if ("stop" in positions) return positions.stop;
-    return { job, run: () => compare(request, job, positions.value).catch(describeSetupError) };
+    const run = () =>
+      compare(request, job, positions.value, system)
+        .catch((error) => describeSetupError(error, program))
+        .finally(() => program?.end());
+    return { job, run };
   } catch (error) {
     return describeSetupError(error);
   }
 }
 
-function describeSetupError(error: unknown): NotCompared {
-  if (error instanceof SetupError) return { diagnostics: [error.diagnostic] };
+function describeSetupError(error: unknown, program?: ProgramRunner): NotCompared {
+  if (error instanceof SetupError) return { diagnostics: [program?.setupFailure ?? error.diagnostic] };
   if (!(error instanceof TooManyCandidates)) throw error;
   return { problem: "the model has too many initial states; make it smaller, or raise `maxMatchStates`" };
 }
@@ -55,9 +63,14 @@ function methodOf({ replay, walks, seed = 1, protocol }: ComparisonRequest): Met
 }
 
 /** Tours are followed by a search of the design. The model of a walk is too large for that, so each step is checked instead. */
-async function compare(request: ComparisonRequest, job: Job, positions: Positions): Promise<ComparedFile> {
+async function compare(
+  request: ComparisonRequest,
+  job: Job,
+  positions: Positions,
+  system: System,
+): Promise<ComparedFile> {
   const { protocol, runner, path, search } = request;
-  const [system, method] = [realSystemOf(protocol)!, methodOf(request)];
+  const method = methodOf(request);
   const { model: checked, ...scope } = selectProperties(job, protocol.unchecked ?? []);
   const guard = new NodeCallGuard(system.timeout ?? defaultTimeout, runner);
   const outcome = await checkSystem({

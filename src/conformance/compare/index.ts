@@ -55,10 +55,12 @@ export type { Divergence, ProductEvent, ProductState, RoundPart } from "./produc
 export { Successors, type Trigger } from "./product/successors.ts";
 export {
   abandonPrograms,
+  dropProgramNodes,
   endProgram,
   hasSilentProgram,
   isProgram,
   programProcess,
+  separateProgram,
   startFailuresOf,
   withReplacedCode,
 } from "./program/program.ts";

@@ -3,7 +3,7 @@
 import { Cancelled, millisecondsBetweenPauses, type Stop, type Supervisor } from "../../base/support/index.ts";
 import type { Property } from "../../language/ir/index.ts";
 import type { Values } from "../compare/index.ts";
-import type { System, SystemCoverage } from "../protocol/definition/index.ts";
+import { isProgramSystem, type System, type SystemCoverage } from "../protocol/definition/index.ts";
 import { createRandom, type Random } from "../simulation/index.ts";
 import { SetupError } from "./binding.ts";
 import { type Call, Calls } from "./calls.ts";
@@ -51,6 +51,8 @@ export interface SystemOutcome {
   readonly unfinished?: Unfinished | undefined;
   /** Whether the definition asks for the guarantee of `complete`. */
   readonly asksComplete?: boolean;
+  /** Whether the system is a program, whose calls cannot overlap. */
+  readonly isProgram?: boolean;
   /** The timers that `uncompared` lists. */
   readonly timers?: readonly string[];
   /** The actions with outcomes that the tours never saw. */
@@ -110,6 +112,7 @@ class SystemCheck {
         coverage,
         tally,
         unfinished: ending,
+        isProgram: isProgramSystem(system),
         asksComplete: system.complete === true,
         timers: positions.binding.timers.map(qualifiedName),
         partlySeen: this.#phases.tours?.partlySeen,

@@ -4,7 +4,8 @@ import type { Span } from "../../base/source/index.ts";
 import { valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Machine, Slot, State, Value } from "../../checker/interpreter/index.ts";
 import { blameVariable, type DivergenceExplanation, lineOf } from "../compare/index.ts";
-import type { System } from "../protocol/definition/index.ts";
+import { isProgramSystem, type System } from "../protocol/definition/index.ts";
+import { ImplementationError } from "../protocol/runtime/index.ts";
 import { slotsOf } from "./binding.ts";
 import { type Call, callText, membersOf } from "./calls.ts";
 import type { Cause, FailedRun, RunStep } from "./driver.ts";
@@ -41,6 +42,7 @@ interface Ending extends Pick<SystemFailure, "rule" | "span"> {
   readonly notes: readonly Note[];
   readonly candidate: Candidate;
   readonly differences?: DivergenceExplanation["differences"];
+  readonly details?: DivergenceExplanation["details"];
 }
 
 interface Mismatch extends Slot {
@@ -62,7 +64,7 @@ const overlapHints = {
 
 export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: System): SystemFailure {
   const { run, repeats, failures } = shrunk;
-  const { rule, span, title, notes, candidate, differences = [] } = endingOf(run, positions, system);
+  const { rule, span, title, notes, candidate, differences = [], details } = endingOf(run, positions, system);
   const [path, isRace] = [pathTo(candidate), hasOverlap(run)];
   // A race that does not repeat cannot be shrunk, and only the end of its long run is worth reading.
   const skipped = isRace && repeats > 0 && failures === 0 ? run.calls.findLastIndex(({ call }) => call.partners) : 0;
@@ -81,7 +83,14 @@ export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: 
       text ? { label: "also", text } : [],
     ),
   ];
-  const explanation: DivergenceExplanation = { kind: "model", title, rows, notes: all, differences };
+  const explanation: DivergenceExplanation = {
+    kind: "model",
+    title,
+    rows,
+    notes: all,
+    differences,
+    ...(details && { details }),
+  };
   return { rule, span, repeats, failures, isRace, path, machine: positions.machine, explanation };
 }
 
@@ -139,19 +148,22 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
   const { result } = cause;
   const blamed = last?.made.filter(({ end, error, isUnknown }) => ("error" in result ? error && !isUnknown : !end));
   const culprits = blamed?.[0] ? blamed.slice(0, "error" in result ? 1 : undefined).map(({ call }) => call) : undefined;
-  const title =
-    cause.kind === "handler"
-      ? callErrorText(
-          `the handler${(culprits?.length ?? 1) > 1 ? "s" : ""} of ${culprits ? namesOf(culprits, machine) : name}`,
-          result,
-          system,
-        )
+  const isProgram = isProgramSystem(system);
+  const failure = isProgram && "error" in result && result.error instanceof ImplementationError && result.error;
+  const subject = isProgram
+    ? `the call ${name}`
+    : `the handler${(culprits?.length ?? 1) > 1 ? "s" : ""} of ${culprits ? namesOf(culprits, machine) : name}`;
+  const title = failure
+    ? `at ${name}, ${failure.message}`
+    : cause.kind === "handler"
+      ? callErrorText(subject, result, system)
       : `after ${name}, ${callErrorText("`shows`", result, system)}`;
   const ending = {
     rule: "rejected-code",
     span: (culprits?.[0] ?? last?.call)?.handled.action.span,
     title,
     candidate,
+    ...(failure && { details: failure.details }),
   } as const;
   if ("uncaught" in result) return { ...ending, notes: [{ label: "note", text: uncaughtNote }] };
   if (!last || cause.kind === "shows") return { ...ending, notes: [] };
@@ -159,7 +171,7 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
     return { ...ending, notes: [{ label: "hint", text: overlapHints["error" in result ? "error" : "hang"] }] };
   if (step || !("error" in result)) return { ...ending, notes: [] };
   const { text, span } = refusalOf(last.call, previous.state, positions);
-  const hint = `if this is how the system refuses a call, handle that in the handler; if the call must not be made, list \`${last.call.handled.action.name}\` in \`assumeValid\``;
+  const hint = `if this is how the system refuses a call, handle that in the ${isProgram ? "program" : "handler"}; if the call must not be made, list \`${last.call.handled.action.name}\` in \`assumeValid\``;
   return { ...ending, span, notes: [why(text, span), { label: "hint", text: hint }] };
 }
 

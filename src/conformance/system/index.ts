@@ -5,6 +5,7 @@ export type { SystemFailure } from "./explanation.ts";
 export { type CallGuard, type CallOptions, type CallResult, defaultTimeout, type GuardedWork } from "./guarded-call.ts";
 export { qualifiedName, undrivableConstruct } from "./model-interface.ts";
 export { Positions } from "./positions.ts";
+export { ProgramRunner } from "./program-system.ts";
 export { systemSkeleton } from "./skeleton.ts";
 export { statisticsOf } from "./statistics.ts";
 export { TooManyCandidates } from "./transitions.ts";

@@ -49,6 +49,12 @@ export class LiveNodes {
     return withState(effects, shows);
   }
 
+  dropAll(): void {
+    for (const { handle } of this.#nodes.values()) this.#session.drop(handle);
+    this.#nodes.clear();
+    this.#session.sendDrops();
+  }
+
   #ask(me: Self, given: Handle | undefined, event: string): Answer & { readonly handle: Handle } {
     const session = this.#session;
     try {

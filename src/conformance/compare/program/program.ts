@@ -5,8 +5,8 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { asProgramCall } from "../../../instrumentation/interception/index.ts";
-import type { Process, Processes } from "../../protocol/definition/index.ts";
+import { asProgramCall, isProgramCall } from "../../../instrumentation/interception/index.ts";
+import { type Process, type Processes, programControlKey } from "../../protocol/definition/index.ts";
 import { isRecord, type Self } from "../../protocol/runtime/index.ts";
 import { LiveNodes } from "./live-nodes.ts";
 import { ProgramChannel, type ProgramConnection } from "./program-channel.ts";
@@ -47,19 +47,21 @@ export const withReplacedCode = (own: Processes, others: Processes): Processes =
   ),
 });
 
-/** The definition may come from another copy of this package, so the symbol is a global one. */
-const control = Symbol.for("lockstep.program");
-
 interface ProgramControl {
   isSilent(): boolean;
   abandon(): void;
-  /** These two are absent in a program from an older copy of this package. */
+  /** The following are absent in a program from an older copy of this package. */
   startFailure?(): Diagnostic | undefined;
   branch?(me: Self): () => StateGraph | undefined;
+  dropNodes?(): void;
+  readonly launch?: { readonly command: string; readonly start: StartProgram };
 }
 
+/** `seconds` replaces the default time limit of each answer. */
+type StartProgram = (seconds?: number) => ProgramConnection;
+
 const controlOf = (process: object | undefined): ProgramControl | undefined =>
-  (process as { readonly [control]?: ProgramControl } | undefined)?.[control];
+  (process as { readonly [programControlKey]?: ProgramControl } | undefined)?.[programControlKey];
 
 /** Kills the programs among `processes` at the end of a check, however it ended. A later check restarts them. */
 export function abandonPrograms(processes: readonly (object | undefined)[]): void {
@@ -82,8 +84,21 @@ export const hasSilentProgram = (processes: readonly (object | undefined)[]): bo
 export const allowBranching = (process: object, me: Self): (() => StateGraph | undefined) =>
   controlOf(process)?.branch?.(me) ?? (() => undefined);
 
+/** Lets a stateful program forget the nodes that run forward only, at once. */
+export const dropProgramNodes = (process: object): void => controlOf(process)?.dropNodes?.();
+
+/**
+ * Returns a process that runs its own instance of the same program, with a time limit for each answer. Returns undefined
+ * if the given one has been wrapped, or comes from an older copy of this package.
+ */
+export function separateProgram(process: Pick<Process, "recover" | "step">, seconds: number): Process | undefined {
+  const launch = controlOf(process)?.launch;
+  const isPlain = [process.recover, process.step].every((one) => typeof one === "function" && isProgramCall(one));
+  return launch && isPlain ? programProcess(launch.command, () => launch.start(seconds)) : undefined;
+}
+
 /** The first call starts the program. Copies of the process, `{ ...program("…"), shows }`, share it. */
-export function programProcess(command: string, start: () => ProgramConnection): Process & Disposable {
+export function programProcess(command: string, start: StartProgram): Process & Disposable {
   const channel = new ProgramChannel(command, start);
   const branching = new WeakSet<Self>();
   const graphs = new WeakMap<Self, StateGraph>();
@@ -103,10 +118,12 @@ export function programProcess(command: string, start: () => ProgramConnection):
       branching.add(me);
       return () => graphs.get(me);
     },
+    dropNodes: () => stateful?.live.dropAll(),
+    launch: { command, start },
   };
 
   return {
-    ...{ [control]: programControl },
+    ...{ [programControlKey]: programControl },
     recover: asProgramCall<Process["recover"]>((disk, me) => {
       if (!stateful) {
         if (Object.keys(disk).length > 0) channel.hasStarted = true;

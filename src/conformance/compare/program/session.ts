@@ -78,7 +78,7 @@ export class StatefulSession {
   readonly #contexts = new WeakMap<Self, string>();
   #handles = 0;
   /** Nodes to drop along with the next requests. */
-  #unused: Handle[] = [];
+  readonly #unused: Handle[] = [];
 
   constructor(channel: ProgramChannel, opening: string, greeting: RawGreeting) {
     this.#channel = channel;
@@ -102,15 +102,18 @@ export class StatefulSession {
     this.#unused.push(handle);
   }
 
+  /** Drops the nodes now, instead of along with the next requests. */
+  sendDrops(): void {
+    const drops = this.#takeDrops();
+    if (drops.length > 0) this.#channel.exchange(drops, () => {});
+  }
+
   /** Returns one answer for each event. An error is the last answer. The caller must drop the handle. */
   run({ me, handle: given, events, replayed, needsId }: Run): { handle: Handle; answers: readonly Answer[] } {
     const channel = this.#channel;
     if (channel.instance === undefined) this.#greet();
     const handle = given ?? { number: ++this.#handles, instance: channel.instance! };
-    const drops = this.#unused
-      .filter((one) => this.isAlive(one))
-      .map(({ number }) => `{"op":"drop","handle":${number}}`);
-    this.#unused = [];
+    const drops = this.#takeDrops();
     const hasId = needsId && this.greeting.identity === "id";
     const wanted = hasId ? '["shows","id"]' : '["shows"]';
     const requests = events.map((event, at) => {
@@ -132,6 +135,11 @@ export class StatefulSession {
       return { ...ignored, error: { message, stack, isUndecided, isUncheckable } };
     });
     return { handle, answers: answers.slice(drops.length, drops.length + count) };
+  }
+
+  #takeDrops(): readonly string[] {
+    const alive = this.#unused.splice(0).filter((one) => this.isAlive(one));
+    return alive.map(({ number }) => `{"op":"drop","handle":${number}}`);
   }
 
   #textOf(me: Self): string {

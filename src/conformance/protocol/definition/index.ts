@@ -8,10 +8,20 @@ export { clientObjectOf } from "./object.ts";
 export { clientMessageOf, type OutputViolation, outputViolationOf } from "./output.ts";
 export { protocolFunctions } from "./own-functions.ts";
 export type * from "./process.ts";
+export { programControlKey } from "./process.ts";
 export type * from "./protocol.ts";
 export type * from "./requests.ts";
 export { isLateUse, type Rules, ruleNamesOf, ruleNamesProperty, rules, type Turn } from "./rules.ts";
 export { allSearches, selectSearches, withSearch } from "./searches.ts";
-export { asProtocol, realSystemOf, type System, type SystemCoverage, type SystemDefinition } from "./system.ts";
+export {
+  asProtocol,
+  isProgramSystem,
+  type ProgramSystem,
+  type ProgramSystemDefinition,
+  realSystemOf,
+  type System,
+  type SystemCoverage,
+  type SystemDefinition,
+} from "./system.ts";
 export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 export { processProperties, validateDefinition } from "./validate.ts";

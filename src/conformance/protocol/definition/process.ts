@@ -364,3 +364,6 @@ type WithAbstraction<K extends Kind, O extends Extensions> = [MissingVariables<K
   :
       | { readonly shows: Abstraction<K, O> & Required<Pick<Abstraction<K, O>, MissingVariables<K, O>>> }
       | { readonly shows?: Abstraction<K, O>; readonly uncompared: readonly string[] };
+
+/** Marks the result of `program`. A definition may come from another copy of this package, so the symbol is a global one. */
+export const programControlKey = Symbol.for("lockstep.program");

@@ -1,6 +1,6 @@
 /** The definition of a real system, which Lockstep drives through one handler for each action of the model. */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
-import type { NodeContext } from "./process.ts";
+import { type NodeContext, type Process, programControlKey } from "./process.ts";
 import type { Protocol, Search } from "./protocol.ts";
 
 /**
@@ -73,6 +73,21 @@ export interface SystemDefinition<Instance = any> extends Pick<Protocol<any>, (t
   readonly system: System<Instance>;
   /** Named searches, each of which adjusts these settings. */
   readonly searches?: { readonly [name: string]: Pick<Search, "config" | "set" | "maxStates" | "unchecked"> };
+}
+
+/**
+ * A system that is an external program. It gets each call as one input, and shows its answers among its variables.
+ *
+ * @example
+ * const system: ProgramSystem = { ...program("python3 driver.py"), answers: ["found"] };
+ */
+export interface ProgramSystem
+  extends Pick<Process, "recover" | "step">,
+    Omit<System, "start" | "actions" | "shows" | "stop" | "settle" | "skipShows" | "overlap" | "unknown"> {}
+
+/** A definition whose `system` is an external program. */
+export interface ProgramSystemDefinition extends Omit<SystemDefinition, "system"> {
+  readonly system: ProgramSystem;
 }
 
 /** The properties that mean the same with `system` as with `processes`. */
@@ -150,8 +165,10 @@ export interface SystemCoverage {
 }
 
 /** Lets a definition with `system` share the code for settings and searches, as a protocol without processes. */
-export const asProtocol = (definition: Protocol<any> | SystemDefinition): Protocol =>
+export const asProtocol = (definition: Protocol<any> | SystemDefinition | ProgramSystemDefinition): Protocol =>
   "processes" in definition ? (definition as Protocol) : ({ ...definition, processes: {} } as Protocol);
 
-export const realSystemOf = (definition: object): System | undefined =>
-  (definition as Partial<SystemDefinition>).system;
+export const realSystemOf = (definition: object): System | ProgramSystem | undefined =>
+  (definition as Partial<SystemDefinition | ProgramSystemDefinition>).system;
+
+export const isProgramSystem = (system: object): system is ProgramSystem => programControlKey in system;

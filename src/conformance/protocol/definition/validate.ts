@@ -7,7 +7,7 @@ import { isRecord } from "../runtime/index.ts";
 import { builtInCommands, type Command } from "./commands.ts";
 import type { Capacity, Protocol, Search } from "./protocol.ts";
 import { allSearches } from "./searches.ts";
-import { type System, sharedProperties } from "./system.ts";
+import { isProgramSystem, type ProgramSystem, type System, sharedProperties } from "./system.ts";
 
 const isText = (value: unknown) => typeof value === "string";
 const isFunction = (value: unknown) => typeof value === "function";
@@ -180,11 +180,38 @@ function validateSystem({ system, processes = {}, ...others }: Readonly<Record<s
     const isKnown = Object.hasOwn(protocolProperties, name) || processProperties.includes(name) || name === "liars";
     if (isKnown && ![...sharedProperties, "searches"].includes(name)) return `\`${name}\` does not apply to \`system\``;
   }
-  const missing = (["start", "actions"] as const).find((name) => system[name] === undefined);
-  const problem =
-    validateProperties(system, systemProperties) ??
-    (missing && `\`${missing}\` is missing; it must be ${systemProperties[missing].what}`);
+  const problem = isProgramSystem(system) ? validateProgramSystem(system) : validateHandlers(system);
   return problem ? `in \`system\`: ${problem}` : validateDefinition({ ...others, processes: {} });
+}
+
+function validateHandlers(system: Readonly<Record<string, unknown>>): string | undefined {
+  const missing = (["start", "actions"] as const).find((name) => system[name] === undefined);
+  return (
+    validateProperties(system, systemProperties) ??
+    (missing && `\`${missing}\` is missing; it must be ${systemProperties[missing].what}`)
+  );
+}
+
+const callItYourself = "write handlers that call it as a server";
+
+/** Why each of these properties cannot be used with a program. */
+const notForPrograms: { readonly [name in Exclude<keyof System, keyof ProgramSystem>]: string } = {
+  start: "Lockstep starts it, and boots a node for each run",
+  actions: "it gets each call as an input",
+  shows: "it shows the model's variables itself",
+  stop: "Lockstep drops the node of each run, and ends the program",
+  settle: `it shows its state only when it answers a call; let it wait for the effect before it answers, or ${callItYourself}`,
+  skipShows:
+    "every answer of the wire protocol shows the state; let the program show only what it can read without a change",
+  overlap: `it gets one call at a time; to find races, ${callItYourself}`,
+  unknown: `an error ends its run; to accept unknown outcomes, ${callItYourself}`,
+};
+
+function validateProgramSystem({ recover, step, ...options }: Readonly<Record<string, unknown>>): string | undefined {
+  const refused = Object.entries(notForPrograms).find(([name]) => options[name]);
+  return refused
+    ? `\`${refused[0]}\` cannot be used with a program, because ${refused[1]}`
+    : validateProperties(options, systemProperties);
 }
 
 /** Returns why `value` is not a valid definition, or `undefined` if it is. */

@@ -18,7 +18,7 @@ state keys: Set<Key> = {}
 ${clashing.map((name, at) => `process ${name} as p${at} { durable x: Bool = False\n action go { x := True } }`).join("\n")}`,
 };
 
-const definitions = `import { lockstep, type Protocol, simulate, type SystemDefinition } from "lockstep";
+const definitions = `import { lockstep, type ProgramSystemDefinition, type Protocol, program, simulate, type SystemDefinition } from "lockstep";
 import { Account, type AccountSystem } from "./account.ts";
 import type { SystemSystemOf } from "./clash.ts";
 import type { PoolSystem } from "./pool.ts";
@@ -38,6 +38,10 @@ const system: AccountSystem<{ left: number }, "answer"> = {
 lockstep({ model: Account, system });
 simulate({ model: Account, system });
 export const definition: SystemDefinition = { model: "account.spec", system };
+export const handlers = Object.keys(definition.system.actions);
+const driven: ProgramSystemDefinition = { model: Account, system: { ...program("./driver"), timeout: 5 } };
+simulate(driven);
+lockstep({ model: Account, system: { ...program("./driver"), answers: ["answer"] } });
 export const released = (given: Parameters<typeof simulate>[0]): Protocol => given;
 
 const pool: PoolSystem<Map<string, string>> = {
@@ -68,6 +72,7 @@ const right: readonly (readonly [from: string, to: string])[] = [
 
 const wrong: readonly (readonly [from: string, to: string, says: string])[] = [
   ["{ Limit }", "{ Limt: Limit }", "'Limt'"],
+  ["timeout: 5", "settle: 5", "'settle'"],
   ["unlock:", "unlok:", "Did you mean to write 'unlock'?"],
   ["unlock: (account) => account.left++,", "", "'unlock' is missing"],
   ["account.left++", "account.right++", "'right'"],

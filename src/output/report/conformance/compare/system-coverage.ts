@@ -47,7 +47,8 @@ export function identificationNotes(
   ];
 }
 
-export function raceOmissions({ method, overlaps }: SystemCoverage): readonly Omission[] {
+export function raceOmissions({ coverage: { method, overlaps }, isProgram }: SystemOutcome): readonly Omission[] {
+  if (isProgram) return [["races", "a program gets one call at a time"]];
   if (!overlaps) return [["races", "calls did not overlap; set `overlap`, or use `explore`"]];
   const { omitted, never } = overlaps;
   return [

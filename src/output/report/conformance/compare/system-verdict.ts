@@ -28,7 +28,7 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
     main,
     ...assumptionChecks({ sampled }, suite),
     ...omissions(suite, declared, "not requested"),
-    ...omissions(suite, [...tourOmissions(system), ...raceOmissions(system.coverage)]),
+    ...omissions(suite, [...tourOmissions(system), ...raceOmissions(system)]),
   ];
 }
 
