@@ -169,8 +169,12 @@ class SystemCheck {
       supervisor.throwIfStopped();
       pausedAt = guard.now();
     }
+    const whileInTime: Script = function* (start) {
+      const moves = identification.script(start);
+      for (let next = moves.next(); !next.done && hasTime(); ) next = moves.next(yield next.value);
+    };
     while (hasTime() && identification.needsRun) {
-      const failed = await this.#run(identification.script);
+      const failed = await this.#run(whileInTime);
       if (failed) return failed;
     }
     return undefined;

@@ -1,4 +1,5 @@
 /** Collects what a check of a system has covered, for its reports. */
+import { sampledParameters } from "../compare/index.ts";
 import type { System, SystemCoverage } from "../protocol/definition/index.ts";
 import { type Binding, type HandledAction, isTime } from "./binding.ts";
 import { actorsOf } from "./calls.ts";
@@ -27,7 +28,13 @@ export function coverageOf(
     pairs: phases.tours?.unknownPairs ?? 0,
     always: namesOf((one) => tally.unanswered.has(one) && !tally.answered.has(one)),
   };
-  const identification = phases.identification?.coverage;
+  const identified = phases.identification?.coverage;
+  const isSampled = handled.some(
+    ({ action, isAssumedValid }) => !isAssumedValid && action.kind === "action" && sampledParameters(action).length > 0,
+  );
+  const { states, ...others } = identified ?? {};
+  const identification =
+    states !== undefined && isSampled ? ({ ...others, obstacle: "sampled" } as typeof identified) : identified;
   return {
     ...{ runs: tally.runs, calls: tally.calls, answered: namesOf(({ answer }) => answer) },
     ...(system.events !== undefined && { events: tally.events }),

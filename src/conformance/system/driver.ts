@@ -39,6 +39,8 @@ export interface RunStep {
   readonly made: readonly MadeCall[];
   /** What the system has emitted. */
   readonly events: readonly Observed[];
+  /** Whether the model left the system a choice. */
+  readonly hasChoice?: boolean;
   /** Set if `shows` was left out. */
   readonly isUnshown?: boolean;
 }
@@ -185,7 +187,14 @@ export class Driver {
         : await (move.orders || isUnknown
             ? this.#compareOrders(instance, move, from, made)
             : this.#compare(instance, move, from, made[0]!.answer));
-      const step = { call: move.call, from, made, events: this.#emitted.splice(0), isUnshown };
+      const step = {
+        call: move.call,
+        from,
+        made,
+        events: this.#emitted.splice(0),
+        isUnshown,
+        hasChoice: move.outcomes.length > 1,
+      };
       calls.push(step);
       if ("kind" in outcome) return outcome;
       here = isUnknown ? { ...outcome, isUnknown } : outcome;

@@ -141,7 +141,12 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
   const name = last ? namesOf(membersOf(last.call), machine) : "start";
   if (cause.kind === "model") {
     const { kind, message, span } = cause.failure;
-    const hint = { label: "hint", text: "fix the model, or exclude the step with `bound`" };
+    const ghost = positions.binding.events?.name;
+    const isOfEvents = ghost !== undefined && cause.failure.rule === "capacity" && message.includes(ghost);
+    const text = isOfEvents
+      ? `the model keeps ${ghost} between steps, so begin with \`${ghost} := []\` before you append to it`
+      : "fix the model, or exclude the step with `bound`";
+    const hint = { label: "hint", text };
     const rule = kind === "assertion" ? "assertion" : "model-error";
     return { rule, span, title: `the model fails at ${name}`, notes: [why(message, span), hint], candidate };
   }
@@ -254,11 +259,14 @@ function differenceEnding(
   const unreadable = mismatches.flatMap((one) =>
     one.observed instanceof Unreadable ? `${slotName(one, machine.model)}: ${one.observed.reason}` : [],
   );
+  const isOfEvents = mismatches[0]!.variable === positions.binding.events;
   const remarks = [
     ...unreadable,
     ...(expected.length > 1 ? [`the model allows ${expected.length} outcomes, of which the nearest is shown`] : []),
     ...(settle && isEnabled && observation.view ? [`the system had ${settle} ms to settle`] : []),
-    ...(call || unreadable.length > 0
+    ...(isOfEvents && !settle && call ? ["if the system emits after its call has returned, set `settle`"] : []),
+    ...(isOfEvents && !call ? ["what the system emits during `start` is compared too"] : []),
+    ...(call || isOfEvents || unreadable.length > 0
       ? []
       : ["`start` must create a new system for each run, without the data of earlier runs"]),
   ];

@@ -61,6 +61,7 @@ export function endsOfOrders(
   };
   const writes = unknown.filter(({ handled }) => mayWrite(handled, transitions));
   for (const previous of candidates) add({ ...continuing(previous), pending: [...previous.pending, ...writes] });
+  const startedDown = calls.filter((call) => transitions.isDown(candidates[0]!.state, call));
   const ends: Candidate[] = [];
   for (const from of found.values()) {
     const open = calls.filter((call) => !unknown.includes(call) && !from.effects.some((one) => one.call === call));
@@ -72,7 +73,7 @@ export function endsOfOrders(
     if (isEnd) ends.push(from);
     for (const step of automatic) add(transitions.afterStep(from, step));
     for (const call of [...open, ...from.pending]) {
-      const effects = transitions.lateEffectsOf(from.state, call);
+      const effects = transitions.lateEffectsOf(from.state, call, startedDown.includes(call));
       if (!effects) continue;
       if (!("length" in effects)) return effects;
       if (effects.length === 0) return { cut: undefined };

@@ -168,7 +168,8 @@ export class Overlaps {
       const call = isAtProcess ? { ...drawn, self: fault.self } : drawn;
       const alone = targets === writes && this.#moveOf(position, call);
       if (alone && keepsPosition(alone, position)) return undefined;
-      const [first, second] = random.chance(0.8) ? [call, fault] : [fault, call];
+      const [first, second] =
+        !transitions.isDown(position.candidates[0]!.state, call) && random.chance(0.8) ? [call, fault] : [fault, call];
       const partners = [{ call: second, delay: random.fraction() * this.#durationOf(first) }];
       const move = this.#moveOf(position, { ...first, partners });
       if (move) this.#serve(keyOf(call.handled));

@@ -68,8 +68,6 @@ interface Final {
   readonly candidate: Candidate;
 }
 
-const maxEvents = 500;
-
 export class Positions {
   readonly machine: Machine;
   readonly binding: Binding;
@@ -144,10 +142,12 @@ export class Positions {
     const calls = membersOf(call);
     const ends = endsOfOrders(this.transitions, candidates, { calls, unknown: [] }, this.#maxCandidates);
     if (!("length" in ends)) return ends;
-    // A call may wait for its process to come back, but is not sent to one that stays away.
-    const hasProcess = ({ handled: { action }, self }: Call): boolean =>
-      action.kind !== "action" ||
-      [candidates[0]!, ends[0]!].some(({ state }) => this.transitions.isRunning(state, action, self));
+    // A call may wait for a paused process, or follow the start of a restart. It is not sent to a process that stays away.
+    const before = candidates[0]!.state;
+    const hasProcess = (one: Call, at: number): boolean =>
+      one.handled.action.kind !== "action" ||
+      ([before, ends[0]!.state].some((state) => this.transitions.isRunning(state, one.handled.action, one.self)) &&
+        (at > 0 || !this.transitions.isDown(before, one)));
     if (ends.length === 0 || !calls.every(hasProcess)) return { cut: undefined };
     const outcomes = this.outcomesOf(ends);
     return { call, isEnabled: true, outcomes, orders: { calls, ends } };
@@ -160,9 +160,14 @@ export class Positions {
     const found = new Map<string, Final>();
     const add = (candidate: Candidate): void => {
       const [key, events] = [transitions.keyOf(candidate), transitions.eventsOf(candidate)];
-      // An urgent action that emits for ever would otherwise give a new candidate each time.
-      if (events.length > maxEvents && candidate.steps.length > maxEvents)
-        throw this.#endlessActions(candidate.steps.at(-2)!.target);
+      // A cycle of urgent actions that emits would give a new candidate each time. Look for one at each doubling.
+      const earlier =
+        events.length > 0 && Number.isInteger(Math.log2(candidate.steps.length)) ? candidate.steps.slice(0, -1) : [];
+      const repeated = earlier.findLastIndex(
+        ({ target }) => transitions.keyOf({ ...candidate, state: target }) === key,
+      );
+      if (repeated >= 0 && candidate.steps.slice(repeated + 1).some((step) => step.events?.length))
+        throw this.#endlessActions(candidate.state);
       cached(found, `${key}|${transitions.textOf([answerOf(candidate), ...events])}`, () => ({ key, candidate }));
       if (found.size > this.#maxCandidates) throw new TooManyCandidates();
     };

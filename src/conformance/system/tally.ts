@@ -20,8 +20,6 @@ export class Tally {
   readonly unreached: Set<Property>;
   /** The number of events that the system has emitted. */
   events = 0;
-  /** Whether the system has emitted, shown a change, or answered more than a refusal. Otherwise, one that refuses every call would pass. */
-  hasSeenEffect = false;
   /** `ordered`: the system showed which of two calls took effect first. `reversed`: that was the one that started later. */
   readonly overlaps = { total: 0, withFault: 0, ordered: 0, reversed: 0 };
   readonly overlapped = new Set<HandledAction>();
@@ -30,11 +28,21 @@ export class Tally {
   readonly unanswered = new Set<HandledAction>();
   readonly answered = new Set<HandledAction>();
   readonly #transitions: Transitions;
+  /** An `effect` is an event, a shown change, or an answer other than that of a refusal. */
+  readonly #seen = { effect: false, answer: false, choice: false };
   #firstView: View = [];
 
   constructor(transitions: Transitions) {
     this.#transitions = transitions;
     this.unreached = new Set(transitions.machine.model.properties.filter(({ kind }) => kind === "reachable"));
+  }
+
+  /**
+   * False if empty handlers would pass too, or a system that refuses every call wherever the model lets it, as one with
+   * wrong credentials does. If the model itself refuses every call, as with a capacity of 0, the refusals are evidence.
+   */
+  get hasSeenEffect(): boolean {
+    return this.#seen.effect || (this.#seen.answer && !this.#seen.choice);
   }
 
   readonly addCut = ({ handled: { action } }: Call, bound: Bound | undefined): void => {
@@ -51,7 +59,9 @@ export class Tally {
     const isMoreThanRefusal = ({ call: { handled }, answer }: MadeCall): boolean =>
       answer !== undefined &&
       !agrees(answer, this.#transitions.machine.value(handled.answer!.initial.value, candidates[0]!.state));
-    this.hasSeenEffect ||=
+    this.#seen.answer ||= made.some(({ answer }) => answer !== undefined);
+    this.#seen.choice ||= last?.hasChoice === true;
+    this.#seen.effect ||=
       this.events > 0 || made.some(isMoreThanRefusal) || (!last?.isUnshown && !showsView(this.#firstView, { view }));
     const steps = candidates.flatMap((one) => one.steps);
     for (const action of new Set(steps.map(({ label }) => label.action)))

@@ -31,7 +31,7 @@ export function rowsOf(
   const urgent = candidate.steps
     .filter((step) => !stepsOfCalls.includes(step))
     .map(({ label }) => actionText(label, show));
-  const late = candidate.effects.filter(({ call }) => !made.some((one) => one.call === call));
+  const late = candidate.effects.filter(({ call }) => given[0] && !made.some((one) => one.call === call));
   return made.map((one, at): Row => {
     const { call, start, end, isUnknown } = one;
     const isLast = at === made.length - 1;

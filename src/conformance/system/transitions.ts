@@ -114,13 +114,12 @@ export class Transitions {
   /**
    * Like `effectsOf`, for a call that is already in the system, and so can take effect while its process is down or
    * paused. For example, a node forwards a write to its leader, and is killed before the leader commits it. Returns
-   * undefined if the call must wait, because it needs variables that a crash has erased.
+   * undefined if the call must wait for a restart: it started after the crash, or needs variables that the crash has erased.
    */
-  lateEffectsOf(state: State, call: Call): readonly Effect[] | Obstacle | undefined {
+  lateEffectsOf(state: State, call: Call, startedDown: boolean): readonly Effect[] | Obstacle | undefined {
     const { action } = call.handled;
     if (action.kind !== "action" || this.isRunning(state, action, call.self)) return this.effectsOf(state, call);
-    const up = this.#flags.find(({ role, process }) => role === "up" && process === action.process);
-    if (up && !state.get(up, call.self) && this.#usesVolatile(action)) return undefined;
+    if (this.isDown(state, call) && (startedDown || this.#usesVolatile(action))) return undefined;
     const withFlags = (base: State, flagOf: (flag: Variable) => Value): State =>
       this.#replaced(base, ({ variable, owner }) =>
         owner === call.self && this.#flags.includes(variable) ? flagOf(variable) : undefined,
@@ -156,6 +155,11 @@ export class Transitions {
 
   isRunning(state: State, { process }: Action | Variable, owner: string | undefined): boolean {
     return this.#flags.every((flag) => flag.process !== process || state.get(flag, owner) === (flag.role === "up"));
+  }
+
+  /** Whether the process of a call has crashed. */
+  isDown(state: State, { handled: { action }, self }: Call): boolean {
+    return this.#flags.some((flag) => flag.role === "up" && flag.process === action.process && !state.get(flag, self));
   }
 
   /** The first `constraint` that one of the states violates. */

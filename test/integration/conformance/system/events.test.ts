@@ -172,6 +172,36 @@ it("does not pass a system that refuses every call", async () => {
   expect((await failureOf(text, system)).checks[0]).toMatchObject({ verdict: "undecided" });
 });
 
+it("passes a system that refuses every call because the model does", async () => {
+  const text =
+    "param Room = 0\nstate n: 0..1 = 0\nghost ok: Bool = False\naction add when n < Room { n += 1; ok := True }";
+  expect((await toured(text, { ...counter(), actions: { add: () => false }, answers: ["ok"] })).system.calls).toBe(2);
+});
+
+it("accepts a long chain of urgent actions that emit", async () => {
+  const text = `state n: 0..600 = 0\nghost fired: Seq<Bool, 1> = []
+    action fill bound n = 0 { n := 600 }\nurgent action drop when n > 0 { n -= 1; fired := [True] }`;
+  const actions = {
+    fill: (emit) =>
+      Array(600)
+        .fill(true)
+        .forEach((one) => void emit(one)),
+  };
+  const system = { start: (_, emit) => emit, actions, uncompared: ["n"], events: "fired" };
+  expect((await toured(text, system)).system.events).toBe(1200);
+});
+
+it("says how to empty the ghost of events if appending overflows it", async () => {
+  const text = "ghost fired: Seq<Bool, 1> = []\naction ring { append True to fired }";
+  const { text: report } = await failureOf(text, {
+    start: (_, emit) => emit,
+    actions: { ring: (emit) => emit(true) },
+    events: "fired",
+  });
+  expect(report).toContain("begin with `fired := []`");
+  expect(report).not.toContain("pending");
+});
+
 it("accepts a timer in `uncompared`", async () => {
   const { notChecked } = await toured(alarm(), alarmWith(undefined, { uncompared: ["wait"] }));
   expect(notChecked).toContainEqual(expect.objectContaining({ reason: "timers are never compared" }));

@@ -1,4 +1,5 @@
 /** Tests the identification of hidden state on random machines, against a plain search over pairs of states. */
+import { setTimeout } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { createRandom } from "../../../../src/conformance/simulation/index.ts";
 import { lockstep, simulate } from "../../../../src/index.ts";
@@ -161,6 +162,34 @@ it("states no guarantee if a bound makes one position like two that differ, nor 
   };
   expect((await toured(text, system)).system.identification.obstacle).toBe("bounds");
   expect(reasons(await simulate(definitionOf(text, system), { seeds: 2 }))).toContain("only `compare` gives it");
+});
+
+it("states no guarantee if invalid arguments are only sampled", async () => {
+  const text =
+    "state open: Set<1..5000, 1> = {}\naction add { insert 100 into open }\naction close(id in open) { remove id from open }";
+  const actions = { add: (s) => s.add(100), close: (s, { id }) => s.delete(id) };
+  const { identification } = (
+    await toured(text, { start: () => new Set(), actions, shows: (open) => ({ open }), complete: true })
+  ).system;
+  expect([identification.obstacle, identification.states]).toEqual(["sampled", undefined]);
+});
+
+it("ends a run of the default before the time limit, and passes", { tags: ["slow", "clock"] }, async () => {
+  const { table, text } = randomMachine(1, 12);
+  const total = (await toured(text, systemOf(table, { complete: true, randomCalls: 300 }))).system;
+  const runs = [];
+  const base = systemOf(table, { randomCalls: 300 }, runs);
+  const isIdentifying = () => runs.length > total.runs - total.identification.made;
+  const slowed = Object.entries(base.actions).map(([name, work]) => [
+    name,
+    (s) => (isIdentifying() ? setTimeout(300).then(() => work(s)) : work(s)),
+  ]);
+  const result = await lockstep(
+    definitionOf(text, { ...base, actions: Object.fromEntries(slowed) }),
+    {},
+    { maxTime: 20 },
+  );
+  expect(reasons(result)).toContain("hidden state after some calls");
 });
 
 it("is inconclusive with `complete` if it is not finished", async () => {

@@ -301,6 +301,26 @@ it("does not let a call take its step on variables that a crash has erased", asy
   expect((await rejectionOf(replayed(text, system(true), ...calls))).text).toContain("disk 1 2");
 });
 
+it("lets a call that starts during a restart take effect only after it", async () => {
+  const text = `process Server as server {
+      durable held: Bool = False
+      action take { held := True }
+      on restart { held := False }
+    }
+    fault crash { total: 1 }`;
+  const system = (restart) => ({
+    start: () => ({ held: false }),
+    actions: { take: (s) => Object.assign(s, { held: true }), crash: Object, restart },
+    ...{ shows: ({ held }) => ({ held }), overlap: true },
+  });
+  const recover = (s) => Object.assign(s, { held: false });
+  const calls = ["server.crash {}", "server.restart {}", "+0ms server.take {}", "20 times"];
+  expect((await replayed(text, system(recover), ...calls)).system.calls).toBe(60);
+  expect((await rejectionOf(replayed(text, system(later(recover)), ...calls))).text).toContain("held would be True");
+  const early = ["server.crash {}", "server.take {}", "+0ms server.restart {}"];
+  expect((await rejectionOf(replayed(text, system(recover), ...early))).text).toContain("no longer allows");
+});
+
 it("lets an answer that is live data show an overlapping call", async () => {
   const text =
     "state s: Set<1..1> = {1}\nghost all: Set<1..1> = {}\naction list { all := s }\naction clear { s := {} }";

@@ -1,4 +1,5 @@
 /** Words what the check of a `system` has covered of hidden state and of races, and what it has left out. */
+import type { ComparisonOutcome } from "../../../../conformance/compare/index.ts";
 import type { SystemCoverage } from "../../../../conformance/protocol/definition/index.ts";
 import type { SystemOutcome } from "../../../../conformance/system/index.ts";
 import type { Omission } from "../../checks/checked.ts";
@@ -7,6 +8,7 @@ import { count, plural } from "../../text/numbers.ts";
 const guarantee = "the guarantee of `complete`";
 const obstacles = {
   choices: "the model lets the system choose between outcomes",
+  sampled: "only a sample of the invalid arguments is tried",
   unshown: "a process shows nothing while it is down or paused",
   bounds: "some positions differ only in calls that are not made, because of a bound or `assumeValid`",
 };
@@ -33,7 +35,7 @@ export function tourOmissions({ coverage, unfinished, asksComplete }: SystemOutc
 
 export function identificationNotes(
   { identification, tours, unknown }: SystemCoverage,
-  isFinished: boolean,
+  { isComplete: isFinished, assumedValid = [] }: ComparisonOutcome,
 ): readonly string[] {
   const { sequences = 0, made = 0, isPlanned, states } = identification ?? {};
   if (!isFinished || !isPlanned || made < sequences) return [];
@@ -41,7 +43,7 @@ export function identificationNotes(
     ...(made > 0 ? [`made all ${plural(made, "sequence")} that identify hidden state`] : []),
     ...(states !== undefined && !tours?.untried && !unknown?.pairs
       ? [
-          `complete: if the system is deterministic, always starts in the same state and has at most ${plural(states, "state")}, it does not differ in any calls within the bounds, made one at a time and each followed by \`shows\``,
+          `complete: if the system is deterministic, always starts in the same state, is not changed by reading it, and has at most ${plural(states, "state")}, it does not differ in any calls within the bounds${assumedValid.length > 0 ? " and `assumeValid`" : ""}, made one at a time`,
         ]
       : []),
   ];

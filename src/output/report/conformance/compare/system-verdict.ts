@@ -111,7 +111,7 @@ export function systemNotes(
           `for a server or a large model, use \`simulate\` with ${optionNamer("simulate", asked.syntax)("seeds")}, which needs one start for each seed`,
         ]
       : []),
-    ...identificationNotes(coverage, isComplete),
+    ...identificationNotes(coverage, statistics),
     ...timingNotes(coverage),
     ...(answered.length > 0 ? [`answers compared: ${answered.join(", ")}`] : []),
     ...(coverage.events === undefined ? [] : [`${plural(coverage.events, "event")} compared`]),
