@@ -1794,7 +1794,7 @@ export interface SystemCoverage {
     /** With `complete`: once all are made, a deterministic system with at most this many states cannot differ unnoticed. */
     readonly states?: number;
     /** Why there is no such guarantee. */
-    readonly obstacle?: "choices" | "unshown" | "bounds";
+    readonly obstacle?: "choices" | "unshown" | "bounds" | "sampled";
   };
   /** Set for a definition with `overlap`. */
   readonly overlaps?: {
