@@ -191,9 +191,8 @@ export class Identification {
       const groups = [...groupBy(this.#graph.reached, ({ apartFrom }) => apartFrom[at]).values()].filter(
         (one) => one[1],
       );
-      const isAlike = (nodes: readonly Node[]): boolean =>
-        nodes.every((one) => nodes.every((other) => this.#identifiers.areAlike(one, other)));
-      return groups.length > 0 && groups.every(isAlike) ? qualifiedName(variable) : [];
+      const isUnrevealed = groups.length > 0 && groups.every((nodes) => this.#identifiers.areAllAlike(nodes));
+      return isUnrevealed ? qualifiedName(variable) : [];
     });
   }
 }
