@@ -58,6 +58,30 @@ export const system = {
   }),
 };
 
+function hiddenStateRow(build, ...args) {
+  const { stdout, stderr, status } = measure(process.execPath, ["bench/hidden-state/measure.js", build, ...args]);
+  if (status !== 0) throw new Error(`${stdout}${stderr}`);
+  const { system, mutants, survivors, planning, cpu } = JSON.parse(stdout);
+  const labels = [count(system.tours.positions), args.includes("complete") ? "`true`" : "not set"];
+  const counts = [count(system.calls), count(system.runs), `${survivors} of ${mutants}`];
+  return { cpu, cells: [...labels, ...counts, rounded(cpu), rounded(planning)] };
+}
+
+export const hiddenState = {
+  columns: [
+    "positions",
+    "`complete`",
+    "calls",
+    "starts",
+    "wrong transitions that pass",
+    "CPU seconds",
+    "of which planning",
+  ],
+  rows: ["4 3", "4 3 complete", "6 4", "6 4 complete"].map(
+    (args) => (build) => hiddenStateRow(build, ...args.split(" ")),
+  ),
+};
+
 const [raceSeeds, raceCalls] = [5, 2000];
 
 /** Counts the calls until a failure. The 50 walks of a pass make more than `raceCalls` calls. */
