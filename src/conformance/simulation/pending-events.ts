@@ -8,6 +8,8 @@ import { type MeanDelays, meanDelayOf, type Paces } from "./mean-delays.ts";
 export interface PendingEvent {
   /** Names the event without its data, such as `s1 input clientRequest client`. */
   readonly name: string;
+  /** Whether it is an input of the code, or an action of the model. */
+  readonly isRequest?: boolean;
   /** Set if the event is a timer of the code. */
   readonly timer?: { readonly at: number; readonly input: object };
   /** Returns the mean time until the event happens, or undefined if it never does. */
@@ -46,7 +48,7 @@ export class PendingEvents {
 const areIdentical = (these: readonly unknown[], those: readonly unknown[]): boolean =>
   these.length === those.length && these.every((one, at) => one === those[at]);
 
-const isSameState = (one: ProductState, other: ProductState): boolean =>
+export const isSameState = (one: ProductState, other: ProductState): boolean =>
   areIdentical(one.states, other.states) &&
   areIdentical(one.nodes, other.nodes) &&
   areIdentical(one.waiting, other.waiting) &&
@@ -84,7 +86,13 @@ function eventsOfModel({ sides: { model }, successors }: Product, { states }: Pr
       const { length } = model.inFlightMessages.inFlight(state);
       return length === 0 ? undefined : mean / length;
     };
-    return { name: `${self} ${action.kind} ${action.name}`, run, meanDelay, isIdle: false };
+    return {
+      name: `${self} ${action.kind} ${action.name}`,
+      isRequest: action.kind === "action",
+      run,
+      meanDelay,
+      isIdle: false,
+    };
   });
 }
 
@@ -118,7 +126,14 @@ function eventsOfNode(
       }
     };
     const timer = trigger.kind === "timer" ? { at, input: trigger.input } : undefined;
-    return { name, timer, meanDelay, run: (pair) => successors.after(pair, at, trigger), isIdle: false };
+    return {
+      name,
+      timer,
+      isRequest: trigger.kind === "input",
+      meanDelay,
+      run: (pair) => successors.after(pair, at, trigger),
+      isIdle: false,
+    };
   });
 }
 

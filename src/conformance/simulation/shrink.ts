@@ -91,6 +91,8 @@ function* removeChunks<Item>(
 
 /** The maximum number of steps to replay when shrinking a model-driven run. */
 const maxReplayedSteps = 6000;
+/** A step whose event was chosen first runs no other event, and so counts as less. */
+const chosenStepCost = 0.5;
 
 /** Shrinks the path of a model-driven run, keeping the same kind of violation. */
 export function* shrinkPath(
@@ -102,13 +104,15 @@ export function* shrinkPath(
   function* attempt(path: WalkOutcome["path"]): Pausable<boolean> {
     if (replayedSteps > maxReplayedSteps) return false;
     const walk = yield* replay(path);
-    replayedSteps += walk.path.length + 1;
+    replayedSteps += walk.path.reduce((sum, { event }) => sum + (event === undefined ? 1 : chosenStepCost), 1);
     const isSameViolation =
       walk.violation?.kind === first.violation?.kind && walk.violation?.rule === first.violation?.rule;
     if (!isSameViolation || walk.path.length >= best.path.length) return false;
     best = walk;
     return true;
   }
+  const needed = first.path.filter(({ event, isIdle }) => event === undefined || !isIdle);
+  if (needed.length < first.path.length) yield* attempt(needed);
   for (let before = Number.POSITIVE_INFINITY; best.path.length < before && replayedSteps <= maxReplayedSteps; ) {
     before = best.path.length;
     yield* removeChunks(() => best.path, attempt);

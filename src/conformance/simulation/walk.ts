@@ -6,6 +6,7 @@
  */
 
 import type { Pausable } from "../../base/row-search/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import {
@@ -45,7 +46,7 @@ import { type Call, effectsOf, type Protocol } from "../protocol/definition/inde
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
 import { drawMeanDelays, drawPaces, type MeanDelays, meanDelayOf, type Paces, withoutFaults } from "./mean-delays.ts";
-import { type PendingEvent, PendingEvents } from "./pending-events.ts";
+import { isSameState, type PendingEvent, PendingEvents } from "./pending-events.ts";
 import { createRandom, type Random } from "./random.ts";
 import { choosesEventFirst } from "./seeds.ts";
 import { actionKey } from "./taken-actions.ts";
@@ -78,6 +79,8 @@ interface StepLabel {
   readonly text: string;
   /** The name of the pending event, if the walk chose that before it knew the step. */
   readonly event?: string | undefined;
+  /** Whether the step changed nothing, like the redelivery of a message that the network retains. */
+  readonly isIdle?: boolean;
 }
 
 export interface WalkOutcome {
@@ -127,17 +130,19 @@ const maxTime = 10_000;
 const maxSteps = 400;
 /** Paces differ too much for a limit on time, so a walk that draws them counts its phase of faults in steps. */
 const faultPhaseSteps = 300;
-/** In every other walk, this many timers in a row let another event go first, so that a 1 ms heartbeat leaves room for requests. */
-const maxTimersInRow = 3;
+/** In every other walk, a request goes first after this many timers or redeliveries in a row, such as a 1 ms heartbeat. */
+const maxStalls = 3;
 /** Divided by the mean delay of an interruption, this is the share of the chosen events that a crash interrupts. */
 const interruptionWeight = 4;
 /** With more hidden requests in their states, the walks would share few cached steps. */
 const maxRecordedRequests = 2;
 /**
- * Code that invents a hidden request is caught only until a client makes that request, as when a lock is released by a
- * client that has not yet asked for it. So while requests are recorded, this many first states are checked in full.
+ * This many first states are checked in full, which costs little because walks share them. So is every state of a walk that
+ * ends by itself within `maxShortWalk` steps. That finds a request which must be refused while a reply is on its way.
  */
-const earlySteps = 10;
+const [earlySteps, maxShortWalk] = [10, 50];
+/** A timer is checked in this many states of its node, and then in one of this many. */
+const timerSample = 16;
 /** The maximum number of further steps for which a walk waits for its long timers, and the steps that follow those. */
 const [maxWaitingSteps, stepsAfterTimers] = [400, 50];
 
@@ -164,9 +169,10 @@ export class ModelWalk {
   readonly #cutBy = new Set<string>();
   /** The events that the model allows in the last state in which all were run. */
   #allowed: Reached["event"][] = [];
-  /** The number of states in which each type of timer of each node has been running. */
-  readonly #timerStates = new Map<string, number>();
-  #timersInRow = 0;
+  /** For each type of timer of each node, the states of that node in which it has been running. */
+  readonly #timerStates = new Map<string, Set<unknown>>();
+  /** The number of steps in a row that were timers, or changed nothing. */
+  #stalls = 0;
   #choosesFirst = false;
   #now = 0;
   #steps = 0;
@@ -200,18 +206,21 @@ export class ModelWalk {
     const idleDelays = { ...faultFreeDelays, action: Number.POSITIVE_INFINITY, tick: Number.POSITIVE_INFINITY };
     let longTimers: readonly StartedTimer[] | undefined;
     let [waitingSteps, stepsLeft] = [0, 0];
+    const visited: ProductState[] = [];
     const paces = choosesEventFirst(seed) ? drawPaces(random.fork(), delays) : undefined;
     return this.#go(seed, random, (pair) => {
       const { length } = this.#path;
       const pending = paces && length < maxSteps ? this.#pending.in(pair) : undefined;
-      if (pending && length < earlySteps && pair.nodes.some(({ history }) => history.requested)) this.#allSteps(pair);
-      if (pending) this.#checkTimers(pair, pending);
-      const areTimersLate = seed % 2 === 0 && this.#timersInRow >= maxTimersInRow;
+      if (pending && length < earlySteps) this.#allSteps(pair);
+      else if (pending) this.#checkTimers(pair, pending, seed);
+      if (pending && length < maxShortWalk) visited.push(pair);
+      const prefersRequests = seed % 2 === 0 && this.#stalls >= maxStalls;
       const phase = length < faultPhaseSteps ? delays : faultFreeDelays;
-      const first = pending && this.#race(pair, pending, { delays: phase, paces: paces!, areTimersLate }, random);
+      const first = pending && this.#race(pair, pending, { delays: phase, paces: paces!, prefersRequests }, random);
       if (first) return first;
       // A state in which nothing happens, and the last state of a walk, are checked in full.
       const candidates = this.#allSteps(pair);
+      if (pending && length < maxShortWalk) this.#checkEarlierStates(visited);
       if (pending) return undefined;
       if (length < maxSteps && this.#now < maxTime)
         return this.#earliest(candidates, this.#now < faultPhaseLength ? delays : faultFreeDelays, random);
@@ -280,7 +289,7 @@ export class ModelWalk {
         yield;
         const next = choose(pair);
         if (!next) break;
-        this.#path.push({ text: this.#textOf(next), event: next.pending });
+        this.#path.push({ text: this.#textOf(next), event: next.pending, isIdle: isSameState(pair, next.pair) });
         for (const { steps } of next.ways) for (const { label } of steps) this.#taken.add(label.action);
         this.#isActive ||= isActiveStep(next);
         this.#checkStep(pair, next, random);
@@ -405,16 +414,23 @@ export class ModelWalk {
 
   // ----------------------------------------------------------------------------------------------------------- time
 
-  /**
-   * A timeout that the reply always cancels would never be chosen. So each type of timer is also run and matched, without
-   * being taken, in the 1st, 2nd, 4th, 8th… state of a walk in which it is running.
-   */
-  #checkTimers(pair: ProductState, pending: readonly PendingEvent[]): void {
+  /** A timeout that the reply always cancels would never be chosen, so timers are also run and matched without being taken. */
+  #checkTimers(pair: ProductState, pending: readonly PendingEvent[], seed: number): void {
     for (const event of pending) {
       if (!event.timer) continue;
-      const count = (this.#timerStates.get(event.name) ?? 0) + 1;
-      this.#timerStates.set(event.name, count);
-      if (Number.isInteger(Math.log2(count))) this.#stepsAmong(pair, event.run(pair));
+      const [states, state] = [cached(this.#timerStates, event.name, () => new Set()), pair.nodes[event.timer.at]];
+      if (states.has(state)) continue;
+      const { size } = states.add(state);
+      if (size <= timerSample || (size + seed) % timerSample === 0) this.#stepsAmong(pair, event.run(pair));
+    }
+  }
+
+  /** Checks the states of a short walk in full. A failure leaves the path at its state. */
+  #checkEarlierStates(visited: readonly ProductState[]): void {
+    const rest = this.#path.splice(earlySteps);
+    for (const step of rest) {
+      this.#allSteps(visited[this.#path.length]!);
+      this.#path.push(step);
     }
   }
 
@@ -422,7 +438,7 @@ export class ModelWalk {
   #race(
     pair: ProductState,
     pending: readonly PendingEvent[],
-    { delays, paces, areTimersLate }: { delays: MeanDelays; paces: Paces; areTimersLate: boolean },
+    { delays, paces, prefersRequests }: { delays: MeanDelays; paces: Paces; prefersRequests: boolean },
     random: Random,
   ): Chosen | undefined {
     const { nodes } = this.#setup.sides;
@@ -435,7 +451,7 @@ export class ModelWalk {
       const at = timer?.expiry ?? this.#timeAfter(mean, random);
       if (!event.isIdle) timed.push({ event, at });
     }
-    const isLate = ({ event }: (typeof timed)[number]): number => Number(areTimersLate && event.timer !== undefined);
+    const isLate = ({ event }: (typeof timed)[number]): number => Number(prefersRequests && !event.isRequest);
     const crashes = delays.interruption !== undefined && random.chance(interruptionWeight / delays.interruption);
     for (const { event, at } of timed.sort((one, other) => isLate(one) - isLate(other) || one.at - other.at)) {
       const { steps } = this.#stepsAmong(pair, event.run(pair));
@@ -444,8 +460,9 @@ export class ModelWalk {
       const wanted = interrupted.length > 0 ? interrupted : steps.filter((step) => !isInterrupted(step));
       if (wanted.length === 0) continue;
       this.#now = Math.max(this.#now, at);
-      this.#timersInRow = event.timer ? this.#timersInRow + 1 : 0;
-      return { ...random.pick(wanted), pending: event.name };
+      const step = random.pick(wanted);
+      this.#stalls = event.timer || isSameState(pair, step.pair) ? this.#stalls + 1 : 0;
+      return { ...step, pending: event.name };
     }
     return undefined;
   }

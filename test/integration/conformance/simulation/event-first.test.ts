@@ -237,3 +237,32 @@ it("finds a bundled model by the name that `use` has for it", async () => {
   const protocol = { model: "lockstep/models/paxos.spec", values, set, grow, waits, processes, sizes: [] };
   expect((await simulate(protocol, { seeds: 1 })).runs).toBe(1);
 });
+
+it.each([3, 15])(
+  "tries a request that must be refused while a reply is pending, after %i other steps",
+  async (steps) => {
+    const model = modelOf(`model Cart
+message Pay from Client to Server
+message Paid from Server to Client
+network unordered
+process Client as c {
+  volatile n: 0..${steps + 2} = 0
+  action go when n <= ${steps} { n += 1; if n = ${steps + 1} { send Pay to server } }
+  action cancel when n > ${steps + 2} { n := 0 }
+  on Paid { n := ${steps + 2} }
+}
+process Server as server { on Pay { reply Paid } }
+terminal when c.n = ${steps + 2}`);
+    const step: Process["step"] = ({ n }, { type }) => {
+      if (type === "cancel" && n === steps + 1) return { state: { n: -1 } };
+      if (type === "Paid") return { state: { n: steps + 2 } };
+      if (type !== "go" || n > steps) return undefined;
+      return { state: { n: n + 1 }, send: n === steps ? { type: "Pay", to: "server" } : [] };
+    };
+    const protocol = { model, grow: [], processes: { Client: { recover: () => ({ n: 0 }), step } } };
+    for (const seed of [-1, -2, -3])
+      expect(await failureOf(simulate(protocol, { seed, seeds: 1 }))).toMatch(
+        /does not allow.*cancel.*fails with seed/s,
+      );
+  },
+);
