@@ -237,9 +237,9 @@ function differenceEnding(
   { observation, expected }: Difference,
   call: Call | undefined,
   positions: Positions,
-  { settle }: System,
+  system: System,
 ): Ending {
-  const { machine } = positions;
+  const [{ machine }, { settle }] = [positions, system];
   const { outcome, mismatches } = expected
     .map((outcome) => ({ outcome, mismatches: mismatchesOf(observation, outcome, call, positions) }))
     .reduce((best, one) => (one.mismatches.length < best.mismatches.length ? one : best));
@@ -264,7 +264,9 @@ function differenceEnding(
     ...unreadable,
     ...(expected.length > 1 ? [`the model allows ${expected.length} outcomes, of which the nearest is shown`] : []),
     ...(settle && isEnabled && observation.view ? [`the system had ${settle} ms to settle`] : []),
-    ...(isOfEvents && !settle && call ? ["if the system emits after its call has returned, set `settle`"] : []),
+    ...(isOfEvents && !settle && call && !isProgramSystem(system)
+      ? ["if the system emits after its call has returned, set `settle`"]
+      : []),
     ...(isOfEvents && !call ? ["what the system emits during `start` is compared too"] : []),
     ...(call || isOfEvents || unreadable.length > 0
       ? []

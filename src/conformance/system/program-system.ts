@@ -9,7 +9,6 @@ import {
   abandonPrograms,
   dropProgramNodes,
   endProgram,
-  hasSilentProgram,
   parametersOf,
   separateProgram,
   startFailuresOf,
@@ -46,8 +45,8 @@ export class ProgramRunner {
   readonly #events: Variable | undefined;
   /** Those of the other variables. */
   readonly #stateSlots: readonly Slot[];
-  /** Stays set if a request is cut off by the time limit. The program may then be stuck. */
-  #isWaiting = false;
+  /** Stays set if a request fails, or is cut off by the time limit. The program may then be damaged or stuck. */
+  #isSuspect = false;
   #setupFailure: Diagnostic | undefined;
 
   /** Throws `SetupError`. The first run starts the program, and the caller must then call `end`. */
@@ -96,7 +95,14 @@ export class ProgramRunner {
   }
 
   #start(emit: Run["emit"]): Run {
-    return { disk: {}, emit, shown: this.#ask(() => this.#process.recover({}, this.#me), "at the start of a run") };
+    const run = {
+      disk: {},
+      emit,
+      shown: this.#ask(() => this.#process.recover({}, this.#me), "at the start of a run"),
+    };
+    // Before the first call, a program need not show a list of events.
+    if (this.#events && holderIn(run.shown, undefined)[this.#events.name]) this.#emit(run, this.#events);
+    return run;
   }
 
   #handlerOf(action: Action): System<Run>["actions"][string] {
@@ -135,24 +141,24 @@ export class ProgramRunner {
         );
   }
 
-  /** After a timeout, the next run starts a new process. */
+  /** After an exception or a timeout, the next run starts a new process. */
   #stop(): void {
-    if (this.#isWaiting || hasSilentProgram([this.#process])) abandonPrograms([this.#process]);
+    if (this.#isSuspect) abandonPrograms([this.#process]);
     this.#ask(() => dropProgramNodes(this.#process), "at the end of a run");
   }
 
   /** `outsideCall` says when a request is made that belongs to no call. Its failure is then no finding. */
   #ask<T>(request: () => T, outsideCall?: string): T {
-    this.#isWaiting = true;
+    this.#isSuspect = true;
     try {
-      return request();
+      const answer = request();
+      this.#isSuspect = false;
+      return answer;
     } catch (error) {
       if (!(error instanceof ImplementationError) || !(error.isUncheckable || outsideCall)) throw error;
       const message = outsideCall ? `${outsideCall}, ${error.message}` : error.message;
       this.#setupFailure ??= { rule: "protocol", message, found: error.details.join("\n"), isFoundList: true };
       throw new SetupError(message);
-    } finally {
-      this.#isWaiting = false;
     }
   }
 

@@ -156,6 +156,19 @@ it.each([
   expect((await failure(alarm, program, { events: "rung" })).text).toContain(words);
 });
 
+it("compares the events that a program shows at its start", async () => {
+  const program = served(() => ({ level: 0, rung: ["Low"] }), Object);
+  expect((await failure(alarm, program, { events: "rung" })).text).toContain("rung [Low] []");
+});
+
+it("starts a new process after an exception, which may have damaged the old one", async () => {
+  const program = tankProgram(({ level }) => {
+    if (level === 2) throw new Error("overflow");
+  });
+  expect((await failure(tank, program, { answers })).text).toContain("overflow");
+  expect(program.usage.starts).toBeGreaterThan(5);
+});
+
 const store = (header: string, fault: string) => `process Store as ${header} {
   durable items: Seq<1..1, 2> = []
   volatile isDirty: Bool = False
@@ -175,7 +188,8 @@ it.each(["restart", "crash"])("boots a new node from the stored disk at `fault %
         return effects;
       },
     );
-  await checked(store("store", fault), storing({ append: { items: [1] } }));
+  const { notChecked } = await checked(store("store", fault), storing({ append: { items: [1] } }));
+  expect(notChecked).toContainEqual(expect.objectContaining({ name: "the end of the process at a crash" }));
   expect([...inputs].sort()).toEqual(["add from client", "restart from system"]);
   const { text } = await failure(store("store", fault), storing({ store: { items: [1] } }));
   expect(text).toMatch(/after restart, the system differs from the model \d steps/);

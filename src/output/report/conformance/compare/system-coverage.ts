@@ -27,7 +27,10 @@ export function tourOmissions({ coverage, unfinished, asksComplete }: SystemOutc
       !!tours?.untried && [plural(tours.untried, "pair"), "the system did not repeat the choices that lead there"],
     !!unknown?.pairs && [plural(unknown.pairs, "pair"), "the outcome of the call stayed unknown"],
     !unfinished && (made < sequences || !isPlanned) && ["hidden state after some calls", `made ${share}; ${remedy}`],
-    unrevealed.length > 0 && [`effect of ${unrevealed.join(", ")}`, "no calls tell its values apart"],
+    unrevealed.length > 0 && [
+      `a wrong value of ${unrevealed.join(", ")} alone`,
+      "no calls tell apart the positions that differ only in it",
+    ],
     obstacle && [guarantee, obstacles[obstacle]],
     asksComplete && method === "walks" && [guarantee, "only `compare` gives it"],
   ];

@@ -18,6 +18,8 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
   if (system.failure) return [{ ...main, ...(system.failure.span && { place: system.failure.span }) }];
   const { sampled = [], uncompared = [], assumedValid = [] } = statistics;
   const { timers = [] } = system;
+  const isRebooted =
+    system.isProgram && [...system.tally.taken.keys()].some(({ kind }) => kind === "restart" || kind === "crash");
   const declared: readonly Omission[] = [
     uncompared.length > 0 && [`comparison of ${uncompared.join(", ")}`, "listed in `uncompared`"],
     assumedValid.length > 0 && [`disabled calls of ${assumedValid.join(", ")}`, "listed in `assumeValid`"],
@@ -28,7 +30,14 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
     main,
     ...assumptionChecks({ sampled }, suite),
     ...omissions(suite, declared, "not requested"),
-    ...omissions(suite, [...tourOmissions(system), ...raceOmissions(system)]),
+    ...omissions(suite, [
+      isRebooted && [
+        "the end of the process at a crash",
+        "a program only boots a new node, so buffers and globals survive",
+      ],
+      ...tourOmissions(system),
+      ...raceOmissions(system),
+    ]),
   ];
 }
 
