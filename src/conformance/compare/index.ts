@@ -10,7 +10,7 @@ export {
   withByzantineImplementation,
 } from "./code/byzantine-nodes.ts";
 export { Calls } from "./code/calls.ts";
-export { comparedFields, uncomparedNames, uncomparedOf } from "./code/compared-fields.ts";
+export { comparedFields, uncomparedNames } from "./code/compared-fields.ts";
 export {
   type DomainScope,
   excludedArguments,

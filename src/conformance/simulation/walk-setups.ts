@@ -17,7 +17,7 @@ import {
   ModelSide,
   nodesOf,
   type StrictRules,
-  uncomparedOf,
+  uncomparedNames,
   Values,
 } from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
@@ -29,11 +29,11 @@ import { ampleBounds, hugeBounds, raisedFor, raisedForWholeWalk } from "./walk-s
 export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: Models, rules: StrictRules): WalkSetup {
   const growing = new Set(source.grow ?? bounding);
   const written = new RaisedBounds(source, { raised: growing, limiting: growing }).fork({ isStorageOnly: true });
-  // Each value that a choice may give an uncompared variable is a state to follow, so it costs as much as a listed one.
   const withOwnInputs = Object.entries(protocol.processes).flatMap(([name, code]) =>
-    code?.inputs && uncomparedOf(model, protocol.processes, name)?.length === 0 ? [name, ...(code.also ?? [])] : [],
+    code?.inputs ? [name, ...(code.also ?? [])] : [],
   );
   const isListed = ({ process }: Action): boolean => !process || !withOwnInputs.includes(process.name);
+  const uncompared = uncomparedNames(model, protocol.processes);
   const setups = new Map<string, WalkSetup | false>();
   const setUp = (bounds: RaisedBounds): WalkSetup | false =>
     cached(setups, bounds.key, () => {
@@ -79,8 +79,9 @@ export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: 
             if (!source.grow || !isOfCode) return setUpIfLarger(withMargins(bounds, overflows.get(bound) ?? []));
             const isChoice = enumerated.has(bound);
             return (
-              (isAtOnce && !isChoice ? setUpIfLarger(raisedForWholeWalk(bounds, bound, isListed)) : undefined) ??
-              setUpIfLarger(raisedFor(bounds, bound, isChoice))
+              (isAtOnce && !isChoice
+                ? setUpIfLarger(raisedForWholeWalk(bounds, bound, isListed, uncompared))
+                : undefined) ?? setUpIfLarger(raisedFor(bounds, bound, isChoice))
             );
           },
         },

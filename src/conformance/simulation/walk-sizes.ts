@@ -39,12 +39,14 @@ const iteratedDomainsOf = (code: Code): readonly Expr[] => {
 /**
  * Each increase repeats the walk. So if a bound depends on a parameter whose size costs nothing, this gives all such
  * parameters room for a whole walk. The length of a log costs nothing. The keys of a map and the range of a quantifier
- * do, and so do the choices of an action that the walk lists, rather than matches with a step of the code.
+ * do, and so do the choices of an action that the walk lists, rather than matches with a step of the code. A choice
+ * that may go into an uncompared variable costs too, because each of its values is a state to follow.
  */
 export function raisedForWholeWalk(
   bounds: RaisedBounds,
   bound: Bound,
   isListed: (action: Action) => boolean,
+  uncompared: readonly string[],
 ): RaisedBounds {
   const { source, all } = bounds;
   const { actions, variables } = withoutGhosts(withoutBounds(source.written));
@@ -53,7 +55,16 @@ export function raisedForWholeWalk(
     ...allCodeIn(actions).flatMap(iteratedDomainsOf),
     ...choiceDomainsOf(actions.filter(isListed)),
   ]);
-  const free = all.filter((one) => one.to < roomForWholeWalk && !listed.some((code) => variesWith(source, code, one)));
+  const hidden = allCodeIn(
+    variables
+      .filter(({ process, name }) => uncompared.includes(`${process?.name}.${name}`))
+      .map(({ type, span }): Expr => ({ kind: "domain", of: type, type: { kind: "set", item: type }, span })),
+  );
+  const choices = allCodeIn(choiceDomainsOf(actions));
+  const free = all.filter((one) => {
+    const sizes = (some: readonly Code[]): boolean => some.some((code) => variesWith(source, code, one));
+    return one.to < roomForWholeWalk && !sizes(listed) && !(sizes(hidden) && sizes(choices));
+  });
   if (!parametersBehind(bounds, bound).some((one) => free.includes(one))) return bounds;
   return bounds.withValues(new Set(free.map(({ name }) => name)), () => roomForWholeWalk);
 }

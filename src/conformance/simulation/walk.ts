@@ -137,10 +137,12 @@ const interruptionWeight = 4;
 /** With more hidden requests in their states, the walks would share few cached steps. */
 const maxRecordedRequests = 2;
 /**
- * This many first states are checked in full, which costs little because walks share them. So is every state of a walk that
- * ends by itself within `maxShortWalk` steps. That finds a request which must be refused while a reply is on its way.
+ * Code that invents a hidden request is caught only until a client makes that request, as when a lock is released by a
+ * client that has not yet asked for it. So while requests are recorded, this many first states are checked in full.
  */
-const [earlySteps, maxShortWalk] = [10, 50];
+const earlySteps = 10;
+/** A walk that ends within this many steps is checked in full, which tries the requests that must be refused while a reply is on its way. */
+const maxShortWalk = 50;
 /** A timer is checked in this many states of its node, and then in one of this many. */
 const timerSample = 16;
 /** The maximum number of further steps for which a walk waits for its long timers, and the steps that follow those. */
@@ -211,7 +213,7 @@ export class ModelWalk {
     return this.#go(seed, random, (pair) => {
       const { length } = this.#path;
       const pending = paces && length < maxSteps ? this.#pending.in(pair) : undefined;
-      if (pending && length < earlySteps) this.#allSteps(pair);
+      if (pending && length < earlySteps && pair.nodes.some(({ history }) => history.requested)) this.#allSteps(pair);
       else if (pending) this.#checkTimers(pair, pending, seed);
       if (pending && length < maxShortWalk) visited.push(pair);
       const prefersRequests = seed % 2 === 0 && this.#stalls >= maxStalls;
@@ -427,7 +429,7 @@ export class ModelWalk {
 
   /** Checks the states of a short walk in full. A failure leaves the path at its state. */
   #checkEarlierStates(visited: readonly ProductState[]): void {
-    const rest = this.#path.splice(earlySteps);
+    const rest = this.#path.splice(0);
     for (const step of rest) {
       this.#allSteps(visited[this.#path.length]!);
       this.#path.push(step);
