@@ -64,9 +64,11 @@ it("shows an exception with its stack, and saves a test that ends", { tags: "slo
   expect(status).toBe(12);
   expect(stdout).toContain("at add, `python3 -B counter.py` failed: KeyError: 2    2 steps");
   expect(stdout).toMatch(/^ {2}stack {4}step \(.*counter\.py:10\)$/m);
+  // Shrinking starts a new process after each exception. A saved test needs one.
+  const whileShrinking = await ended();
   expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("KeyError: 2") });
   expect(node("saved.mjs", { FIXED: "1" }).status).toBe(0);
-  expect(await ended()).toBe(3);
+  expect(await ended()).toBe(whileShrinking + 2);
 });
 
 it("shows the last words of a program that dies, and shrinks with new ones", { tags: "slow" }, async () => {
@@ -97,10 +99,11 @@ it("ends the program with each check, while the MCP server runs on", { tags: "sl
   const { cwd, ended } = await counter("raise KeyError(2)");
   const agent = await connect(cwd);
   try {
-    for (const [at, tool] of ["lockstep", "simulate"].entries()) {
+    for (const tool of ["lockstep", "simulate"]) {
+      const before = await ended();
       const answer = await agent.ask(tool, { protocol: "counter.mjs", maxTime: 600 });
       expect([answer.verdict, JSON.stringify(answer)]).toEqual(["violated", expect.stringContaining("counter.py:10")]);
-      expect(await ended()).toBe(at + 1);
+      expect(await ended()).toBeGreaterThan(before);
     }
   } finally {
     await agent.client.close();
