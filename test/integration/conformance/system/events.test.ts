@@ -73,14 +73,14 @@ describe("events", () => {
   });
 
   it("may come late with `settle`, but not without", async () => {
+    // Three turns of the event loop are after the first poll, and before the second, however slow the machine is.
     const late = (events, emit) =>
       void setImmediate()
         .then(setImmediate)
         .then(setImmediate)
-        .then(setImmediate)
         .then(() => events.forEach(emit));
     expect((await failureOf(alarm(), alarmWith(late))).text).toContain("other events");
-    expect((await toured(alarm(), alarmWith(late, { settle: 10 }))).system.events).toBeGreaterThan(5);
+    expect((await toured(alarm(), alarmWith(late, { settle: 1 }))).system.events).toBeGreaterThan(5);
   });
 
   it("must fit an order of calls that overlap", async () => {
