@@ -24,7 +24,7 @@ export interface Partner {
   readonly delay: number | "after";
 }
 
-/** A call and its partners. Each is a new object, by which it is told from an equal call. */
+/** The calls of an overlap, in the order of their starts. Each is a new object, so equal calls differ by identity. */
 export const membersOf = ({ partners = [], skipsShows: _, ...first }: Call): readonly Call[] => [
   first,
   ...partners.map(({ call }) => ({ ...call })),

@@ -1,5 +1,4 @@
 /** Collects what a check of a system has covered, for its reports. */
-import { sampledParameters } from "../compare/index.ts";
 import type { System, SystemCoverage } from "../protocol/definition/index.ts";
 import { type Binding, type HandledAction, isTime } from "./binding.ts";
 import { actorsOf } from "./calls.ts";
@@ -28,13 +27,7 @@ export function coverageOf(
     pairs: phases.tours?.unknownPairs ?? 0,
     always: namesOf((one) => tally.unanswered.has(one) && !tally.answered.has(one)),
   };
-  const identified = phases.identification?.coverage;
-  const isSampled = handled.some(
-    ({ action, isAssumedValid }) => !isAssumedValid && action.kind === "action" && sampledParameters(action).length > 0,
-  );
-  const { states, ...others } = identified ?? {};
-  const identification =
-    states !== undefined && isSampled ? ({ ...others, obstacle: "sampled" } as typeof identified) : identified;
+  const identification = phases.identification?.coverage;
   return {
     ...{ runs: tally.runs, calls: tally.calls, answered: namesOf(({ answer }) => answer) },
     ...(system.events !== undefined && { events: tally.events }),

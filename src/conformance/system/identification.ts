@@ -7,6 +7,7 @@
  * apart, those routes then reach all of its states, and every one of its transitions is checked.
  */
 import { cached, groupBy } from "../../base/support/index.ts";
+import { sampledParameters } from "../compare/index.ts";
 import type { SystemCoverage } from "../protocol/definition/index.ts";
 import type { Call } from "./calls.ts";
 import type { Reached, Script } from "./driver.ts";
@@ -182,7 +183,12 @@ export class Identification {
     if (this.#graph.hasChoices) return { obstacle: "choices" };
     if (this.#graph.hasUnshownViews) return { obstacle: "unshown" };
     const states = this.#identifiers.countStates();
-    return states === undefined ? { obstacle: "bounds" } : { states };
+    if (states === undefined) return { obstacle: "bounds" };
+    const isSampled = this.#positions.binding.handled.some(
+      ({ action, isAssumedValid }) =>
+        !isAssumedValid && action.kind === "action" && sampledParameters(action).length > 0,
+    );
+    return isSampled ? { obstacle: "sampled" } : { states };
   }
 
   /** The uncompared variables in which some positions differ alone, although no calls tell any two such positions apart. */
