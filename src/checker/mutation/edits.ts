@@ -83,11 +83,16 @@ function mentions(node: Node, name: string): boolean {
   return node.kind === "name" && node.name === name;
 }
 
+const boundsOf = (declaration: Declaration): readonly Expression[] =>
+  (declaration.kind === "task" ? declaration.steps : [declaration]).flatMap(
+    (one) => ("bound" in one && one.bound) || [],
+  );
+
 /** The variables that only limit the search: bounds or constraints read them, and otherwise only their own assignments. */
 function boundCountersIn(unit: Unit): ReadonlySet<Declaration> {
   const members = membersOf(unit);
   const code = codeIn(members);
-  const bounds = codeIn(members.map((one) => (one.kind === "constraint" ? one : "bound" in one && one.bound)));
+  const bounds = codeIn(members.map((one) => (one.kind === "constraint" ? one : boundsOf(one))));
   const variableOf = (place: Expression): Expression => (place.kind === "index" ? variableOf(place.object) : place);
   const isCounter = (name: string): boolean => {
     if (!bounds.some((node) => mentions(node, name))) return false;
@@ -122,7 +127,7 @@ export function observersIn(unit: Unit): ReadonlySet<object> {
       return ["assert", "invoke", "respond"].includes(node.kind);
     };
     for (const rule of own.filter(isRule)) {
-      if ("bound" in rule && rule.bound) found.add(rule.bound);
+      for (const bound of boundsOf(rule)) found.add(bound);
       for (const node of codeIn(rule).filter(observes)) found.add(node);
     }
   }

@@ -112,7 +112,7 @@ export class UnitResolver extends SpecificationResolver {
         const steps = symbolNamed(scope.process?.parts, node.name.text, "task")?.parts;
         for (const step of node.steps) {
           this.declare(symbolAt(step.name, "step", { node: step }));
-          this.expressions(scope, step.guard);
+          this.expressions(scope, step.guard, step.bound);
           this.block({ ...scope, steps }, step.body);
         }
         break;

@@ -131,6 +131,7 @@ function lowerTask(
     };
     const isAtStep: Expr = { kind: "is", operand: read, caseIndex: at, type: bool, span: step.span };
     const guard = step.guard && condition(context, scope, step.guard);
+    const bound = step.bound && condition(context, scope, step.bound);
     const body = wholeBody(context, { control, sends }, scope, step.body, [
       setProgramCounter(control, at + 1, scope, step.span),
     ]);
@@ -138,7 +139,7 @@ function lowerTask(
       ...processConditions(names, kind, step.span),
       { condition: isAtStep, blocked: `${node.name.text} is not at ${step.name.text}` },
     ];
-    return draft(step.name.text, "step", step.span, { body, process: kind, guard, conditions });
+    return draft(step.name.text, "step", step.span, { body, process: kind, guard, bound, conditions });
   });
 }
 

@@ -352,8 +352,9 @@ export abstract class CodeGrammar extends StatementGrammar {
     const first = this.CONSUME(keywords.step);
     const name = this.SUBRULE(this.name);
     const guard = this.SUBRULE(this.#guard);
+    const bound = this.SUBRULE(this.#bound);
     const body = this.SUBRULE(this.block);
-    return { name, guard, body, doc, span: this.spanFrom(first) };
+    return { name, guard, bound, body, doc, span: this.spanFrom(first) };
   });
 
   readonly #procedure = this.RULE("procedure", (): CodeDeclaration => {

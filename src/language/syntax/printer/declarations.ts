@@ -229,8 +229,8 @@ export class DeclarationPrinter extends StatementPrinter {
     }
   }
 
-  protected step({ name, guard, body }: TaskStep): Doc {
-    return [this.#guarded(["step ", name.text], guard), " ", this.block(body)];
+  protected step({ name, guard, bound, body }: TaskStep): Doc {
+    return [this.#guarded(["step ", name.text], guard, bound), " ", this.block(body)];
   }
 
   protected event(event: HandlerEvent): Doc {
@@ -242,7 +242,7 @@ export class DeclarationPrinter extends StatementPrinter {
   /**
    * A header with its guard and bound. If they do not fit, each goes on its own line, indented further than the body.
    */
-  #guarded(head: Doc, guard: Expression | undefined, bound?: Expression): Doc {
+  #guarded(head: Doc, guard: Expression | undefined, bound: Expression | undefined): Doc {
     const parts: Doc[] = [];
     if (guard) parts.push(line, "when ", indent(this.expression(guard)));
     if (bound) parts.push(line, "bound ", indent(this.expression(bound)));

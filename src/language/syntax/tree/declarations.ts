@@ -142,6 +142,7 @@ export interface TaskDeclaration extends Declared {
 export interface TaskStep {
   readonly name: Name;
   readonly guard?: Expression;
+  readonly bound?: Expression;
   readonly body: Block;
   readonly doc?: string;
   readonly span: Span;

@@ -91,7 +91,7 @@ function behaviourOf(node: Declaration): unknown {
     case "action":
       return [node.binders, node.guard, node.body];
     case "task":
-      return node.steps;
+      return node.steps.map(({ guard, body }) => [guard, body]);
     case "procedure":
       return node.body;
     case "define":
