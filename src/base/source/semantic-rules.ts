@@ -79,7 +79,7 @@ export const semanticRules = {
   "ghost-read": {
     title: "Code reads a ghost variable",
     explanation:
-      "Ghost variables record history for use in properties, and do not exist in an implementation. If an action could read one, the protocol could not be implemented. Only properties and other ghosts may read a ghost.",
+      "Ghost variables record history for use in properties, and do not exist in an implementation. If an action could read one, the protocol could not be implemented. A ghost can be read by properties, assertions and updates of ghosts. An `if`, `match`, `for` or call of a procedure can read ghosts too, if it does nothing but assert and update ghosts and its own locals. If the real system stores the value, declare it as `durable`, `volatile` or `state`.",
   },
   "ghost-update": {
     title: "An `after` does more than update ghosts",

@@ -117,18 +117,26 @@ export function observersIn(unit: Unit): ReadonlySet<object> {
       if (place.kind === "field") return declarationOf(place.object) ?? named(place.field.text);
       return "object" in place ? declarationOf(place.object) : undefined;
     };
-    const observes = (node: Node): boolean => {
+    /** `locals` are those that the statement in question declares. No other statement can read them. */
+    const allObserve = (statements: readonly Statement[], outer: readonly string[]): boolean => {
+      const locals = [...outer, ...statements.flatMap((one) => (one.kind === "let" ? one.name.text : []))];
+      return statements.every((one) => one.kind === "let" || observes(one, locals));
+    };
+    const observes = (node: Node, locals: readonly string[] = []): boolean => {
       const target =
         "place" in node ? declarationOf(node.place) : "call" in node ? declarationOf(node.call) : undefined;
       if (target?.kind === "field") return target.storage === "ghost" || counters.has(target);
-      if (target?.kind === "procedure") return target.body.statements.every(observes);
-      if (node.kind === "for") return node.body.statements.every(observes);
-      if ("elseIf" in node) return [...node.then.statements, ...(node.otherwise?.statements ?? [])].every(observes);
+      if ("place" in node) return locals.includes(namesIn(node.place)[0]!);
+      if (target?.kind === "procedure") return allObserve(target.body.statements, []);
+      if (node.kind === "for") return allObserve(node.body.statements, locals);
+      if (node.kind === "match")
+        return node.arms.every((arm) => "body" in arm && allObserve(arm.body.statements, locals));
+      if ("elseIf" in node) return allObserve([...node.then.statements, ...(node.otherwise?.statements ?? [])], locals);
       return ["assert", "invoke", "respond"].includes(node.kind);
     };
     for (const rule of own.filter(isRule)) {
       for (const bound of boundsOf(rule)) found.add(bound);
-      for (const node of codeIn(rule).filter(observes)) found.add(node);
+      for (const node of codeIn(rule).filter((one) => observes(one))) found.add(node);
     }
   }
   return found;

@@ -14,11 +14,13 @@ import {
   type Action,
   type Bound,
   BoundNames,
+  type Code,
   conjunctsOf,
   type Expr,
   eachStatement,
   expressionsOf,
   type Model,
+  observingAssertionsOf,
   type Variable,
 } from "../../language/ir/index.ts";
 import { variablesOf } from "../../traces/matching/index.ts";
@@ -259,9 +261,12 @@ export class Transitions {
   }
 }
 
-/** Whether a constraint, an answer or an event may depend on a ghost. Otherwise, states that differ only in ghosts are one. */
+/**
+ * Whether a constraint, an assertion, an answer or an event may depend on a ghost. Otherwise, states that differ only in
+ * ghosts are one.
+ */
 function dependsOnGhosts({ constraints, actions }: Model, { handled, events }: Binding): boolean {
-  const read: Expr[] = [...constraints];
+  const read: Code[] = [...constraints, ...observingAssertionsOf(actions)];
   const outputs = [
     ...handled.flatMap(({ action, answer }) => (answer ? { action, output: answer } : [])),
     ...actions.flatMap((action) => (events && assigns(action, events) ? { action, output: events } : [])),

@@ -119,6 +119,7 @@ export {
   codeOf,
   eachStatement,
   isExpr,
+  observingAssertionsOf,
   readsOld,
 } from "./model/traversal.ts";
 export { cardinality, hasInterchangeable, innerTypesOf, maxTicks } from "./model/type-facts.ts";

@@ -39,7 +39,7 @@ export class FullReplay {
     genuineErrors: ReadonlySet<string>,
   ) {
     this.slots = whole.variables.flatMap((variable) => {
-      const isSearched = lean.variables.includes(variable);
+      const isSearched = variable.storage !== "ghost" && lean.variables.includes(variable);
       return (variable.process?.members ?? [undefined]).map((owner) => ({ variable, owner, isSearched }));
     });
     this.machine = limitedMachine(whole, checkpoint);

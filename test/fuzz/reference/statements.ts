@@ -100,7 +100,7 @@ interface Target {
   readonly type: Type;
   readonly read: Expr["of"];
   readonly write: (env: Env, to: Value) => Env;
-  /** Code may write a ghost but not read it. */
+  /** Only code that updates a ghost may read one. */
   readonly isGhost?: boolean;
 }
 

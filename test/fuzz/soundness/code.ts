@@ -237,7 +237,8 @@ export function declareTask(gen: GenContext, self: Kind): Lines {
     const guard = dice.chance(40) ? ` when ${likely(gen, scope)}` : "";
     const lines = [...block(gen, scope, dice.between(1, 2), 1)];
     if (at === steps.length - 1 && dice.chance(60)) lines.push(`goto ${steps[0]}`);
-    return braced(`step ${step}${guard}`, lines);
+    const bound = dice.chance(8) ? ` bound ${likely(gen, scope)}` : "";
+    return braced(`step ${step}${guard}${bound}`, lines);
   });
   return braced(`task ${world.fresh("task")}`, bodies);
 }

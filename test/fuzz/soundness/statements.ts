@@ -81,16 +81,21 @@ function change(gen: GenContext, scope: Scope, depth: number): Lines | undefined
   if (!target) return undefined;
   const inside = target.ghost ? ghostly(gen.world, scope) : scope;
   const made = changed(gen, inside, target, depth);
+  if (made && target.ghost && gen.dice.chance(50)) return observing(gen, inside, made);
   return made && (target.test === undefined ? made : braced(`if ${target.test}`, made));
+}
+
+/** Puts the update of a ghost under a condition that may read ghosts, sometimes with an assertion that does too. */
+function observing(gen: GenContext, scope: Scope, update: Lines): Lines {
+  const check = gen.dice.chance(10) ? [`assert ${assertion(gen, scope)}, "${gen.world.fresh("why")}"`] : [];
+  return braced(`if ${condition(gen, scope, 1)}`, [...update, ...check]);
 }
 
 function changed(gen: GenContext, scope: Scope, target: Target, depth: number): Lines | undefined {
   const { dice, world } = gen;
   const { text, shape } = target;
   const careless = world.risky && dice.chance(15);
-  // Code cannot test a ghost, so a ghost is assigned an in-range value instead of being incremented under a guard.
-  const testing = !target.ghost;
-  if (shape.kind === "int" && testing && dice.chance(35)) {
+  if (shape.kind === "int" && dice.chance(35)) {
     const by = dice.chance(75) ? 1 : dice.between(1, 2);
     if (dice.chance(65)) {
       return careless ? [`${text} += ${by}`] : braced(`if ${text} <= ${shape.high - by}`, [`${text} += ${by}`]);
@@ -103,7 +108,7 @@ function changed(gen: GenContext, scope: Scope, target: Target, depth: number): 
     if (shape.kind !== "seq" && dice.chance(30)) return [`remove ${item} from ${text}`];
     const insert = shape.kind === "seq" ? `append ${item} to ${text}` : `insert ${item} into ${text}`;
     if (shape.max === undefined || careless) return [insert];
-    return testing ? braced(`if len(${text}) < ${shape.max}`, [insert]) : undefined;
+    return braced(`if len(${text}) < ${shape.max}`, [insert]);
   }
   const stores = value(gen, shape, scope, depth);
   return stores === undefined ? undefined : [`${text} := ${stores}`];

@@ -51,7 +51,7 @@ export const builtIn = {
     initially(P) # In a property: P holds at the start of the behaviour.
     closure(pairs) # The transitive closure: the pairs (a, b) such that a path of one or more pairs leads from a to b.
     fresh(Type) # In \`pick n in fresh(Type)\`: the values that were never drawn. The step is cut if there are none.
-    known(value) # Whether the attacker can derive the value. Allowed only in properties and ghosts.
+    known(value) # Whether the attacker can derive the value. Allowed wherever a ghost is.
     inFlight(Message) # Whether a matching message is in flight. Filter by fields, \`from\` and \`to\`.
     copies(Message) # The number of matching messages in flight, including duplicates. Filter by fields, \`from\` and \`to\`.
     incarnation(p) # The number that dropsReplies gives the requests of the process until its next crash. Only for properties.`,
@@ -152,7 +152,7 @@ const keywords = `
   overflow drop block # overflow drop | block | bound # What happens when the network is full: the message is lost, the sender blocks, or the step is pruned.
   carries # carries M, … # The message types that use this network.
   state # state x: T = e # A global variable.
-  ghost # ghost x: T = e # A variable for properties only; the protocol's code cannot read it.
+  ghost # ghost x: T = e # A variable for properties and assertions, on which no behaviour can depend.
   durable # durable x: T = e # A field that survives a crash.
   volatile # volatile x: T = e # A field that is reset to its initial value by a crash.
   shared # shared x: T = e # A field that other processes may read and write, even while its owner is down or partitioned from them. It replaces \`durable\` or \`volatile\`, and survives a crash.

@@ -12,6 +12,7 @@ import { howToShare } from "../expressions/sharing.ts";
 import { literalOf, localOf } from "../model/builders.ts";
 import type { Builtin, Expr, Local, PathStep, Place, Stmt } from "../model/model.ts";
 import { includes, join } from "../model/relations.ts";
+import { allCodeIn } from "../model/traversal.ts";
 import { integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
@@ -115,6 +116,15 @@ function rootOf(context: Context, scope: Scope, node: Expression): Root | undefi
       hint: `send a message, or ${howToShare(variable)}`,
     });
   }
+  // Earlier releases accepted this, so it is no error.
+  const ghost = allCodeIn(owner).find((one) => one.kind === "read" && one.variable.storage === "ghost");
+  if (ghost && variable.storage !== "ghost")
+    context.warn({
+      rule: "ghost-read",
+      span: ghost.span,
+      message: `a ghost selects the process whose \`${variable.name}\` is assigned, so it affects behaviour`,
+      hint: "declare it as `durable`, `volatile` or `state`",
+    });
   return { root: { variable, owner }, type: variable.type };
 }
 

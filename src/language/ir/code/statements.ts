@@ -38,6 +38,7 @@ import { assign, changeCollection, resetTimer } from "./assignments.ts";
 import { deferSet } from "./deferred-sets.ts";
 import { ghostUpdates } from "./ghost-updates.ts";
 import { withInvariants } from "./loop-invariants.ts";
+import { withObserverReads } from "./observers.ts";
 import { operation } from "./operations.ts";
 import { elaborateProcedure } from "./procedures.ts";
 
@@ -98,7 +99,7 @@ function list(context: Context, code: BlockContext, scope: Scope, nodes: readonl
     } else if (node.kind === "pick" && !node.body) {
       return [...result, ...pick(context, inner, node, (picked) => list(context, code, picked, nodes, at + 1))];
     } else {
-      const lowered = statement(context, code, inner, node);
+      const lowered = withObserverReads(context, inner, node, (reading) => statement(context, code, reading, node));
       if (lowered.length === 0) {
         typeSkipped(context, inner, operandsOf(node));
         // Either an error was reported, or the target has no value, as in `None.value.x := 1`.

@@ -71,7 +71,10 @@ export function withCrossing(model: Model, plans: readonly FaultPlan[]): Model {
 
 const observesOnly = (code: Code): boolean =>
   !isExpr(code) &&
-  (code.isGhost || code.kind === "assert" || (code.kind === "assign" && code.place.root.variable.storage === "ghost"));
+  (code.isGhost ||
+    code.isObserver ||
+    code.kind === "assert" ||
+    (code.kind === "assign" && code.place.root.variable.storage === "ghost"));
 
 /** The `sent` queries of a guard, except those that can only enable it. */
 const withoutWaiting = (guard: Expr): readonly Expr[] =>

@@ -11,7 +11,7 @@ import { indexRange, isOrderedType, sizeOf } from "../model/type-facts.ts";
 import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { HistoryEntry } from "../names/names.ts";
-import { findLocal, type Scope } from "../names/scope.ts";
+import { findLocal, readGhost, type Scope } from "../names/scope.ts";
 import { actionReference, enabledExpression } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, incarnation, isKnown, membership, partitioned, timerState } from "./environment-reads.ts";
@@ -290,8 +290,7 @@ const linearizable: BuiltIn = (context, scope, node) => {
   if (node.arguments.length !== 1) return wrongCount(context, node, "a history");
   const entry = historyIn(context, scope, node);
   if (!entry) return context.poison(span);
-  if (!scope.ghosts) context.report("ghost-read", span, "`linearizable` can be used only in properties and ghosts");
-  if (scope.usage) scope.usage.ghosts = true;
+  readGhost(context, scope, span, "`linearizable` counts as a ghost");
   const { monitor, history } = entry;
   const domain: Expr = monitor
     ? readOf(monitor.ways, undefined, span)

@@ -9,7 +9,7 @@ import type { Define, Expr, Local } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
 import type { DefineEntry, Names, OpenDefine } from "../names/names.ts";
-import { declareLocal, type Scope } from "../names/scope.ts";
+import { declareLocal, readGhost, reportRestrictedRead, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { addUsage, noUsage, worstPrivate } from "../names/usage.ts";
 import { privateTask } from "../program/legacy.ts";
@@ -162,12 +162,14 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
   if (readsOthers?.role === "control" && scope.reads === "own") {
     context.deprecate(privateTask(span, name, readsOthers));
   } else if (readsOthers && scope.reads === "own") {
-    context.report("private-field", span, `\`${name}\` reads fields of other processes, which is not allowed in code`, {
+    reportRestrictedRead(context, scope, {
+      rule: "private-field",
+      span,
+      message: `\`${name}\` reads fields of other processes, which is not allowed in code`,
       hint: `use it only in properties, or ${howToShare(readsOthers)}`,
     });
   }
-  if (usage.ghosts && !scope.ghosts)
-    context.report("ghost-read", span, `\`${name}\` reads a ghost, which only properties and ghosts may do`);
+  if (usage.ghosts) readGhost(context, scope, span, `\`${name}\` depends on a ghost`);
   if (usage.inFlight && !scope.inFlight) reportInFlightOutsideProperty(context, span, `\`${name}\``);
   if (usage.old && !scope.old)
     context.report("old-outside-step", span, `\`${name}\` uses \`old\`, but there is no previous state here`);

@@ -10,7 +10,7 @@ import type { Expr } from "../model/model.ts";
 import { bool, integer, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
-import type { Scope } from "../names/scope.ts";
+import { readGhost, type Scope } from "../names/scope.ts";
 import type { FaultKind } from "../program/settings.ts";
 import { Deduction } from "./deduction.ts";
 import { expression, mismatchKind, wrongCount } from "./expected.ts";
@@ -185,8 +185,7 @@ export function isKnown(context: Context, scope: Scope, node: Extract<Expression
   const [only, more] = node.arguments;
   if (!only || more) return wrongCount(context, node, "known(value)");
   if (!scope.names.faults.has("attacker")) context.report("attacker", span, "`known` needs a `fault attacker`");
-  if (!scope.ghosts) context.report("ghost-read", span, "`known` can be used only in properties and ghosts");
-  if (scope.usage) scope.usage.ghosts = true;
+  readGhost(context, scope, span, "`known` counts as a ghost");
   const value = expression(context, scope, only);
   const { attacker } = queryFault(context, scope, "attacker");
   return attacker ? new Deduction(context, attacker.knowledge, span).canDerive(value) : literalOf(false, span);

@@ -12,7 +12,7 @@ import type { Expr } from "../model/model.ts";
 import { join } from "../model/relations.ts";
 import { bool, fieldNamed, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import type { Scope } from "../names/scope.ts";
+import { reportRestrictedRead, type Scope } from "../names/scope.ts";
 import { fieldExpression, indexExpression, openSlice, withExpression } from "./access.ts";
 import { bindAll } from "./binders.ts";
 import { callExpression } from "./calls.ts";
@@ -204,7 +204,10 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
       const own = owner.kind === "self";
       if (scope.usage) scope.usage[own ? "ownPrivate" : "otherPrivate"] ??= variable;
       if (!own && scope.reads === "own")
-        context.report("private-field", node.span, "code cannot read the task step of another process", {
+        reportRestrictedRead(context, scope, {
+          rule: "private-field",
+          span: node.span,
+          message: "code cannot read the task step of another process",
           hint: `declare it as \`shared task ${variable.name}\``,
         });
     }

@@ -17,7 +17,7 @@ import type { Expr, Variable } from "../model/model.ts";
 import { bool, never, type ProcessKind, type Type, type VariantType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
-import { findLocal, localNames, type Scope } from "../names/scope.ts";
+import { findLocal, localNames, readGhost, reportRestrictedRead, type Scope } from "../names/scope.ts";
 import { worstPrivate } from "../names/usage.ts";
 import { defineExpression } from "./defines.ts";
 import { howToShare } from "./sharing.ts";
@@ -161,18 +161,16 @@ export function variableExpression(context: Context, scope: Scope, variable: Var
   const { usage } = scope;
   usage?.variables.add(variable);
   if (variable.storage === "ghost") {
-    if (usage) usage.ghosts = true;
-    if (!scope.ghosts) {
-      context.report("ghost-read", span, `\`${variable.name}\` is a ghost, so only properties and ghosts can read it`, {
-        hint: "make it an ordinary field if the protocol depends on it",
-      });
-    }
+    readGhost(context, scope, span, `\`${variable.name}\` is a ghost`);
   } else if (variable.process && variable.storage !== "shared") {
     const own = owner?.kind === "self";
     const whose = own ? "ownPrivate" : "otherPrivate";
     if (usage) usage[whose] = worstPrivate(usage[whose], variable);
     if (!own && scope.reads === "own") {
-      context.report("private-field", span, `code cannot read \`${variable.name}\` of another process`, {
+      reportRestrictedRead(context, scope, {
+        rule: "private-field",
+        span,
+        message: `code cannot read \`${variable.name}\` of another process`,
         hint: `send it in a message, or ${howToShare(variable)}`,
       });
     }

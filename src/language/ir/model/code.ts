@@ -25,6 +25,8 @@ export type PathStep =
 export type Stmt = StmtForm & {
   /** Set for what an `after` or a loop invariant adds to a block. No other statement depends on it. */
   readonly isGhost?: true;
+  /** Set for a statement that reads ghosts or other processes' fields, and may because it only asserts and updates ghosts. */
+  readonly isObserver?: true;
 };
 
 type StmtForm =

@@ -67,3 +67,10 @@ export function eachStatement(statements: readonly Stmt[], visit: (statement: St
     for (const inner of blocksOf(statement)) eachStatement(inner, visit);
   }
 }
+
+/**
+ * The statements in `holder` that have an assertion and the reads of ghosts on which it may depend, such as
+ * `if g > 0 { assert x > 0, "…" }`.
+ */
+export const observingAssertionsOf = (holder: CodeHolder): readonly Code[] =>
+  allCodeIn(holder).filter((code) => "isObserver" in code && allCodeIn(code).some(({ kind }) => kind === "assert"));

@@ -1,6 +1,7 @@
 /** Defines `Scope`: the names that are visible to an expression, and what it may read. Scopes are immutable. */
 
 import { Map as ImmutableMap } from "immutable";
+import type { Diagnostic, Span } from "../../../base/source/index.ts";
 import type { Expression, Name, TaskDeclaration } from "../../syntax/tree.ts";
 import type { Local, Message, Stmt } from "../model/model.ts";
 import type { ProcessKind } from "../model/types.ts";
@@ -18,6 +19,8 @@ export interface Scope {
   /** Code may read its own process and `state` and `shared` variables. Properties and ghosts may read everything. */
   readonly reads: "own" | "everything";
   readonly ghosts: boolean;
+  /** In a statement: collects the reads that the two settings above forbid, which it may make if it only observes. */
+  readonly restrictedReads?: RestrictedRead[];
   /**
    * Whether `inFlight` is allowed. It is allowed in formulas, but not in statements, even those that assign a ghost.
    */
@@ -55,6 +58,26 @@ export interface Snapshot {
   readonly scope: Scope;
   /** Collects the statements that must run there, by operand. */
   readonly lets: Map<Expression, Extract<Stmt, { kind: "let" }>>;
+}
+
+/** The error for a read of a ghost, or of a private field of another process. */
+export type RestrictedRead = Diagnostic & { readonly rule: "ghost-read" | "private-field"; readonly span: Span };
+
+export function reportRestrictedRead(reporter: Reporter, { restrictedReads }: Scope, read: RestrictedRead): void {
+  if (restrictedReads) restrictedReads.push(read);
+  else reporter.report(read.rule, read.span, read.message, read);
+}
+
+/** Records a read of a ghost, and checks that the scope allows it. `subject` is a clause such as "`g` is a ghost". */
+export function readGhost(reporter: Reporter, scope: Scope, span: Span, subject: string): void {
+  if (scope.usage) scope.usage.ghosts = true;
+  if (scope.ghosts) return;
+  reportRestrictedRead(reporter, scope, {
+    rule: "ghost-read",
+    span,
+    message: `${subject}, so it cannot be read where it could affect behaviour`,
+    hint: "read it directly in a property, an `assert`, an update of a ghost, or the condition of an `if` that only asserts and updates ghosts",
+  });
 }
 
 export const findLocal = (scope: Scope, name: string): Local | undefined => scope.locals?.get(name);

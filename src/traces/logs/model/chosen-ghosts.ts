@@ -1,6 +1,6 @@
-/** Finds the properties that depend on a ghost with a choice of initial values, of which a path has only one. */
+/** Finds the properties and assertions that depend on a ghost with a choice of initial values, of which a path has only one. */
 
-import type { Expr, Model, Variable } from "../../../language/ir/index.ts";
+import { type Code, type Model, observingAssertionsOf, type Variable } from "../../../language/ir/index.ts";
 import { summaryOf, variablesOf } from "../../matching/index.ts";
 
 export interface WeakenedProperty {
@@ -11,8 +11,12 @@ export interface WeakenedProperty {
 
 export function weakenedProperties(model: Model): readonly WeakenedProperty[] {
   const chosen = chosenGhostsBehind(model);
-  return model.properties.flatMap(({ name, formula }) => {
-    const ghost = chosenIn(formula, chosen);
+  const claims = [
+    ...model.properties.map(({ name, formula }) => ({ name, code: [formula] })),
+    { name: "an assertion", code: observingAssertionsOf(model.actions) },
+  ];
+  return claims.flatMap(({ name, code }) => {
+    const ghost = chosenIn(code, chosen);
     if (ghost === undefined) return [];
     const reason = `${name} was evaluated with only one initial value of the ghost \`${ghost}\``;
     return { name, reason, advice: "keep a ghost entry for each value, and quantify over them" };
@@ -35,5 +39,5 @@ function chosenGhostsBehind({ variables, actions }: Model): ReadonlyMap<Variable
   return chosen;
 }
 
-const chosenIn = (formula: Expr, chosen: ReadonlyMap<Variable, string>): string | undefined =>
-  [...chosen].find(([ghost]) => variablesOf(formula).has(ghost))?.[1];
+const chosenIn = (code: readonly Code[], chosen: ReadonlyMap<Variable, string>): string | undefined =>
+  [...chosen].find(([ghost]) => variablesOf(code).has(ghost))?.[1];

@@ -47,19 +47,19 @@ export function withRetainedMessages(model: Model): Model | undefined {
 
 const behaviouralParts = ({ conditions, guard, parameters, body }: Action) => [conditions, guard, parameters, body];
 
-/** Removes the ghosts, unless a constraint reads one of them. */
+/** Removes the ghosts, unless a constraint or an `initially` reads one of them. */
 export function withoutGhosts(model: Model): Model {
-  const ghosts = new Set(model.variables.filter(({ storage }) => storage === "ghost"));
-  const isRead = [...variablesOf(model.constraints)].some((variable) => ghosts.has(variable));
+  const ghosts = new Set(model.variables.filter(isGhost));
+  const isRead = [...variablesOf([model.constraints, model.initially])].some((variable) => ghosts.has(variable));
   return isRead ? model : without(model, ghosts);
 }
 
-/** Removes the counters of faults, which no step reads once the bounds are gone. The properties stay. */
+/** Removes the counters of faults, which no step reads once the bounds are gone. The properties, assertions and ghosts stay. */
 export function withoutFaultCounters(model: Model): Model {
   const { properties, terminal } = model;
   const read = variablesOf([properties.map(({ formula }) => formula), terminal]);
   const counters = model.variables.filter((variable) => variable.role === "budget" && !read.has(variable));
-  return counters.length === 0 ? model : { ...dropping(model, new Set(counters)), properties, terminal };
+  return counters.length === 0 ? model : { ...dropping(model, new Set(counters), () => false), properties, terminal };
 }
 
 /** Removes these variables, and also the tracking of pending requests if no remaining step depends on it. */
@@ -76,9 +76,9 @@ function without(model: Model, dropped: ReadonlySet<Variable>): Model {
   return pending.some((variable) => read.has(variable)) ? dropping(model, dropped) : lean;
 }
 
-/** Removes these variables and everything that concerns only properties. */
-function dropping(model: Model, dropped: ReadonlySet<Variable>): Model {
-  const strip = stripper(dropped);
+/** Removes these variables, the properties, and the statements for which `isOmitted` holds. */
+function dropping(model: Model, dropped: ReadonlySet<Variable>, isOmitted = isObservation): Model {
+  const strip = stripper(dropped, isOmitted);
   const kept = (variable: Variable) => !dropped.has(variable);
   return {
     ...model,
@@ -107,7 +107,10 @@ function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variab
         storage === "ghost" || role === "budget" || (!process && role === "field" && !logged.has(name)),
     ),
   );
-  eachRead(model.initially, { read: (variable) => dropped.delete(variable), peek: () => {} });
+  const restricted = [...variablesOf(model.initially)];
+  // If `initially` reads a ghost, the ghosts stay for their initial values. No step updates them.
+  const ghosts = restricted.some(isGhost) ? model.variables.filter(isGhost) : [];
+  for (const variable of [...restricted, ...ghosts]) dropped.delete(variable);
   for (let before = -1; before !== dropped.size; ) {
     before = dropped.size;
     const read = {
@@ -124,8 +127,7 @@ function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variab
         eachStatement(body, (statement) => {
           const place = placeOf(statement);
           if (place && isDropped(place, dropped)) return;
-          // An `assert` does not affect behaviour.
-          if (statement.kind !== "assert" && !statement.isGhost) eachRead(expressionsOf(statement), read);
+          if (!isObservation(statement)) eachRead(expressionsOf(statement), read);
         });
     }
     eachRead(
@@ -136,11 +138,22 @@ function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variab
   return dropped;
 }
 
+/** Whether no behaviour depends on `statement`, whichever variables are dropped. */
+const isObservation = (statement: Stmt): boolean =>
+  statement.kind === "assert" ||
+  (statement.kind === "assign" && isGhost(statement.place.root.variable)) ||
+  !!(statement.isGhost || statement.isObserver);
+
+const isGhost = ({ storage }: Variable): boolean => storage === "ghost";
+
 const isDropped = ({ root }: Place, dropped: ReadonlySet<Variable>): boolean => dropped.has(root.variable);
 
 const placeOf = (statement: Stmt): Place | undefined => (statement.kind === "assign" ? statement.place : undefined);
 
-function stripper(dropped: ReadonlySet<Variable>): (statements: readonly Stmt[]) => readonly Stmt[] {
+function stripper(
+  dropped: ReadonlySet<Variable>,
+  isOmitted: (statement: Stmt) => boolean,
+): (statements: readonly Stmt[]) => readonly Stmt[] {
   const procedures = new Map<Procedure, Procedure>();
   const stripProcedure = (procedure: Procedure): Procedure => {
     let stripped = procedures.get(procedure);
@@ -152,12 +165,10 @@ function stripper(dropped: ReadonlySet<Variable>): (statements: readonly Stmt[])
   };
   const strip = (statements: readonly Stmt[]): readonly Stmt[] =>
     statements.flatMap((statement): readonly Stmt[] => {
-      if (statement.isGhost) return [];
+      if (isOmitted(statement)) return [];
       switch (statement.kind) {
         case "assign":
           return isDropped(statement.place, dropped) ? [] : [statement];
-        case "assert":
-          return [];
         case "if": {
           const [then, otherwise] = [strip(statement.then), strip(statement.otherwise)];
           return then.length + otherwise.length === 0 ? [] : [{ ...statement, then, otherwise }];

@@ -126,6 +126,25 @@ describe("edits", () => {
     expect(edits.filter(({ verdict }) => verdict === "invalid")).toEqual([]);
   });
 
+  it("leave out the code that reads ghosts, and the bound of a step with its counter", async () => {
+    const { edits } = await run(`model M
+      ghost best: Option<0..2> = None
+      process P as p {
+        durable tries: 0..2 = 0
+        durable x: 0..2 = 0
+        task work { step raise bound tries < 2 {
+          tries += 1
+          match best {
+            None { best := Some(x) }
+            Some(b) { let gain = x - b; var next = b; if gain > 0 { next := x }; best := Some(next) }
+          }
+          x := 1
+        } }
+      }
+      terminal when True`);
+    expect(edits.map(({ message }) => message)).toEqual(["P.raise without `x := 1`"]);
+  });
+
   it.each([
     ["fault restart { total: 1 }", ["noticed"]],
     ["fault restart { of: P, total: 1 }", ["noticed"]],

@@ -108,7 +108,7 @@ it.each([
   ["fault attacker fault byzantine", "cannot be combined"],
   ["fault attacker network unordered capacity 0", "cannot forge Note"],
   ["fault attacker network set invariant P: sent(Note)", "`sent` would miss"],
-  ["fault attacker action peek when known(k1) { }", "only in properties and ghosts"],
+  ["fault attacker action peek when known(k1) { }", "counts as a ghost"],
   ["invariant P: known(k1)", "needs a `fault attacker`"],
   ["action draw(key in fresh(Key)) { }", "must be the only domain of a `pick`"],
   ["type Id = 0..500 action draw { pick id in fresh(Id) }", "at most 128 values"],

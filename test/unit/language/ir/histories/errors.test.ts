@@ -21,7 +21,7 @@ it.each([
     "the response has the wrong type",
   ],
   [`${register} action a { respond ops }`, "name the client with `by c`"],
-  [`${register} action a when linearizable(ops) { }`, "only in properties and ghosts"],
+  [`${register} action a when linearizable(ops) { }`, "counts as a ghost"],
   [`${register} invariant A: monotonicReads()`, "now a theory"],
   [cell("op f(): Bool { if v = 0 { return True } }"), "may end without returning a value"],
   [cell("op f() { pick n in 0..1; v := n }"), "cannot `pick`"],
