@@ -135,6 +135,7 @@ export {
   expectedViolations,
   expectsFailure,
   proofsOf,
+  scenariosOf,
 } from "./program/configurations.ts";
 export { euclidean } from "./program/constants.ts";
 export { declares, exportsOf, mentionedIn, visibleTheories } from "./program/exports.ts";
@@ -153,6 +154,7 @@ export {
   type Program,
   type ProofConfiguration,
   type ReleasedText,
+  type Scenario,
 } from "./program/program.ts";
 export { releaseName } from "./program/released-texts.ts";
 export { isFaultKind, settingName } from "./program/settings.ts";

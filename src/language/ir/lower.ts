@@ -12,7 +12,8 @@ import {
   spanText,
   wordsOfText,
 } from "../../base/source/index.ts";
-import { isSameTree, type Setting, type Unit } from "../syntax/tree.ts";
+import { cached } from "../../base/support/index.ts";
+import { isSameTree, type RunDeclaration, type Setting, type Unit } from "../syntax/tree.ts";
 import { declareRecords, planRecords, type RecordPlan, withRecording } from "./byzantine/records.ts";
 import { withUnaidedConditions } from "./byzantine/unaided.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
@@ -54,7 +55,7 @@ import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import type { Resizing } from "./names/resizing.ts";
 import { propertyScope } from "./names/scope.ts";
-import { checkFamilyNames, configurations, defaultConfiguration } from "./program/configurations.ts";
+import { checkFamilyNames, configurations, defaultConfiguration, findConfiguration } from "./program/configurations.ts";
 import { markAccepted } from "./program/ignore-comments.ts";
 import { warnOfIgnoredText } from "./program/ignored-text.ts";
 import { parameterNamesOf } from "./program/imported-parameters.ts";
@@ -101,6 +102,8 @@ interface Options {
   readonly progress?: ProgressRequest;
   readonly resizing?: Resizing | undefined;
   readonly editProperty?: PropertyEditor | undefined;
+  /** Set if the settings are those that the scenarios declare, so that none may be invalid. */
+  readonly checksRuns?: boolean;
 }
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
@@ -166,6 +169,7 @@ function lowerUnit(
     progress: request,
     resizing,
     editProperty,
+    checksRuns = false,
   }: Options,
   unmonitored: readonly string[],
   recorded: RecordPlan,
@@ -261,7 +265,7 @@ function lowerUnit(
     exceptions,
     removed: removals(variant?.slots ?? []),
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
-    runs: given || sizes || resizing ? [] : lowerRuns(context, program, unit, declared, settings),
+    ...(given || sizes || resizing ? { runs: [] } : lowerRuns(context, program, unit, declared, settings, checksRuns)),
     deprecations: context.deprecations,
     ...(context.inferredWholes.length > 0 && { inferredWholes: context.inferredWholes }),
     namesUsedBy: (name) => namesUsedBy(unit, name),
@@ -300,10 +304,8 @@ function reportableErrors({ diagnostics }: Context, { skippedNames }: Program): 
 }
 
 /**
- * Lowers the scenarios, which are written for the model's default parameters. Under other settings a scenario may be
- * invalid, for example by naming a member or fault that does not exist. It is then skipped, and its errors are reported
- * only if it is also invalid under the defaults. Scenarios run only in the default configuration, so skipping one there
- * is a warning.
+ * Lowers the scenarios. Under settings other than its own, a scenario may be invalid, for example by naming a member or
+ * fault that does not exist. It is then left out, and its errors are reported only if it is also invalid as written.
  */
 function lowerRuns(
   context: Context,
@@ -311,29 +313,55 @@ function lowerRuns(
   unit: Unit,
   { names }: Declared,
   settings: readonly Setting[],
-): readonly Run[] {
-  const standard = defaultConfiguration(configurations(unit));
-  const isStandard = isSameTree(settings, standard.settings);
-  let asWritten: readonly Diagnostic[] | undefined;
-  return unit.declarations.flatMap((node) => {
+  checksRuns: boolean,
+): Pick<Model, "runs" | "invalidRuns"> {
+  const all = configurations(unit);
+  const standard = defaultConfiguration(all);
+  const invalidRuns = new Map<string, Diagnostic>();
+  const runs = unit.declarations.flatMap((node): readonly Run[] => {
     if (node.kind !== "run") return [];
+    const own = node.configuration ? findConfiguration(context, all, node.configuration) : standard;
+    if (!own) return [];
+    const hasSettings = Boolean(node.configuration ?? node.settings);
     const before = context.diagnostics.length;
     const run = lowerRun(context, names, node);
-    if (settings.length === 0 || context.diagnostics.length === before) return [run];
-    const { message, span } = context.diagnostics[before]!;
-    if (isStandard)
+    const error = context.diagnostics[before];
+    if (!error || checksRuns || (settings.length === 0 && !hasSettings)) return [run];
+    if (!hasSettings && isSameTree(settings, standard.settings))
       context.warn({
         rule: "no-effect",
-        span,
-        message: `the scenario \`${node.name.text}\` never runs, because it is invalid under \`check ${standard.name}\`: ${message}`,
-        hint: "scenarios run with the settings of the default check; adapt the scenario, or give `check default` settings that fit it",
+        span: error.span,
+        message: `the scenario \`${node.name.text}\` never runs, because it is invalid under \`check ${standard.name}\`: ${error.message}`,
+        hint: `adapt the scenario, or name a configuration that fits it: \`run ${node.name.text} in NAME { … }\``,
       });
     context.rollBack(before);
-    const within = ({ span }: Diagnostic) => span && span.start >= node.span.start && span.end <= node.span.end;
-    asWritten ??= lower(program, unit, []).diagnostics;
-    context.diagnostics.push(...asWritten.filter(within));
+    invalidRuns.set(node.name.text, error);
+    const written = hasSettings ? [...own.settings, ...(node.settings ?? [])] : [];
+    context.diagnostics.push(...errorsOfRun(program, unit, node, written));
     return [];
   });
+  return { runs, ...(invalidRuns.size > 0 && { invalidRuns }) };
+}
+
+const knownRunErrors = new WeakMap<Program, WeakMap<Unit, Map<RunDeclaration, readonly Diagnostic[]>>>();
+
+/** Returns the errors in a scenario under the settings that it is written for. */
+function errorsOfRun(
+  program: Program,
+  unit: Unit,
+  run: RunDeclaration,
+  settings: readonly Setting[],
+): readonly Diagnostic[] {
+  const ofProgram = cached(knownRunErrors, program, () => new WeakMap());
+  return cached(
+    cached(ofProgram, unit, () => new Map()),
+    run,
+    () => {
+      const declarations = unit.declarations.filter((node) => node.kind !== "run" || node === run);
+      const { diagnostics } = lower(program, { ...unit, declarations }, settings, { checksRuns: true });
+      return diagnostics.filter(({ span }) => span && encloses(run.span, span));
+    },
+  );
 }
 
 // Actions
@@ -440,6 +468,7 @@ function checkConfigurations(context: Context, unit: Unit, claims: Claims, adjus
   ]);
   const seen = new Set<string>();
   for (const node of unit.declarations) {
+    if (node.kind === "run") applySettings(context, adjustableSettings, node.settings ?? []);
     if (node.kind !== "check") continue;
     if (seen.has(node.name.text))
       context.report("duplicate-name", node.name.span, `the check \`${node.name.text}\` is declared twice`);

@@ -204,7 +204,7 @@ const keywords = `
   deadlocks # expect deadlocks # A deadlock is found.
   violates # expect violates A or B # At least one of these properties is violated.
   states transitions # expect states N, transitions M # The exact number of states or transitions that the search must find.
-  run # run name { … } # A scenario: these steps must be possible, in this order.
+  run # run name { … } # A scenario: these steps must be possible, in this order. \`run name in bug { … }\` uses the settings of \`check bug\`.
   disabled # expect disabled step # The step must be disabled at this point.
   deliver # deliver M # Delivers a message that is in flight. \`fair weak deliver\` alone covers every message type.
   lose duplicate # lose M · duplicate M # Loses or duplicates a message that is in flight.

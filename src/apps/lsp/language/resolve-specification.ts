@@ -12,6 +12,7 @@ import {
   namesIn,
   nodesIn,
   type ProofDeclaration,
+  type RunDeclaration,
   type RunTarget,
   type Setting,
   type Statement,
@@ -185,6 +186,11 @@ export class SpecificationResolver extends StatementResolver {
       ...outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
     ];
     for (const name of named) this.refer(name, [...this.#properties(), ...builtIn.deadlock]);
+  }
+
+  protected runSettings({ configuration, settings = [] }: RunDeclaration): void {
+    if (configuration) this.refer(configuration, withRole(this.symbols, "check"));
+    this.#settings(settings);
   }
 
   protected proof({ settings, clauses }: ProofDeclaration): void {

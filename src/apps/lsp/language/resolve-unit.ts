@@ -170,6 +170,7 @@ export class UnitResolver extends SpecificationResolver {
         // See `#attached`.
         break;
       case "run":
+        this.runSettings(node);
         for (const step of node.steps) {
           if (step.kind === "expect") this.expressions(scope, step.condition);
           else this.runTarget(step.target);

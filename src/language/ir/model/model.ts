@@ -88,6 +88,8 @@ export interface Model {
   readonly excluded?: { readonly names: readonly string[]; readonly by: "only" | "checks" | "expect" };
   readonly histories: readonly ModelHistory[];
   readonly runs: readonly Run[];
+  /** The first error of each scenario that is left out of `runs`, because it is invalid with these settings. */
+  readonly invalidRuns?: ReadonlyMap<string, Diagnostic>;
   /** All warnings about the text of the model and the files that it uses, including the accepted ones. */
   readonly deprecations: readonly Deprecation[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Verdicts name them. */

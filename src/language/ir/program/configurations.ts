@@ -1,7 +1,7 @@
-/** Extracts a model's configurations from its `check` and `proof` declarations. */
+/** Extracts a model's configurations from its `check`, `proof` and `run` declarations. */
 import { closest, didYouMean } from "../../../base/source/index.ts";
-import type { CheckDeclaration, Unit } from "../../syntax/tree.ts";
-import type { Configuration, ProofConfiguration } from "./program.ts";
+import type { CheckDeclaration, Name, Unit } from "../../syntax/tree.ts";
+import type { Configuration, ProofConfiguration, Scenario } from "./program.ts";
 import type { Reporter } from "./reporter.ts";
 import { type Adjustable, settingName } from "./settings.ts";
 
@@ -34,10 +34,36 @@ export function proofsOf(unit: Unit): readonly ProofConfiguration[] {
   });
 }
 
+/** The declared scenarios, in order. */
+export function scenariosOf(unit: Unit): readonly Scenario[] {
+  const standard = defaultConfiguration(configurations(unit)).name;
+  return unit.declarations.flatMap((node): Scenario[] => {
+    if (node.kind !== "run") return [];
+    const { name, configuration, settings = [], span } = node;
+    return [{ name: name.text, configuration: configuration?.text ?? standard, settings, span }];
+  });
+}
+
 /** The configuration to use if none is named. */
 export function defaultConfiguration(all: readonly Configuration[]): Configuration {
   const single = all.filter(({ family }) => !family);
   return single.find(({ name }) => name === "default") ?? single[0]!;
+}
+
+/** Returns the configuration that a scenario names, or reports that there is none. */
+export function findConfiguration(
+  reporter: Reporter,
+  all: readonly Configuration[],
+  { text, span }: Name,
+): Configuration | undefined {
+  const found = all.find(({ name }) => name === text);
+  const names = all.map(({ name }) => name);
+  if (!found)
+    reporter.report("unknown-name", span, `unknown configuration \`${text}\``, {
+      expected: names.join(", "),
+      ...didYouMean(closest(text, names), span),
+    });
+  return found;
 }
 
 /**

@@ -79,3 +79,8 @@ export interface Library {
   /** Receives the warning each time that `link` falls back to a released text. The program has the warning too. */
   readonly onFallback?: ((warning: Diagnostic) => void) | undefined;
 }
+
+/** What a `run` declaration runs with: the name of a configuration, and the settings that override its values. */
+export interface Scenario extends Pick<Configuration, "name" | "settings" | "span"> {
+  readonly configuration: string;
+}

@@ -35,7 +35,7 @@ export function unusedSettings(program: Program, unit: Unit, settings: readonly 
 /** The names that a declaration uses even if nothing refers to it. */
 function namesNeededBy({ models }: Program, node: Declaration): readonly string[] {
   if (node.kind === "param" || node.kind === "define") return [];
-  if (node.kind === "proof") return [...namesUsedBy({ ...node, settings: [] })];
+  if (node.kind === "proof" || node.kind === "run") return [...namesUsedBy({ ...node, settings: [] })];
   if (node.kind === "check") return mentionedIn(node.family);
   const abstract = node.kind === "refines" && models.get(node.target.text);
   return [...namesUsedBy(node), ...(abstract ? ownParameters(abstract).map(({ name }) => name.text) : [])];

@@ -5,6 +5,7 @@ import {
   Comma,
   Dot,
   Equal,
+  In,
   Integer,
   keywords,
   LeftBrace,
@@ -278,6 +279,14 @@ export abstract class RunGrammar extends CodeGrammar {
     const steps: RunStep[] = [];
     const first = this.CONSUME(keywords.run);
     const name = this.SUBRULE(this.name);
+    const configuration = this.OPTION(() => {
+      this.CONSUME(In);
+      return this.SUBRULE2(this.name);
+    });
+    const settings = this.OPTION2(() => {
+      this.CONSUME(keywords.with);
+      return this.SUBRULE(this.settings);
+    });
     this.CONSUME(LeftBrace);
     this.repeatUntil(RightBrace, () => {
       const step = this.recover(
@@ -288,7 +297,7 @@ export abstract class RunGrammar extends CodeGrammar {
       this.MANY(() => this.CONSUME(Semicolon));
     });
     this.CONSUME(RightBrace);
-    return { kind: "run", name, steps, doc, span: this.spanFrom(first) };
+    return { kind: "run", name, configuration, settings, steps, doc, span: this.spanFrom(first) };
   });
 
   readonly #runStep = this.RULE("runStep", (): RunStep => {

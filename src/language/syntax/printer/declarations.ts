@@ -107,8 +107,7 @@ export class DeclarationPrinter extends StatementPrinter {
 
   #proof(d: Of<"proof">): Doc {
     // Comments after the closing brace belong to the first clause.
-    const last = (d.settings.at(-1) ?? d.name).span.end;
-    const close = last + (/^(?:\/\/.*|[^}])*/.exec(d.span.source.text.slice(last, d.span.end))?.[0].length ?? 0);
+    const close = closingBrace(d.span, (d.settings.at(-1) ?? d.name).span.end);
     const settings = this.settings(d.settings, { ...d.span, start: d.name.span.end, end: close });
     const separator = d.clauses.length > 1 ? hardLine : line;
     const clauses = d.clauses.map(({ names, uses, ranks, span }) => [
@@ -311,7 +310,11 @@ export class DeclarationPrinter extends StatementPrinter {
           ),
         ),
     }));
-    return ["run ", d.name.text, " ", this.shortBraces(entries, after(d.span, d.name.span.end), "")];
+    const named = (d.configuration ?? d.name).span.end;
+    const close = d.settings ? closingBrace(d.span, d.settings.at(-1)?.span.end ?? named) : named;
+    const settings = d.settings ? [" with ", this.settings(d.settings, { ...d.span, start: named, end: close })] : "";
+    const head = ["run ", d.name.text, d.configuration ? ` in ${d.configuration.text}` : "", settings];
+    return [head, " ", this.shortBraces(entries, after(d.span, close), "")];
   }
 
   #runStep(step: RunStep): Doc {
@@ -335,6 +338,10 @@ export class DeclarationPrinter extends StatementPrinter {
     return [target.verb, " ", this.message(target.message), ...places, picks(target.picks)];
   }
 }
+
+/** The position of the first `}` in `span` from `start` on, outside comments. */
+const closingBrace = ({ source, end }: Span, start: number): number =>
+  start + (/^(?:\/\/.*|[^}])*/.exec(source.text.slice(start, end))?.[0].length ?? 0);
 
 function after(span: Span, start: number): Span {
   return { ...span, start: Math.min(start, span.end) };

@@ -303,10 +303,12 @@ export interface ProvesClause {
   readonly span: Span;
 }
 
-/** `run name { s1.timeout; deliver Vote from s1 to s2; expect P }`. */
+/** `run name in config with { N = 3 } { s1.timeout; deliver Vote from s1 to s2; expect P }`. */
 export interface RunDeclaration extends Declared {
   readonly kind: "run";
   readonly name: Name;
+  readonly configuration?: Name;
+  readonly settings?: readonly Setting[];
   readonly steps: readonly RunStep[];
 }
 

@@ -342,7 +342,15 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
     doc,
     span,
   }),
-  fc.record({ kind: kind("run"), name, steps: fc.array(runStep, { maxLength: 4 }), doc, span }),
+  fc.record({
+    kind: kind("run"),
+    name,
+    configuration: optional(name),
+    settings: optional(settings),
+    steps: fc.array(runStep, { maxLength: 4 }),
+    doc,
+    span,
+  }),
 );
 
 // ----------------------------------------------------------------------------------------------------------- variants
