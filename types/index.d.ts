@@ -198,13 +198,13 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
     readonly name: string;
     readonly kind: string;
     readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
+    /** For a `possible` claim that holds, or a `reachable` claim that `only` names: a trace that satisfies it. */
+    readonly witness?: ModelTrace;
   }[];
   /** The results of the model's scenarios (`run` declarations). */
-  readonly runs: readonly {
-    readonly name: string;
-    readonly passed: boolean;
-    readonly message?: string;
-  }[];
+  readonly runs: readonly ScenarioResult[];
+  /** Present if the search was inconclusive, and the counterexample is from a scenario: the name of that. */
+  readonly fromScenario?: string;
   /** Warnings, such as those about properties that hold vacuously. */
   readonly warnings: readonly Diagnostic[];
   /** A counterexample, if the verdict is a failure that has one. */
@@ -2446,6 +2446,18 @@ interface WithCheckLists {
   readonly checks: readonly CheckItem[];
   /** What the verdict does not include, such as a property that a variant removes. It may be absent if there is nothing. */
   readonly notChecked?: readonly UncheckedItem[];
+}
+/** The result of one scenario. */
+interface ScenarioResult {
+  readonly name: string;
+  readonly passed: boolean;
+  /** Why it fails. */
+  readonly message?: string;
+  /** The checked properties that its steps violate, which may include `deadlock`. They do not make it fail. */
+  readonly violates?: readonly {
+    readonly property: string;
+    readonly step: number;
+  }[];
 }
 /** The number of keys with each verdict. The last four add up to `total`. */
 interface KeyTotals {

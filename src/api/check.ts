@@ -41,6 +41,8 @@ import {
   partialOrderNotes,
   printableLines,
   quorumFields,
+  type ScenarioResult,
+  scenarioJson,
   shortestOption,
   sizeValues,
   smallerViolationOf,
@@ -225,9 +227,13 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
     readonly name: string;
     readonly kind: string;
     readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
+    /** For a `possible` claim that holds, or a `reachable` claim that `only` names: a trace that satisfies it. */
+    readonly witness?: ModelTrace;
   }[];
   /** The results of the model's scenarios (`run` declarations). */
-  readonly runs: readonly { readonly name: string; readonly passed: boolean; readonly message?: string }[];
+  readonly runs: readonly ScenarioResult[];
+  /** Present if the search was inconclusive, and the counterexample is from a scenario: the name of that. */
+  readonly fromScenario?: string;
   /** Warnings, such as those about properties that hold vacuously. */
   readonly warnings: readonly Diagnostic[];
   /** A counterexample, if the verdict is a failure that has one. */
@@ -376,7 +382,7 @@ function resultData(
   );
   const smaller = smallerViolationOf(result);
   const { states, transitions, depth, seconds } = statistics;
-  const found = new Map(verdict.properties.map((one) => [one.name, one.verdict]));
+  const found = new Map(verdict.properties.map((one) => [one.name, one]));
   const failure = first?.kind === "error" ? first.failure : undefined;
   const network = failure && fullNetworkOf(failure, model);
   return {
@@ -417,13 +423,11 @@ function resultData(
     properties: [...model.properties, ...model.behaviours.properties].map(({ name, kind }) => ({
       name,
       kind,
-      verdict: found.get(name) ?? "unknown",
+      verdict: found.get(name)?.verdict ?? "unknown",
+      ...(found.get(name)?.witness && { witness: traceData(machine, found.get(name)!.witness!) }),
     })),
-    runs: runs.map(({ run, failure: failed }) => ({
-      name: run.name,
-      passed: failed === undefined,
-      ...(failed ? { message: failed.message } : {}),
-    })),
+    runs: runs.map(scenarioJson),
+    ...(verdict.fromScenario && { fromScenario: verdict.fromScenario }),
     warnings: warningData(warnings),
     ...(first && "trace" in first && first.trace ? { trace: traceData(machine, first.trace) } : {}),
     ...(!hasShortestTraces(result) && { shortest: false }),

@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Finding } from "../../checker/counterexample/index.ts";
-import type { Job, JobResult } from "../../checker/driver/index.ts";
+import type { Job, JobResult, SelectedScenario } from "../../checker/driver/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
 import type { SearchesResult, SimulatedRuns } from "../../output/report/conformance/index.ts";
 import type { Exploration } from "../../output/report/explore/index.ts";
@@ -49,7 +49,7 @@ export type CommandEvent =
   | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelResultEvent }
   | { readonly kind: "mutation"; readonly result: MutationResult }
   | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
-  | { readonly kind: "scenario"; readonly job: Job; readonly name: string }
+  | ({ readonly kind: "scenario" } & SelectedScenario)
   | ProofEvent
   | CodeResultEvent
   /** Follows the events of several named searches. */

@@ -22,7 +22,6 @@ export const check = {
       type: types.names,
       library: types.lenient(types.text),
       help: "check only this model of the file",
-      conflicts: ["replay"],
       again: true,
     },
     config: {
@@ -34,7 +33,10 @@ export const check = {
     set: shared.set,
     fault: shared.fault,
     only: {
-      ...shared.repeatable("--only <property>", "check only this property"),
+      ...shared.repeatable(
+        "--only <property>",
+        "check only this property; for a `reachable` claim, also print a witness",
+      ),
       library: { ...types.texts, expected: 'a list of property names, such as `["Agreement"]`' },
       again: true,
     },
@@ -45,7 +47,7 @@ export const check = {
     scenario: {
       flag: "--scenario <name>",
       type: types.names,
-      help: "run only this scenario, without exploring the state space",
+      help: "run only this scenario, without exploring the state space; `--config` and `--set` change its settings",
     },
     models: shared.repeatable(
       "--models <folder>",
@@ -190,13 +192,19 @@ export const check = {
       default: { full: false },
       help: "how to print counterexamples: `changes` (default), `full` states and details, or a range of steps N-M",
     },
-    traceOut: { flag: "--trace-out <file>", help: "save the counterexample in ITF format (.itf.json)" },
+    traceOut: {
+      flag: "--trace-out <file>",
+      help: "save the counterexample, or the witness for `--only`, in ITF format (.itf.json)",
+    },
     replay: {
       flag: "--replay <file>",
       help: "replay a saved counterexample; exit 0 if it still reproduces, 1 if it is stale (pass the model's path if it has moved)",
       again: true,
     },
-    asRun: { flag: "--as-run", help: "print the counterexample as a `run` scenario of the model" },
+    asRun: {
+      flag: "--as-run",
+      help: "print the counterexample as a `run` scenario, which can be appended to the model",
+    },
   }),
   ...shared.pictures,
   ...shared.reports,

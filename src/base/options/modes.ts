@@ -35,8 +35,8 @@ const modes: { readonly [Command in CommandName]?: readonly Mode<OptionName<Comm
   check: [
     {
       option: "replay",
-      usesOnly: [...ofEveryCheck, "replay", "set", "fault", "trace", "asRun", "html", "mermaid"],
-      hint: "a replay follows the saved steps in the saved configuration, and does not search",
+      usesOnly: [...ofEveryCheck, "replay", "model", "config", "set", "fault", "trace", "asRun", "html", "mermaid"],
+      hint: "a replay follows the saved steps, and does not search",
     },
     {
       input: "on the axiom table",

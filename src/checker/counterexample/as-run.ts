@@ -3,24 +3,23 @@
  * each step with its parameters, picks and message, and ends with an `expect` for each variable that the trace changed.
  */
 
-import { unreachable } from "../../base/support/index.ts";
+import { distinct, unreachable } from "../../base/support/index.ts";
 import type { Type } from "../../language/ir/index.ts";
 import { type Envelope, is, type Label, type Machine, type State, type Value } from "../interpreter/index.ts";
-import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";
-import { sameLabel } from "./match.ts";
+import { lastState, type Trace } from "./behaviours/trace.ts";
 import { parameterTexts } from "./text/label.ts";
-import { literalFormatter, type Show, valueFormatter } from "./text/show.ts";
+import { literalFormatter, type Show } from "./text/show.ts";
 
 /**
  * Returns the source text of the scenario. `failing` is the step that failed after the trace, if any. A scenario cannot
  * take that step, so it becomes a comment.
  */
-export function asRun(trace: Trace, machine: Machine, name: string, failing?: Label): string {
+export function asRun(trace: Trace, machine: Machine, heading: string, failing?: Label): string {
   const write = literalFormatter(machine);
   const lines = trace.steps.map((step) => stepText(step.label, write));
   const wanted = expectations(trace, machine);
   return [
-    `run ${name} {`,
+    `run ${heading} {`,
     ...lines.map((line) => `  ${line}`),
     ...wanted.map((line) => `  expect ${line}`),
     ...(failing ? [`  // the next step fails: ${stepText(failing, write)}`] : []),
@@ -99,6 +98,7 @@ function writable(value: Value, type?: Type): boolean {
  */
 function expectations(trace: Trace, machine: Machine): readonly string[] {
   const ends = possibleFinalStates(trace, machine);
+  if (!ends) return [];
   const last = lastState(trace);
   const lines: string[] = [];
   for (const variable of trace.model.variables) {
@@ -121,16 +121,32 @@ function expectations(trace: Trace, machine: Machine): readonly string[] {
   return lines;
 }
 
-/** Returns all states that the trace's step labels can lead to, from any initial state. */
-function possibleFinalStates(trace: Trace, machine: Machine): readonly State[] {
+/** With more possible states than this, the scenario gets no `expect`. */
+const maxPossibleStates = 1000;
+
+/**
+ * Returns all states that the lines can lead to, from any initial state, or undefined if there are too many. A line may
+ * match several steps, for example if it omits a pick whose value has no literal.
+ */
+function possibleFinalStates(trace: Trace, machine: Machine): readonly State[] | undefined {
+  const write = literalFormatter(machine);
   let states = machine.initialStates().states;
-  if (states.length === 1) return [lastState(trace)];
-  for (const [index, step] of trace.steps.entries()) {
-    if (states.length > 64) return [stateAt(trace, index)];
-    const next = states.flatMap((state) =>
-      machine.expand(state).steps.filter((item) => sameLabel(item.label, step.label)),
+  for (const { label } of trace.steps) {
+    if (states.length > maxPossibleStates) return undefined;
+    const line = stepText(label, write);
+    const alike = machine.model.actions.filter(
+      ({ kind, name }) => kind === label.action.kind && name === label.action.name,
     );
-    states = [...new Map(next.map((item) => [machine.key(item.target), item.target])).values()];
+    // Another step may make further picks.
+    const isMatched = (text: string): boolean =>
+      text === line || text.startsWith(line.includes(" with {") ? `${line.slice(0, -2)}, ` : `${line} with {`);
+    const next = states.flatMap((state) =>
+      machine.expand(state, alike).steps.filter((item) => isMatched(stepText(item.label, write))),
+    );
+    states = distinct(
+      next.map(({ target }) => target),
+      (state) => machine.key(state),
+    );
   }
   return states;
 }
@@ -142,8 +158,8 @@ function equations(target: string, type: Type, value: Value, before: Value, mach
       const old =
         typeof before === "object" && "kind" in before && before.kind === "map" ? before.entries.get(key) : undefined;
       if (old === undefined || is(old, item)) return [];
-      return equations(`${target}[${valueFormatter(machine)(key, type.key)}]`, type.value, item, old, machine);
+      return equations(`${target}[${literalFormatter(machine)(key, type.key)}]`, type.value, item, old, machine);
     });
   }
-  return writable(value, type) ? [`${target} = ${valueFormatter(machine)(value, type)}`] : [];
+  return writable(value, type) ? [`${target} = ${literalFormatter(machine)(value, type)}`] : [];
 }

@@ -104,3 +104,6 @@ function subexpressionFacts({ facts, span, bindings }: Reason, whole: Span): rea
   const isWhole = span.source === whole.source && span.start === whole.start && span.end === whole.end;
   return isWhole ? [] : [...facts, ...bindings];
 }
+
+/** Why a given step is not possible, although the design allows it. */
+export const cutReason = "its guard is true, but a bound cuts it";

@@ -21,7 +21,7 @@ import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { countedSends, forgeriesOf } from "./counted-forgeries.ts";
-import { evidenceOf, explain, type Reason } from "./explain.ts";
+import { evidenceOf, explain, explainValue, type Reason } from "./explain.ts";
 import { failingProperties } from "./failing-property.ts";
 import {
   type FormattedTrace,
@@ -46,7 +46,7 @@ import type { Finding } from "./verdict.ts";
 export interface Explanation {
   /** For example, `invariant Agreement violated`. */
   readonly title: string;
-  /** True for a witness of a `possible` property, rather than a counterexample. */
+  /** True for a witness of a claim, rather than a counterexample. */
   readonly isWitness?: boolean;
   /** The property or statement at fault. */
   readonly span?: Span;
@@ -100,6 +100,7 @@ interface LassoExplanation {
 export function explainFinding(finding: Finding, machine: Machine): Explanation {
   switch (finding.kind) {
     case "violated":
+      if (finding.property.kind === "reachable") return explainWitness(finding.property, finding.trace, machine);
       return {
         ...headingFields(finding.property, "violated"),
         ...traceFields(finding.trace, machine),
@@ -242,6 +243,21 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
     default:
       return unreachable(finding);
   }
+}
+
+function explainWitness(claim: Property, trace: Trace, machine: Machine): Explanation {
+  const scope = { bindings: new Map() };
+  const evidence = evidenceOf(machine, { expression: claim.formula, scope }, true, lastState(trace), undefined);
+  return {
+    ...headingFields(claim, "is reached"),
+    isWitness: true,
+    ...traceFields(trace, machine),
+    origins: originsOf(evidence, trace, trace.steps.length, false, machine),
+    relevantMessages: relevantMessages(claim.formula, trace, machine),
+    relevantState: relevantState(claim, trace, machine),
+    reason: explainValue(machine, claim.formula, true, lastState(trace), undefined, scope),
+    blocked: [],
+  };
 }
 
 function originsOfViolation({ kind, formula }: Property, trace: Trace, machine: Machine): Origins {

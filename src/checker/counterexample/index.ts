@@ -44,9 +44,10 @@ export type { LastWrite, Origins } from "./origins.ts";
 export { type Closure, stateReads } from "./reads.ts";
 export { keepsCapacities } from "./real-duplicates.ts";
 export { reorder } from "./reorder.ts";
-export { modelToReplay, replay, replaySteps } from "./replay.ts";
+export { modelToReplay, replay, replayChoices, replaySteps } from "./replay.ts";
 export { extendedTrace, retraceOn } from "./retrace.ts";
 export { type RunResult, runScenario } from "./scenario.ts";
+export type { ScenarioViolation } from "./scenario-violations.ts";
 export { differences } from "./text/changes.ts";
 export { oneLine } from "./text/expressions.ts";
 export { actionText, actor, arrow, messageText } from "./text/label.ts";
@@ -57,6 +58,7 @@ export {
   countsRepresentatives,
   type Finding,
   findingKind,
+  isWitness,
   mayHaveShorterTraces,
   type PropertyResult,
   type ReachedCapacity,

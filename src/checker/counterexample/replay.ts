@@ -5,6 +5,7 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
+import { distinct } from "../../base/support/index.ts";
 import {
   canEnumerate,
   defaultSampleAbove,
@@ -28,7 +29,8 @@ import { asTemporal, conditionsOf, validateFairnessViolation } from "./abstract-
 import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { reachingBySearch } from "./behaviours/reaching.ts";
 import { timelockIn } from "./behaviours/timelock.ts";
-import { stateAt, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
+import { lastState, stateAt, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
+import { cutReason } from "./blocked.ts";
 import { failingProperties } from "./failing-property.ts";
 import {
   actionName,
@@ -106,6 +108,35 @@ export function replay(document: ItfDocument, origin: TraceOrigin, machine: Mach
   const asSaved = attempt(false);
   const forged = asSaved.kind === "stale" && lacksForgeries(machine.model, document) ? attempt(true) : undefined;
   return forged?.kind === "confirmed" ? forged : asSaved;
+}
+
+/** The most paths that `replayChoices` follows at once. */
+const maxPaths = 100;
+
+/**
+ * Like `replay`, for settings other than the saved ones. If a fix only changes the numbers of the tokens, the states
+ * differ, yet the same steps may still end in the violation. So only the actions and their choices have to match.
+ */
+export function replayChoices(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
+  const asSaved = replay(document, origin, machine);
+  const { states } = machine.initialStates();
+  if (asSaved.kind === "confirmed" || states.length === 0) return asSaved;
+  const first = decodeState(machine, document.states[0]!);
+  const saved = states.filter((state) => first(state) === undefined);
+  let traces = (saved.length > 0 ? saved : states.slice(0, maxPaths)).map(
+    (initial): Trace => ({ model: machine.model, initial, steps: [] }),
+  );
+  for (const [at, next] of document.states.slice(1).entries()) {
+    const longer = traces.flatMap((trace) =>
+      savedSteps(machine, lastState(trace), next).matching.map((step) => ({ ...trace, steps: [...trace.steps, step] })),
+    );
+    const [trace] = traces;
+    if (longer.length === 0)
+      return { kind: "stale", reason: nextStep(machine, lastState(trace!), next, undefined, at + 1) as string, trace };
+    traces = distinct(longer, (one) => machine.key(lastState(one))).slice(0, maxPaths);
+  }
+  const results = traces.map((trace) => confirmViolation(machine, trace, origin, document));
+  return results.find(({ kind }) => kind === "confirmed") ?? results[0]!;
 }
 
 type ReplayedSteps =
@@ -221,6 +252,25 @@ function canonical(json: Json): string {
   return `{${entries.join(",")}}`;
 }
 
+/** Returns the steps from `state` that have the saved action, and those that also have its choices. */
+function savedSteps(machine: Machine, state: State, saved: { readonly [name: string]: Json }) {
+  const action = saved["mbt::actionTaken"];
+  const choices = (saved["mbt::nondetPicks"] ?? {}) as { readonly [name: string]: Json };
+  const wanted = canonical(choices);
+  const { steps, cuts, failures } = machine.expand(state);
+  const isNamed = (label: Label): boolean => typeof action !== "string" || actionName(label) === action;
+  // The label of a step that ends early lacks its later choices.
+  const startsAlike = (label: Label): boolean =>
+    isNamed(label) &&
+    Object.entries(nondetPicks(label) as typeof choices).every(
+      ([name, value]) => canonical(value) === canonical(choices[name] ?? null),
+    );
+  const named = steps.filter(({ label }) => isNamed(label));
+  const matching = named.filter((step) => wanted === "{}" || canonical(nondetPicks(step.label)) === wanted);
+  const failure = failures.find(({ label }) => startsAlike(label))?.failure;
+  return { action, wanted, named, matching, isCut: cuts.some(startsAlike), failure };
+}
+
 function nextStep(
   machine: Machine,
   state: State,
@@ -228,15 +278,13 @@ function nextStep(
   comparison: Comparison | undefined,
   number: number,
 ): Step | string {
-  const action = saved["mbt::actionTaken"];
-  const wanted = canonical(saved["mbt::nondetPicks"] ?? {});
-  const expansion = machine.expand(state);
-  const named = expansion.steps.filter((step) => typeof action !== "string" || actionName(step.label) === action);
-  const matching = named.filter((step) => wanted === "{}" || canonical(nondetPicks(step.label)) === wanted);
+  const { action, wanted, named, matching, isCut, failure } = savedSteps(machine, state, saved);
   const found = matching.find((step) => comparison?.(step.target) === undefined);
   if (found) return found;
   const what = `step ${number} (${typeof action === "string" ? action : "unnamed"})`;
   if (matching[0]) return `${what} leads to a different state: ${comparison?.(matching[0].target)}`;
+  if (failure) return `${what} now fails: ${failure.message}`;
+  if (isCut) return `${what} is not possible: ${cutReason}`;
   if (named.length > 0) return `${what} is possible, but not with these choices: ${wanted}`;
   const blocked = machine
     .blocked(state, 500)
@@ -298,7 +346,11 @@ function confirmViolation(machine: Machine, trace: Trace, origin: TraceOrigin, d
   }
   const property = machine.model.properties.find((item) => item.name === origin.property);
   if (!property) return stale(`the model no longer has a property ${origin.property ?? ""}`);
-  if (property.kind === "reachable") return stale(`${property.name} is a \`reachable\` claim, which no trace violates`);
+  const isClaim = property.kind === "reachable";
+  if (isClaim !== (origin.kind === "witness"))
+    return stale(
+      `${property.name} ${isClaim ? "is a `reachable` claim, which no trace violates" : "is no longer a claim"}`,
+    );
   if (property.kind === "refinement" && typeof document.loop === "number") {
     const lasso: Trace = { ...trace, loop: document.loop };
     const problems = conditionsOf(property).map((condition) => ({
@@ -321,8 +373,8 @@ function confirmViolation(machine: Machine, trace: Trace, origin: TraceOrigin, d
   const result = machine.property(property, state, old);
   if ("failure" in result)
     return stale(`${property.name} cannot be evaluated in its last state: ${result.failure.message}`);
-  return result.value
-    ? stale(`${property.name} holds in its last state`)
+  return result.value !== isClaim
+    ? stale(`${property.name} ${isClaim ? "is false" : "holds"} in its last state`)
     : { kind: "confirmed", finding: { kind: "violated", property, trace } };
 }
 

@@ -19,19 +19,24 @@ import {
   isEvaluatorLimit,
   type Machine,
   type State,
-  type Step,
   type Value,
 } from "../interpreter/index.ts";
-import type { Trace } from "./behaviours/trace.ts";
+import { lastState, type Trace } from "./behaviours/trace.ts";
+import { cutReason } from "./blocked.ts";
 import { explain } from "./explain.ts";
+import { namedFullNetworks } from "./full-networks.ts";
 import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
 import { keepsCapacities } from "./real-duplicates.ts";
+import { type Arrival, ScenarioPaths } from "./scenario-paths.ts";
+import { type FailedStep, type ScenarioChecks, type ScenarioViolation, violationsOf } from "./scenario-violations.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText, actor, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 
 export interface RunResult {
-  readonly run: Run;
+  readonly run: Pick<Run, "name" | "span">;
+  /** Set if it has other settings than the result that reports it: `incident in bug with { N = 3 }`. */
+  readonly heading?: string;
   /** Why the scenario fails. Absent if it passes. */
   readonly failure?: Diagnostic;
   /** Set if it fails only at a limit of the evaluator, or on the number of candidate states. */
@@ -40,8 +45,10 @@ export interface RunResult {
   readonly isAtCapacity?: boolean;
   /** The warnings about a scenario that passes. */
   readonly warnings?: readonly Diagnostic[];
-  /** One trace that follows the scenario to its end, or to a state in which it fails. */
+  /** One trace that follows the scenario to its end, or to a state in which it fails. It has the first violation. */
   readonly trace?: Trace;
+  /** What the steps violate, by the number of the step. Present only if that was asked for. */
+  readonly violations?: readonly ScenarioViolation[];
 }
 
 type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit" | "isAtCapacity">;
@@ -53,7 +60,12 @@ const maxCandidates = 20_000;
  * Runs a scenario of `declared`, of which the machine's model may be a variant. One that duplicates a message may also
  * need the room that a check gives to duplicates. If it fails in all variants, the result is the one that got furthest.
  */
-export function runScenario(machine: Machine, run: Run, declared: Model = machine.model): RunResult {
+export function runScenario(
+  machine: Machine,
+  run: Run,
+  declared: Model = machine.model,
+  checks?: ScenarioChecks,
+): RunResult {
   const duplicates = run.steps.some(
     (step) =>
       step.kind !== "expect" &&
@@ -62,29 +74,40 @@ export function runScenario(machine: Machine, run: Run, declared: Model = machin
   );
   let best: RunResult | undefined;
   for (const model of duplicates ? variantsForDuplicates(declared) : [declared]) {
-    const result = follow(model === machine.model ? machine : createMachine(model), run);
+    const result = follow(model === machine.model ? machine : createMachine(model), run, checks);
     const usesRoom = model.networks.some(({ copied }) => copied);
     if (usesRoom && result.trace && !keepsCapacities(declared, result.trace)) continue;
-    if (!best || !result.failure || stepsOf(result) > stepsOf(best)) best = result;
+    const violations = result.violations?.filter(
+      ({ finding }) =>
+        !usesRoom || keepsCapacities(declared, finding!.trace, finding!.kind === "error" ? finding : undefined),
+    );
+    if (!best || !result.failure || stepsOf(result) > stepsOf(best)) best = { ...result, violations };
     if (!best.failure) break;
   }
-  return { ...best!, trace: best!.trace && { ...best!.trace, model: machine.model } };
+  const onMachine = (trace: Trace): Trace => ({ ...trace, model: machine.model });
+  return {
+    ...best!,
+    trace: best!.trace && onMachine(best!.trace),
+    violations: best!.violations?.map(({ finding, ...rest }) => ({
+      ...rest,
+      finding: finding && { ...finding, trace: onMachine(finding.trace) },
+    })),
+  };
 }
 
 const stepsOf = ({ trace }: RunResult): number => trace?.steps.length ?? Number.POSITIVE_INFINITY;
 
-function follow(machine: Machine, run: Run): RunResult {
-  const arrivals = new WeakMap<State, { readonly from: State; readonly step: Step }>();
-  const traceTo = (state: State | undefined): Trace | undefined => {
-    if (!state) return undefined;
-    const path = [];
-    for (let last = arrivals.get(state); last; last = arrivals.get(last.from)) path.unshift(last);
-    return { model: machine.model, initial: path[0]?.from ?? state, steps: path.map(({ step }) => step) };
-  };
-  const fail = ({ isAtLimit, isAtCapacity, ...diagnostic }: Problem, state?: State): RunResult => ({
+function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined): RunResult {
+  const paths = new ScenarioPaths(machine);
+  const fail = (
+    { isAtLimit, isAtCapacity, ...diagnostic }: Problem,
+    state?: State,
+    failed?: FailedStep,
+  ): RunResult => ({
     run,
-    trace: traceTo(state),
+    trace: state && paths.traceTo(state),
     failure: { rule: "scenario", ...diagnostic },
+    violations: checks && state && violationsOf(paths, checks, failed),
     ...(isAtLimit && { isAtLimit }),
     ...(isAtCapacity && { isAtCapacity }),
   });
@@ -96,19 +119,17 @@ function follow(machine: Machine, run: Run): RunResult {
       message: `run ${run.name}: model error in the initial state: ${error.message}`,
       isAtLimit: isEvaluatorLimit(error),
     });
-  let candidates = distinct(machine, initial.states);
-  /** The candidates before duplicates are merged. Equal states may differ in what `old` reads. */
-  let reached = candidates;
+  let candidates = paths.start(initial.states);
   const onlyCut = new Set<RunTarget>();
   for (const step of run.steps) {
     if (step.kind === "expect") {
-      for (const state of readsOld(step.condition) ? reached : candidates) {
-        const failure = checkExpect(machine, run, step, state, arrivals.get(state)?.from, candidates.length);
+      for (const state of readsOld(step.condition) ? paths.reached : candidates) {
+        const failure = checkExpect(machine, run, step, state, paths.before(state), candidates.length);
         if (failure) return fail(failure, state);
       }
       continue;
     }
-    const next: State[] = [];
+    const next: Arrival[] = [];
     for (const state of candidates) {
       const invalid = argumentError(machine, run, step.target, state);
       if (invalid) return fail(invalid, state);
@@ -128,6 +149,7 @@ function follow(machine: Machine, run: Run): RunResult {
             isAtCapacity: exceedsCapacity(failed.failure),
           },
           state,
+          { ...failed, from: state },
         );
       if (step.kind === "disabled" && found.length > 0) {
         return fail(
@@ -140,13 +162,11 @@ function follow(machine: Machine, run: Run): RunResult {
       }
       if (step.kind === "disabled" && expansion.cuts.some((label) => matchesSoFar(machine, step.target, label, state)))
         onlyCut.add(step.target);
-      for (const item of found) arrivals.set(item.target, { from: state, step: item });
-      next.push(...found.map((item) => item.target));
+      for (const item of found) next.push({ from: state, step: item });
     }
     if (step.kind === "disabled") continue;
-    if (next.length === 0) return fail(disabledStepError(machine, run, step.target, candidates), candidates[0]);
-    reached = next;
-    candidates = distinct(machine, next);
+    if (next.length === 0) return fail(disabledStepError(paths, run, step.target, candidates), candidates[0]);
+    candidates = paths.extend(next);
     if (candidates.length > maxCandidates) {
       return fail({
         span: step.span,
@@ -156,7 +176,10 @@ function follow(machine: Machine, run: Run): RunResult {
       });
     }
   }
-  return { run, trace: traceTo(candidates[0]), warnings: [...onlyCut].map((target) => cutWarning(run, target)) };
+  const violations = checks && violationsOf(paths, checks);
+  const shown = violations?.[0]?.finding?.trace;
+  const trace = shown ? paths.completed(shown) : candidates[0] && paths.traceTo(candidates[0]);
+  return { run, trace, violations, warnings: [...onlyCut].map((target) => cutWarning(run, target)) };
 }
 
 const cutWarning = (run: Run, target: RunTarget): Diagnostic => ({
@@ -199,11 +222,6 @@ function integerArguments(machine: Machine, { actions, arguments: given }: RunTa
 
 const text = (target: RunTarget) => `\`${oneLine(spanText(target.span))}\``;
 
-function distinct(machine: Machine, states: readonly State[]): readonly State[] {
-  const known = new Map(states.map((state) => [machine.key(state), state]));
-  return [...known.values()];
-}
-
 function checkExpect(
   machine: Machine,
   run: Run,
@@ -232,7 +250,8 @@ function checkExpect(
 }
 
 /** Builds the diagnostic for a step that is not enabled: why not, and which steps are. */
-function disabledStepError(machine: Machine, run: Run, target: RunTarget, candidates: readonly State[]): Problem {
+function disabledStepError(paths: ScenarioPaths, run: Run, target: RunTarget, candidates: readonly State[]): Problem {
+  const { machine } = paths;
   const show = valueFormatter(machine);
   const enabled = new Set<string>();
   for (const state of candidates) {
@@ -245,7 +264,7 @@ function disabledStepError(machine: Machine, run: Run, target: RunTarget, candid
   }
   const listed = [...enabled].slice(0, 8).join(", ");
   const [state] = candidates;
-  const reason = state && blockingReason(machine, target, state);
+  const reason = state && blockingReason(machine, target, paths.traceTo(state));
   return {
     span: target.span,
     message: `run ${run.name}: ${text(target)} cannot happen here${reason === undefined ? "" : `: ${reason}`}`,
@@ -256,12 +275,15 @@ function disabledStepError(machine: Machine, run: Run, target: RunTarget, candid
   };
 }
 
-/** Explains why the wanted step is not enabled: its message is not in flight, or a guard blocks it. */
-function blockingReason(machine: Machine, target: RunTarget, state: State): string | undefined {
+/** Explains why the wanted step is not enabled: its message is not in flight, a bound cuts it, or a guard blocks it. */
+function blockingReason(machine: Machine, target: RunTarget, trace: Trace): string | undefined {
+  const state = lastState(trace);
   const { envelope: wanted } = target;
   const to = wanted?.to && machine.value(wanted.to, state);
   const missing = wanted && missingMessageReason(machine, wanted, to, state);
-  if (missing !== undefined) return missing;
+  if (missing !== undefined) return droppedMessageReason(machine, wanted!, trace) ?? missing;
+  const cuts = machine.expand(state, target.actions, { parameters: integerArguments(machine, target, state) }).cuts;
+  if (cuts.some((label) => matchesSoFar(machine, target, label, state))) return cutReason;
   const self = target.self ? machine.value(target.self, state) : to;
   const blocked = machine
     .blocked(state, 2000)
@@ -276,6 +298,20 @@ function blockingReason(machine: Machine, target: RunTarget, state: State): stri
   // The guard of a variant may be in the file of its base model.
   const where = source.path === machine.model.path ? "line " : `${source.path}:`;
   return `${blocked.reason} (${where}${positionAt(source, start).line})`;
+}
+
+/** Names the last step whose message of the wanted kind a full network has dropped. */
+function droppedMessageReason(
+  machine: Machine,
+  wanted: NonNullable<RunTarget["envelope"]>,
+  trace: Trace,
+): string | undefined {
+  const at = trace.steps.findLastIndex(({ sent }) =>
+    sent.some(({ envelope, dropped }) => dropped && matchesEnvelope(machine, wanted, envelope, lastState(trace))),
+  );
+  if (at < 0) return undefined;
+  const [network] = namedFullNetworks(machine.model, new Set([wanted.message.network]));
+  return `step ${at + 1} sent this message, but the network was full and dropped it (${network!.bound})`;
 }
 
 /** Reports that the wanted message is not in flight, and names the closest one. Undefined if it is in flight. */

@@ -76,6 +76,7 @@ export interface SymmetryUse {
 
 /** One violation. `trace` ends in the violating state, or for an error, in the state from which a step fails. */
 export type Finding =
+  /** For a `reachable` claim, the trace is a witness instead. */
   | { readonly kind: "violated"; readonly property: Property; readonly trace: Trace }
   | { readonly kind: "unreached"; readonly property: Property }
   | { readonly kind: "deadlock"; readonly trace: Trace }
@@ -128,7 +129,7 @@ export interface PropertyResult {
   readonly empty?: readonly Span[];
   /** The antecedents that are never evaluated, because the conditions around them never hold. */
   readonly inapplicable?: readonly Span[];
-  /** For a `possible` property that holds: a lasso or finite prefix that satisfies it. */
+  /** For a claim that holds: a lasso or finite prefix that satisfies it. */
   readonly witness?: Trace;
 }
 
@@ -185,6 +186,8 @@ export interface Verdict {
    * a counterexample that exceeds a capacity without a duplicate.
    */
   readonly reliesOnCapacity?: readonly string[] | undefined;
+  /** Present if the search was inconclusive, and the finding is from a scenario: the name of that. */
+  readonly fromScenario?: string;
   /** True if no search ran, because replaying another family member's counterexample produced the finding. */
   readonly isRetraced?: boolean;
   /** The limit that stopped the search before everything was explored. */
@@ -222,6 +225,11 @@ export const mayHaveShorterTraces = ({ mayHaveShorterTrace, findings }: Verdict)
 /** Whether the search merged equivalent states, by symmetry or by removing dead data. */
 export const countsRepresentatives = ({ symmetry, reduced }: Verdict): boolean =>
   reduced !== undefined || Boolean(symmetry?.types.length);
+
+/** Whether the trace satisfies a claim, rather than violating a property. */
+export const isWitness = (finding: Finding): boolean =>
+  (finding.kind === "violated" && finding.property.kind === "reachable") ||
+  (finding.kind === "liveness" && finding.property.kind === "possible");
 
 export function findingKind(finding: Finding): VerdictKind {
   switch (finding.kind) {

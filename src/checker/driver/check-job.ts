@@ -6,14 +6,7 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import { Cancelled } from "../../base/support/index.ts";
 import { defaultSampleAbove, markAccepted } from "../../language/ir/index.ts";
-import {
-  type Finding,
-  invariantsThatCannotFail,
-  mayHaveShorterTraces,
-  runScenario,
-  type Verdict,
-  verdictKind,
-} from "../counterexample/index.ts";
+import { invariantsThatCannotFail, mayHaveShorterTraces, type Verdict, verdictKind } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
@@ -37,6 +30,7 @@ import { profile } from "./profile.ts";
 import { planPartialOrder, planRemoval } from "./reduction-plan.ts";
 import { withReleasedTexts } from "./released-checks.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
+import { runScenariosOf, withScenarioViolation } from "./scenarios.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
 import { warningsAfterSearch } from "./search-warnings.ts";
 import { checksProperty, type Job, uniqueDiagnostics } from "./selection.ts";
@@ -45,17 +39,11 @@ import { limitOf } from "./stopped.ts";
 import { type DiskUse, withDiskProgress } from "./storage-folder.ts";
 import { planSymmetry } from "./symmetry.ts";
 import { type SearchWithWalks, withWalksAtLimit } from "./walks-at-limit.ts";
+import { WitnessSearch } from "./witnesses.ts";
 
 /** Whether no shorter traces lead to the findings. */
 export const hasShortestTraces = ({ verdict, simulation }: Pick<JobResult, "verdict" | "simulation">): boolean =>
   !verdict.isRetraced && !mayHaveShorterTraces(verdict) && (simulation?.found?.shortest ?? true);
-
-/** Returns the witness behaviours of the `possible` properties. */
-export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
-  verdict.properties.flatMap(({ name, witness }): readonly Finding[] => {
-    const property = witness && job.model.behaviours.properties.find((item) => item.name === name);
-    return property ? [{ kind: "liveness", property, trace: witness }] : [];
-  });
 
 export async function checkJob(
   job: Job,
@@ -147,13 +135,21 @@ async function searchOrWalk(job: Job, request: JobRequest & WalkRequest, watch: 
   return { job, machine, asked, searched, verdict: searched.verdict };
 }
 
+/** How long an inconclusive check looks for a violation in the scenarios, and how far that may exceed its time limit. */
+const secondsForScenarios = 10;
+const graceForScenarios = 1;
+
 async function runJob(declared: Job, request: JobRequest, watch: CheckerSupervisor): Promise<JobResult> {
   // Remote workers would walk the model as it is declared.
   const search = (one: Job) =>
     searchOrWalk(one, one === declared ? request : { ...request, remoteWalks: undefined }, watch);
-  const { job, machine, asked, searched, verdict } = await (request.reportsEveryOverflow
-    ? search(declared)
-    : withRoomForDuplicates(declared, search));
+  const witnesses = new WitnessSearch(declared, request, (one, own, share) =>
+    withRoomForDuplicates(one, (variant) => searchOrWalk(variant, { ...own, remoteWalks: undefined }, share)),
+  );
+  await witnesses.start(watch);
+  const found = await (request.reportsEveryOverflow ? search(declared) : withRoomForDuplicates(declared, search));
+  const { job, machine, asked, searched } = found;
+  let verdict = await witnesses.addTo(found.verdict, (searched.machine ?? machine).model, watch);
   const { outcomes } = job.configuration;
   const { simulation, disk, guidedWalks } = searched;
   const unfinished: UnfinishedTask[] = [];
@@ -182,11 +178,14 @@ async function runJob(declared: Job, request: JobRequest, watch: CheckerSupervis
     : undefined;
   if (measured?.limit) unfinished.push({ task: "coverage", limit: measured.limit });
   const runs =
-    job.withRuns && job.model.runs.length > 0
-      ? await runWithinLimit("scenarios", () =>
-          watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run, declared.model))),
-        )
+    job.scenarios.length > 0
+      ? await runWithinLimit("scenarios", () => watch.cancellable(() => runScenariosOf(declared, machine)))
       : [];
+  if (verdictKind(verdict) === "inconclusive" && !request.isAuxiliary && declared.model.runs.length > 0) {
+    const brief = watch.child({ maxTime: secondsForScenarios, graceSeconds: graceForScenarios });
+    const tried = brief.runBriefly(() => withScenarioViolation(declared, machine, verdict, runs ?? []));
+    if ("value" in tried) verdict = tried.value;
+  }
   const warned = await runWithinLimit("warnings", () => warningsAfterSearch(job, machine, verdict, request, watch));
   const warnings = [...(warned ?? job).warnings, ...(runs ?? []).flatMap((run) => run.warnings ?? [])];
   const cannotFail =

@@ -4,7 +4,7 @@ export { engineVersion } from "../engine/index.ts";
 export { fairRefinements } from "./abstract-fairness.ts";
 export { DisagreementError } from "./audit/disagreement.ts";
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
-export { checkJob, hasShortestTraces, searchJob, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
+export { checkJob, hasShortestTraces, searchJob, unsupportedFeaturesOfJobs } from "./check-job.ts";
 export { checkMembers } from "./check-members.ts";
 export { fewDuplicates, jobOfVariant, withFewDuplicates } from "./duplicates.ts";
 export type { CheckerEnvironment, CheckerSupervisor } from "./environment.ts";
@@ -30,6 +30,15 @@ export {
   unknownNames,
 } from "./requested-names.ts";
 export { RunWarnings, warningsOfSingleRun } from "./run-warnings.ts";
+export {
+  declaredScenarios,
+  judgeScenario,
+  localRuns,
+  runScenariosOf,
+  type SelectedScenario,
+  scenarioHeading,
+  selectScenario,
+} from "./scenarios.ts";
 export { identityOf, identityOfFamily } from "./search-identity.ts";
 export {
   blame,
@@ -37,6 +46,7 @@ export {
   configurationsOfAll,
   type Family,
   givenSettings,
+  givenSettingTexts,
   isJob,
   isListed,
   type Job,
@@ -57,4 +67,5 @@ export {
   type StorageFolder,
   type StoredSearches,
 } from "./storage-folder.ts";
+export { namedClaims, witnessesOf } from "./witnesses.ts";
 export { processBytes, workerCount } from "./worker-count.ts";

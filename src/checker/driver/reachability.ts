@@ -5,6 +5,7 @@ import { createMachine } from "../interpreter/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import { withInterpreterFallback } from "./fallback.ts";
 import { checkSafety } from "./safety.ts";
+import { denialOf } from "./witnesses.ts";
 
 /** The limits of the search, in states. The interpreter is used for models that the compiled engine does not support. */
 const maxStates = { compiled: 1_000_000, interpreter: 20_000 } as const;
@@ -15,12 +16,10 @@ export async function reachesAny(
   claims: readonly [Property, ...Property[]],
   watch: CheckerSupervisor,
 ): Promise<boolean | undefined> {
-  // As an invariant that no claim holds, the search ends at the first state in which one does.
   const [{ span, formula: first }] = claims;
   const operands = claims.map(({ formula }) => formula);
   const operand: Expr = claims.length === 1 ? first : { kind: "logic", operator: "or", operands, type: bool, span };
-  const formula: Expr = { kind: "not", operand, type: bool, span };
-  const searched: Model = { ...model, properties: [{ ...claims[0], kind: "invariant", formula }] };
+  const searched: Model = { ...model, properties: [denialOf(claims[0], operand)] };
   const engine = limitsOf(searched).length > 0 ? "interpreter" : "compiled";
   const request = { engine, maxStates: maxStates[engine], deadlock: false, exact: false, workers: 1 } as const;
   // A model error also ends the search. It is then repeated, and continues past all errors.

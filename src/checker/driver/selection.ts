@@ -10,6 +10,7 @@ import {
   type Phase,
   type Source,
   type Span,
+  spanText,
   typeSizeRules,
 } from "../../base/source/index.ts";
 import { distinct } from "../../base/support/index.ts";
@@ -31,6 +32,8 @@ import {
   propertyUsesHistory,
   type ReleasedText,
   type Resizing,
+  type Scenario,
+  scenariosOf,
   settingName,
   sourcesOf,
   unclaimedProperties,
@@ -39,6 +42,7 @@ import {
   withFallbackWarning,
 } from "../../language/ir/index.ts";
 import { blameUnfinishedLine, type Setting, type Unit } from "../../language/syntax/index.ts";
+import { oneLine } from "../counterexample/index.ts";
 import { featuresOf } from "../engine/index.ts";
 import { type FamilyMember, inMember, locatedInFile, membersOfFamily, settingsOfMember } from "./families/members.ts";
 import { listOfNames, type NameMatches, NameSelector, type RequestedNames } from "./requested-names.ts";
@@ -94,9 +98,10 @@ export interface Job {
   /** Whether the job uses the file's own values, with no overrides. */
   readonly isAsWritten: boolean;
   /**
-   * Whether to run the scenarios. They run only with the model's first or `default` configuration, without overrides.
+   * The scenarios that run with this job: those of its configuration, and for the default configuration also those of
+   * the configurations that are not searched. There are none if the user overrides a setting.
    */
-  readonly withRuns: boolean;
+  readonly scenarios: readonly Scenario[];
   /** Warnings from linking and lowering the model. */
   readonly warnings: readonly Diagnostic[];
   /** The number of scenarios skipped because settings were overridden. */
@@ -126,6 +131,10 @@ export const checksProperty = (property: string, { wanted }: Job): boolean =>
 /** The settings of a job that are not its configuration's: those of the user, and of a member of a family. */
 export const givenSettings = ({ settings, configuration }: Job): readonly Setting[] =>
   settings.filter((setting) => !configuration.settings.includes(setting));
+
+/** The same as arguments of `--set` and `--fault`. */
+export const givenSettingTexts = (job: Job): readonly string[] =>
+  givenSettings(job).map((setting) => `${settingName(setting)}=${oneLine(spanText(setting.value.span))}`);
 
 /** Returns the job with the released text that another job's `fallback` names. */
 export function withFallback(job: Job, fallback: Job["fallback"]): Job {
@@ -191,7 +200,8 @@ export function selectJobs(path: string, library: Library, choice: SelectionOpti
     if (!choice.all || listOfNames(choice.config).length > 0) continue;
     deep += configurations(unit).filter(isDeep).length;
     if (hasScenarios(unit) && isDeep(defaultConfiguration(configurations(unit)))) {
-      const standard = selectModel(path, program, unit, undefined, { all: false, only: [], settings: [] });
+      const config = configurationsOfAll(unit).map(({ name }) => name);
+      const standard = selectModel(path, program, unit, undefined, { all: false, only: [], settings: [], config });
       scenarioJobs.push(...(standard.value ?? []).filter(isJob));
       diagnostics.push(...standard.diagnostics);
     }
@@ -373,6 +383,12 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     ),
     ...(context.isFirst && choice.only.length === 0 ? unclaimedProperties(program, unit, model, isOmitted) : []),
   ];
+  const isSearched = (name: string): boolean =>
+    configurations(unit).some((one) => one.name === name && !one.family) &&
+    !context.otherConfigurations.some((one) => one.name === name);
+  const scenarios = scenariosOf(unit).filter((one) =>
+    isSearched(one.configuration) ? one.configuration === configuration.name : isStandard,
+  );
   const by = choice.only.length > 0 ? "only" : wanted === configuration.checks ? "checks" : "expect";
   const job = {
     path,
@@ -407,8 +423,8 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
     warnings: markAccepted(warnings, program.ignoreComments),
-    withRuns: isStandard && isAsWritten,
-    skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
+    scenarios: isAsWritten ? scenarios : [],
+    skippedRuns: isAsWritten ? 0 : scenarios.length,
   };
   return { value: job, diagnostics: [] };
 }

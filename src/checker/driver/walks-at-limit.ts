@@ -123,7 +123,11 @@ class EarlySchedule {
   }
 }
 
-function withFindings(searched: Verdict, { findings, properties, found }: Verdict): Verdict {
+/** Adds what was found outside a search that is inconclusive. */
+export function withFindings(
+  searched: Verdict,
+  { findings, properties, found }: Pick<Verdict, "findings" | "properties" | "found">,
+): Verdict {
   if (findings.length === 0) return { ...searched, found: searched.found ?? found };
   const violated = properties.filter(({ verdict }) => verdict === "violated");
   return {

@@ -19,6 +19,7 @@ import {
   type JobRequest,
   jobOfVariant,
   limitOf,
+  localRuns,
   parseSettings,
   searchJob,
   selectModel,
@@ -143,7 +144,7 @@ export class TrialRunner {
     });
     if (!job) return { kind: "invalid" };
     const machine = watch.cancellable(() => createMachine(job.model));
-    const runs = job.withRuns ? watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))) : [];
+    const runs = watch.cancellable(() => localRuns(job).map((run) => runScenario(machine, run)));
     const failed = runs.find(({ failure, isAtLimit, isAtCapacity }) => failure && !isAtLimit && !isAtCapacity);
     if (failed) return { kind: "fails", objection: { kind: "scenario", name: failed.run.name } };
     if (runs.some(({ isAtLimit }) => isAtLimit)) return { kind: "undecided", limit: "evaluation" };
@@ -221,7 +222,7 @@ export class TrialRunner {
     const properties = model.behaviours.properties.filter(isEdited).map((one) => ({ ...one, antecedents: [] }));
     return {
       ...job,
-      withRuns: false,
+      scenarios: [],
       model: {
         ...model,
         properties: model.properties.filter(isEdited).flatMap((one) => withProbe(one, original!)),

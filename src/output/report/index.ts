@@ -52,6 +52,7 @@ export {
   largestFinishedNotes,
   type NoteOptions,
   partialOrderNotes,
+  violationNotes,
 } from "./notes.ts";
 export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine, statesSoFar } from "./progress.ts";
@@ -95,6 +96,7 @@ export { exclusionReasons, modelOmissions } from "./verdict/model-omissions.ts";
 export { causeJson } from "./verdict/origins.ts";
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
+export { type ScenarioResult, scenarioJson, violationsText } from "./verdict/scenarios.ts";
 export { auditOff, unselectedConfigurations } from "./verdict/search-omissions.ts";
 export {
   boundsPhrase,

@@ -4,8 +4,13 @@
  */
 
 import { flagsFor } from "../../base/options/index.ts";
-import { countsRepresentatives, type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
-import { isResumable, type JobResult, linksProcesses, settingTexts } from "../../checker/driver/index.ts";
+import {
+  countsRepresentatives,
+  type RunResult,
+  type Verdict,
+  verdictKind,
+} from "../../checker/counterexample/index.ts";
+import { isResumable, type JobResult, linksProcesses, namedClaims, settingTexts } from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { type NoteDetail, omissionNotes } from "./checks/conclusion.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
@@ -20,6 +25,7 @@ import { firstItems, noteLines } from "./text/lists.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { namedBoundTexts } from "./verdict/pass-scope.ts";
+import { violationsText } from "./verdict/scenarios.ts";
 import { omissionsOfResult } from "./verdict/search-omissions.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
 
@@ -56,7 +62,11 @@ export function footnotesOf(
   return [
     ...(simulation ? simulationTexts(job.model, simulation).map(faint) : []),
     ...(result.guidedWalks ? [faint(guidedWalksText(result.guidedWalks))] : []),
+    ...(verdict.fromScenario
+      ? [faint(`${limitTexts[verdict.limit!]}; the counterexample is from run ${verdict.fromScenario}`)]
+      : []),
     ...undecidedNotes(verdict),
+    ...claimNotes(result),
     ...(isUnderPass || verdict.findings.length > 0 ? [] : listNote("cut by", namedBoundTexts(verdict.statistics))),
     ...untestedNotes(result.cannotFail),
     ...(job.duplicates?.kind === "shared" ? [faint(sharedSlackText)] : []),
@@ -72,6 +82,7 @@ export function footnotesOf(
     ),
     ...(expectation || job.wanted ? [] : noPropertiesNotes(job.model, verdict)),
     ...scenarioNotes(result, isUnderPass),
+    ...result.runs.flatMap(violationNotes),
     ...omissionNotes(omissionsOfResult(result), detail).map(warning),
     // Last, because its command follows.
     ...(smaller ? [warning(smallerViolationText(smaller))] : []),
@@ -99,6 +110,21 @@ function undecidedNotes({ limit, properties, marks }: Verdict): readonly Footnot
   const isExplored = limit === "bounds" || limit === "formula" || (limit === "memory" && marks !== undefined);
   if (!isExplored || open.length === 0) return [];
   return [warning(`undecided: ${open.map(({ name }) => name).join(", ")}`)];
+}
+
+/** Says which `reachable` claims an inconclusive search has met. Walks have their own note about the others. */
+function claimNotes({ job, verdict, simulation }: JobResult): readonly Footnote[] {
+  const results = new Map(verdict.properties.map((one) => [one.name, one]));
+  const isMet = (name: string): boolean => results.get(name)?.verdict === "holds";
+  const lost = namedClaims(job).flatMap(({ name }) => (isMet(name) && !results.get(name)!.witness ? name : []));
+  const withoutWitness = listNote("a limit stopped the search for a witness of", lost);
+  if (verdictKind(verdict) !== "inconclusive") return withoutWitness;
+  const claims = job.model.properties.flatMap(({ kind, name }) => (kind === "reachable" ? name : []));
+  return [
+    ...listNote("reached:", claims.filter(isMet)),
+    ...listNote("not reached so far:", simulation ? [] : claims.filter((name) => !isMet(name))),
+    ...withoutWitness,
+  ];
 }
 
 /** Says what a search that stopped at a limit could be run with instead. `valuesText` formats the lowered values. */
@@ -150,4 +176,10 @@ function scenarioNotes({ runs }: JobResult, isUnderPass: boolean): readonly Foot
   const failed = runs.filter(({ failure }) => failure).length;
   if (failed > 0) return [{ text: `${failed} of ${plural(runs.length, "scenario")} failed`, style: "bad" }];
   return runs.length === 0 || isUnderPass ? [] : [faint(`${plural(runs.length, "scenario")} passed`)];
+}
+
+/** What a scenario violates is only a note, because a saved counterexample must keep passing. */
+export function violationNotes(result: RunResult): readonly Footnote[] {
+  const text = violationsText(result);
+  return text ? [warning(`run ${result.heading ?? result.run.name} ${text}`)] : [];
 }

@@ -218,7 +218,7 @@ const checkerJob = ({ path, name, configuration }: ProofJob, model: Model): Job 
   releasedTexts: () => [],
   withReleasedText: () => undefined,
   isAsWritten: false,
-  withRuns: false,
+  scenarios: [],
   warnings: [],
   skippedRuns: 0,
   otherConfigurations: [],

@@ -47,6 +47,7 @@ import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { reportSkippedFiles } from "../invocation/skipped-files.ts";
+import { contextForScenarios } from "./as-run.ts";
 import type { Continuation } from "./disk.ts";
 import { checkFamily } from "./family.ts";
 import { growthErrors } from "./grow.ts";
@@ -57,7 +58,8 @@ import { runScenarios } from "./run-scenarios.ts";
 import { checkOfTypes, checkTheories, printWellTyped, reportWarnings, type WellTyped } from "./theories.ts";
 import { wrongInputError } from "./wrong-input.ts";
 
-export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
+export async function runCheck(request: CheckRequest, given: CommandContext): Promise<ExitCode> {
+  const context = contextForScenarios(request, given);
   const watch = new Supervisor<CheckerEnvironment>(context.host);
   try {
     return await checkAll(request, context, watch);
@@ -196,7 +198,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
   const unreported = theories.map((one) => ({ ...one, warnings: results.unreported(one.warnings) }));
   reportWarnings(unreported, request, context);
   results.saveCoverage();
-  if (jobs.length > 0) results.reportMissingTrace();
+  if (jobs.length > 0) results.saveWitness();
   errors.push(...results.errors);
   const verdicts = [...checked].map(
     ([job, checks]) => conclusionOf(applyStrictness(checks, results.warningsOf(job), request).checks).exit,
@@ -206,7 +208,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: C
     deep > 0 && [`${plural(deep, "configuration")} named deep`, "needs `--config deep`"],
   ]);
   if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, scenarios, faulty, deepOnes, context);
-  if (resume && !request.json) (request.asRun ? context.host.errors : context.host.output).write(`\n${resume.note}\n`);
+  if (resume && !request.json) context.print(`\n${resume.note}`);
   const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
   return conclude(request, context, {
     errors,

@@ -1,7 +1,7 @@
 /** Formats the result of one configuration as text or JSON. */
 
 import { againLine, type OptionValues } from "../../../base/options/index.ts";
-import { asRun, explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
+import { explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
 import {
   type Family,
   type GrowthTrial,
@@ -38,6 +38,7 @@ import {
   passLines,
   profileJson,
   profileText,
+  scenarioJson,
   shortestOption,
   simulationJson,
   sizesThatCut,
@@ -48,6 +49,7 @@ import {
   verdictMark,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { printAsRun } from "./as-run.ts";
 import { requestOfTrial } from "./grow.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
@@ -82,11 +84,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest, command: 
     hint: verdict.limit === "memory" ? memoryAdvice(result, request) : undefined,
     image: explanation && imageJson(explanation),
     cause: explanation && causeJson(explanation),
-    runs: runs.map((item) => ({
-      name: item.run.name,
-      passed: item.failure === undefined,
-      ...(item.failure ? { message: item.failure.message } : {}),
-    })),
+    runs: runs.map(scenarioJson),
   });
   return { ...json, ...growthFields(result) };
 }
@@ -98,29 +96,25 @@ export function printResult(
   request: CheckRequest,
   context: CommandContext,
   saves: boolean,
+  printedRuns: Set<string>,
 ): void {
   const { job, machine, verdict, runs, expectation } = result;
   const { paint, print, width } = context;
   const asExpected = expectation?.met === true;
   if (request.asRun) {
-    for (const finding of verdict.findings)
-      if ("trace" in finding && finding.trace)
-        print(asRun(finding.trace, machine, runName(finding, job), failingStep(finding)).trimEnd());
+    const named = job.isNarrowedByUser ? witnessesOf(result) : [];
+    for (const finding of [...verdict.findings, ...named]) printAsRun(finding, job, machine, printedRuns, context);
     if (verdict.findings.length > 0) {
-      // The standard output has only the scenarios, so that it can be appended to the model.
       context.printDiagnostics(runs.flatMap(({ failure }) => failure ?? []));
       context.printWarnings(result.warnings);
-      for (const text of [...measurementTexts(result, context), ...growthTexts(result, request, context)])
-        context.host.errors.write(`${text}\n`);
+      for (const text of [...measurementTexts(result, context), ...growthTexts(result, request, context)]) print(text);
       return;
     }
   } else if (!asExpected) {
     const kept = saves ? verdict.findings.find((finding) => "trace" in finding && finding.trace) : undefined;
-    for (const finding of verdict.findings)
+    for (const finding of [...verdict.findings, ...(request.quiet ? [] : witnessesOf(result))])
       print(`${formatFinding(finding, result, request, context, finding === kept)}\n`);
   }
-  if (!asExpected && !request.quiet)
-    for (const witness of witnessesOf(result)) print(`${formatFinding(witness, result, request, context, false)}\n`);
   for (const { failure } of runs) if (failure) print(diagnosticText(failure, paint, width));
   const comparison = expectationOf(result);
   const missed = asExpected ? undefined : comparison;
@@ -213,6 +207,8 @@ function formatFinding(
   });
 }
 
+const withoutWalks = { simulate: false, guided: undefined, walks: undefined, depth: undefined, sampleAbove: undefined };
+
 /** Returns the command that reproduces a result. It replays the trace file if this counterexample was saved. */
 export function reproduceCommand(
   { job, verdict, guidedWalks }: JobResult,
@@ -221,6 +217,8 @@ export function reproduceCommand(
   saved: boolean,
 ): string {
   if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
+  // Any inconclusive search is followed by the scenarios.
+  if (verdict.fromScenario) return commandOfJob(job, { ...request, ...withoutWalks }, command, { maxStates: 1 });
   // The search with shared slack follows only a pass, so only the whole check repeats it.
   if (job.duplicates?.kind === "shared") return commandOfJob(job, request, command);
   const again = verdict.partialGraph?.again;
@@ -307,31 +305,4 @@ function optionsOfWalks(job: Job, { seed, depth, walks }: Simulation, request: C
     reduce: undefined,
     continue: undefined,
   };
-}
-
-/**
- * The step that caused a model error or a failed assertion. It has no successor state, so the trace ends just before
- * it.
- */
-export const failingStep = (finding: Finding) => (finding.kind === "error" ? finding.label : undefined);
-
-/** Returns an unused name, such as `violatesAgreement`, for the scenario generated from a trace. */
-function runName(finding: Finding, job: Job): string {
-  const base = (() => {
-    switch (finding.kind) {
-      case "violated":
-      case "unreached":
-      case "liveness":
-      case "impossible":
-        return `violates${finding.property.name.slice(finding.property.name.lastIndexOf(".") + 1)}`;
-      case "deadlock":
-        return "deadlocks";
-      case "error":
-        return finding.failure.kind === "assertion" ? "failsAssertion" : "beforeModelError";
-    }
-  })();
-  const taken = new Set(job.model.runs.map((run) => run.name));
-  let name = base;
-  for (let number = 2; taken.has(name); number++) name = `${base}${number}`;
-  return name;
 }

@@ -1,5 +1,5 @@
 /**
- * `--replay FILE`: replays a saved counterexample on the current model, with the saved parameters. Exits with 0 if the
+ * `--replay FILE`: replays a saved counterexample on the current model, with the saved settings or the given ones. Exits with 0 if the
  * trace is still a behaviour of the model and still violates the property. Otherwise it prints why the trace is stale
  * and exits with 1.
  */
@@ -8,7 +8,14 @@ import { dirname, isAbsolute, join } from "node:path";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { Supervisor } from "../../../base/support/index.ts";
-import { asRun, explainFinding, modelToReplay, readDocument, replay } from "../../../checker/counterexample/index.ts";
+import {
+  explainFinding,
+  modelToReplay,
+  readDocument,
+  replay,
+  replayChoices,
+  type TraceOrigin,
+} from "../../../checker/counterexample/index.ts";
 import { type Job, limitOf, parseSettings, selectJobs, stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
 import { createLibrary, readSource } from "../../../host/files.ts";
@@ -25,10 +32,11 @@ import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclu
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
-import { failingStep } from "./print-result.ts";
+import { contextForScenarios, printAsRun } from "./as-run.ts";
 import type { CheckRequest } from "./requests.ts";
 
-export function replayTrace(request: CheckRequest, file: string, context: CommandContext): ExitCode {
+export function replayTrace(request: CheckRequest, file: string, given: CommandContext): ExitCode {
+  const context = contextForScenarios(request, given);
   const { host, print, printLine, paint, width } = context;
   const refuse = (diagnostics: readonly Diagnostic[], code: ExitCode): ExitCode =>
     refuseWith(request, context, diagnostics, code, (conclusion) =>
@@ -53,19 +61,26 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     const hint = `pass the model's new path: \`--replay ${shellQuote(file)} models/that.spec\``;
     return refuse([{ rule: "missing-file", message, hint }], exitCodes.usage);
   }
-  const settings = parseSettings([...origin.set, ...request.set], [...origin.fault, ...request.fault]);
+  const repeated = (["config", "model"] as const).find((name) => (request[name]?.length ?? 0) > 1);
+  if (repeated)
+    return refuse([{ rule: "usage", message: `\`--replay\` takes only one \`--${repeated}\`` }], exitCodes.usage);
+  const [config, model] = [request.config?.[0], request.model?.[0]];
+  // A configuration replaces all saved settings. Otherwise a saved `--set Bug=True` would undo the fix.
+  const kept = config === undefined ? origin : { set: [], fault: [] };
+  const settings = parseSettings([...kept.set, ...request.set], [...kept.fault, ...request.fault]);
+  const isOverridden = [request.config, request.model, request.set, request.fault].some((values) => values?.length);
   if (!settings.value) return refuse(settings.diagnostics, exitCodes.usage);
   const overrides = settings.value;
   const library = createLibrary(host);
   const selected = withinLimit(host, request, () =>
     selectJobs(path, library, {
-      config: origin.configuration,
+      config: config ?? origin.configuration,
       all: false,
       only: [],
       every: true,
       judged: origin.property,
       settings: overrides,
-      model: origin.model,
+      model: model ?? origin.model,
     }),
   );
   const errors = [...library.diagnostics, ...selected.diagnostics];
@@ -80,10 +95,10 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   let result: ReturnType<typeof replay>;
   try {
     machine = watch.cancellable(() => createMachine(modelToReplay(job.model, document, origin)));
-    result = watch.cancellable(() => replay(document, origin, machine));
+    result = watch.cancellable(() => (isOverridden ? replayChoices : replay)(document, origin, machine));
     // The trace may have been saved with an earlier text of a bundled model.
     for (const text of current.releasedTexts()) {
-      const released = result.kind === "stale" && current.withReleasedText(text, "the trace is stale");
+      const released = result.kind === "stale" && !isOverridden && current.withReleasedText(text, "the trace is stale");
       if (!released) continue;
       const other = watch.cancellable(() => createMachine(released.model));
       const replayed = watch.cancellable(() => replay(document, origin, other));
@@ -109,7 +124,22 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
       : { verdict: "holds" }),
   };
   const outcome = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
-  const replayed = { file, model: origin.model, config: origin.configuration, property: origin.property, ...outcome };
+  const changed = isOverridden ? changedParameters(origin, job) : [];
+  const replayed = {
+    file,
+    model: job.model.name,
+    config: job.configuration.name,
+    property: origin.property,
+    ...(changed.length > 0 && { changed }),
+    ...outcome,
+  };
+  const notes =
+    changed.length === 0
+      ? []
+      : [`with ${changed.map(({ name, saved, now }) => `${name}=${now} (saved with ${saved})`).join(", ")}`];
+  const printNotes = (...more: readonly string[]): void => {
+    for (const note of [...notes, ...more]) printLine(`  ${note}`);
+  };
   const end = (): ExitCode =>
     conclude(request, context, {
       checks: [check],
@@ -122,18 +152,28 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     });
   if (request.json) return end();
   if (result.kind === "stale") {
-    printLine(`${paint.bad("✗")} ${file} is stale: ${result.reason}`);
+    printLine(`${paint.bad("✗")} ${file} is stale${isOverridden ? ` for ${job.name}` : ""}: ${result.reason}`);
+    const isFix = isOverridden && origin.kind !== "witness";
+    printNotes(...(isFix ? ["a replay tries only these steps; check the model to rule out other violations"] : []));
     return end();
   }
   if (request.asRun && "trace" in result.finding && result.finding.trace) {
-    print(asRun(result.finding.trace, machine, "replayed", failingStep(result.finding)).trimEnd());
+    printAsRun(result.finding, job, machine, new Set(), context, "replayed");
     return end();
   }
   if (!request.quiet) {
     print(
       `${formatCounterexample(explainFinding(result.finding, machine), { width, paint, trace: request.trace, shortest: false, path })}\n`,
     );
-    printLine(`${paint.good("✓")} ${file} is still a counterexample for ${job.name}`);
+    printLine(
+      `${paint.good("✓")} ${file} is still a ${origin.kind === "witness" ? "witness" : "counterexample"} for ${job.name}`,
+    );
+    printNotes();
   }
   return end();
 }
+
+const changedParameters = ({ parameters }: TraceOrigin, { model }: Job) =>
+  model.parameters
+    .map(({ name, shown: now }) => ({ name, saved: parameters[name], now }))
+    .filter(({ saved, now }) => typeof saved === "string" && saved !== now);

@@ -5,6 +5,7 @@
 
 import type { ModelResultEvent } from "../../../api/internal/listener.ts";
 import { type Diagnostic, diagnosticKey, modelWarningRules } from "../../../base/source/index.ts";
+import type { Finding, ItfDocument } from "../../../checker/counterexample/index.ts";
 import {
   type DisagreementError,
   type Family,
@@ -13,6 +14,7 @@ import {
   type JobResult,
   RunWarnings,
   uniqueDiagnostics,
+  witnessesOf,
 } from "../../../checker/driver/index.ts";
 import { saveText } from "../../../host/files.ts";
 import {
@@ -33,7 +35,7 @@ import { printInternalError } from "../invocation/internal-error.ts";
 import { requestOfResult } from "./grow.ts";
 import { jsonOfResult, printResult, reproduceCommand } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
-import { saveTrace, traceDocument } from "./trace-document.ts";
+import { saveFirstTrace, traceDocument } from "./trace-document.ts";
 
 const isAboutFile = ({ rule }: Diagnostic): boolean =>
   ["deprecated", "released-text", "invalid-ignore", "unused-ignore"].includes(rule) ||
@@ -68,7 +70,10 @@ export class Results {
   readonly #runsByFile = new Map<string, RunWarnings>();
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
-  #traceOut: string | undefined;
+  #wantsTrace: boolean;
+  #witness: ItfDocument | undefined;
+  /** The scenarios that `--as-run` has printed, as `MODEL.NAME`. */
+  readonly #printedRuns = new Set<string>();
   #lcov = "";
   /** The member that represents the current family. */
   #member: ModelResultEvent | undefined;
@@ -78,7 +83,7 @@ export class Results {
       this.#runsByFile.set(path, new RunWarnings(checks.filter((one) => one.path === path)));
     this.#request = request;
     this.#context = context;
-    this.#traceOut = request.traceOut;
+    this.#wantsTrace = request.traceOut !== undefined;
   }
 
   get json(): readonly JsonResult[] {
@@ -104,13 +109,13 @@ export class Results {
     const { checks } = applyStrictness(own, warnings, request);
     const shown = { ...result, warnings: this.toPrint(warnings) };
     if (request.json) this.#json.push({ check, json: jsonOfResult(result, request, this.#context.host.command) });
-    else if (isShown) printResult(shown, checks, request, this.#context, this.#traceOut !== undefined);
+    else if (isShown) printResult(shown, checks, request, this.#context, this.#wantsTrace, this.#printedRuns);
     this.checks.push(...own.filter(({ verdict }) => check || verdict !== "not checked"));
     if (check && request.mutate) this.verdicts.push({ job: check, verdict: result.verdict });
     this.hasDamagedFile ||= result.disk?.isDamaged === true;
     for (const { limit } of [result.verdict, ...result.unfinished]) if (isResumable(limit)) this.limits.add(limit);
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
-    this.#saveFirstTrace(result, request);
+    this.#saveCounterexample(result, request);
     const asked = { ...request, again: reproduceCommand(result, request, this.#context.host.command, false) };
     const event: ModelResultEvent = { kind: "model", result, checks, asked };
     if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
@@ -138,15 +143,14 @@ export class Results {
 
   /** Reports the warnings that depend on all configurations of a file. Each is printed once. */
   finishFile(path: string): void {
-    const { warnings, print, printWarnings, paint, width } = this.#context;
+    const { warnings, print, paint, width } = this.#context;
     const late = this.#runsByFile.get(path)!.finish();
     const added = late.flatMap(({ check, warning }) => warnings.add([warning], originOf(check)));
     if (this.#request.json) return;
     for (const warning of uniqueDiagnostics(this.toPrint(added))) {
       const suites = added.filter((one) => diagnosticKey(one) === diagnosticKey(warning)).map(({ suite }) => suite);
       const located = isAboutFile(warning) ? warning : { found: `in ${suites.join(", ")}`, ...warning };
-      if (this.#request.asRun) printWarnings([located]);
-      else print(diagnosticText(located, paint, width, "warning"));
+      print(diagnosticText(located, paint, width, "warning"));
     }
   }
 
@@ -176,32 +180,30 @@ export class Results {
   }
 
   saveCoverage(): void {
-    const path = this.#request.coverage;
-    if (path && this.#lcov !== "")
-      this.#reportSaved(saveText(this.#lcov, path, this.#context.host), `coverage saved to ${path}`);
-  }
-
-  /** Says so if `--trace-out` was given but no result had a trace. */
-  reportMissingTrace(): void {
-    if (this.#traceOut !== undefined)
-      this.#reportSaved(undefined, `nothing was written to ${this.#traceOut}, because there is no trace`);
-  }
-
-  #saveFirstTrace({ job, verdict }: JobResult, request: CheckRequest): void {
-    const path = this.#traceOut;
-    if (path === undefined) return;
-    const [trace] = verdict.findings.flatMap((finding) => traceDocument(finding, job, request));
-    if (!trace) return;
-    this.#traceOut = undefined;
-    this.#reportSaved(saveTrace(trace, path, this.#context.host), `trace saved to ${path}`);
-  }
-
-  /** Prints `note` if a file was written, or reports the failure. */
-  #reportSaved(failure: Diagnostic | undefined, note: string): void {
-    const { printDiagnostics, print, paint } = this.#context;
+    const { coverage: path, json, quiet } = this.#request;
+    if (!path || this.#lcov === "") return;
+    const { host, printDiagnostics, print, paint } = this.#context;
+    const failure = saveText(this.#lcov, path, host);
     if (failure) {
       printDiagnostics([failure]);
       this.unwritten.push(failure);
-    } else if (!this.#request.json && !this.#request.quiet) print(`  ${paint.faint(note)}`);
+    } else if (!json && !quiet) print(`  ${paint.faint(`coverage saved to ${path}`)}`);
+  }
+
+  /** If `--trace-out` was given but no result had a counterexample, saves the first witness, or says that there is none. */
+  saveWitness(): void {
+    if (this.#wantsTrace) this.unwritten.push(...saveFirstTrace(this.#witness, this.#request, this.#context));
+  }
+
+  #saveCounterexample(result: JobResult, request: CheckRequest): void {
+    if (!this.#wantsTrace) return;
+    const { job, verdict } = result;
+    const firstOf = (findings: readonly Finding[]) => findings.flatMap((one) => traceDocument(one, job, request))[0];
+    // A script may take the file as a sign of failure, so only a claim that the user has named is saved.
+    if (job.isNarrowedByUser) this.#witness ??= firstOf(witnessesOf(result));
+    const trace = firstOf(verdict.findings);
+    if (!trace) return;
+    this.#wantsTrace = false;
+    this.unwritten.push(...saveFirstTrace(trace, request, this.#context));
   }
 }

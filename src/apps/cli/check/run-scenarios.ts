@@ -1,28 +1,68 @@
-/** Runs the scenarios of a model without its search. */
+/** Reports the scenarios that run without a search. */
 
-import { runScenario } from "../../../checker/counterexample/index.ts";
-import type { Job } from "../../../checker/driver/index.ts";
+import { explainFinding, type RunResult } from "../../../checker/counterexample/index.ts";
+import {
+  type Job,
+  judgeScenario,
+  localRuns,
+  runScenariosOf,
+  type SelectedScenario,
+} from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { markAccepted } from "../../../language/ir/index.ts";
-import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../../output/report/index.ts";
+import {
+  type Checked,
+  checkOfScenario,
+  diagnosticText,
+  footnoteLines,
+  formatCounterexample,
+  verdictMark,
+  violationNotes,
+} from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
 
-/** Runs the scenarios that the request names, or else all of them, and prints each result. */
-export function runScenarios(
+/** Runs the scenarios of a job whose search is skipped. */
+export function runScenarios(job: Job, request: CheckRequest, context: CommandContext): readonly Checked[] {
+  for (const run of localRuns(job)) context.listener?.({ kind: "scenario", job, run });
+  return runScenariosOf(job, createMachine(job.model)).map((result) => report(job, result, request, context));
+}
+
+/** Runs a scenario that the user has named. With `--trace`, it prints the first violation as a counterexample. */
+export function runNamedScenario(
+  selected: SelectedScenario,
+  request: CheckRequest,
+  context: CommandContext,
+): { readonly check: Checked; readonly result: RunResult } {
+  const { job } = selected;
+  const { paint, print, width } = context;
+  const machine = createMachine(job.model);
+  const result = judgeScenario(selected, machine);
+  const finding = result.violations?.[0]?.finding;
+  const showsTrace = request.given.trace !== undefined;
+  if (finding && showsTrace && !request.json) {
+    const options = { width, paint, trace: request.trace, shortest: false, path: job.path };
+    print(`${formatCounterexample(explainFinding(finding, machine), options)}\n`);
+  }
+  const check = report(job, result, request, context);
+  if (finding && !showsTrace && !request.json && !request.quiet)
+    print(paint.faint("  to see the steps and the cause, add `--trace changes`"));
+  context.listener?.({ kind: "scenario", ...selected });
+  return { check, result };
+}
+
+function report(
   job: Job,
-  { scenario, json, quiet }: CheckRequest,
-  { print, paint, width, listener, warn }: CommandContext,
-): readonly Checked[] {
-  const runs = job.model.runs.filter(({ name }) => scenario?.includes(name) ?? true);
-  return runs.map((run) => {
-    const result = runScenario(createMachine(job.model), run);
-    warn(markAccepted(result.warnings ?? [], job.program().ignoreComments));
-    const check = checkOfScenario(job, result);
-    if (!json && result.failure) print(diagnosticText(result.failure, paint, width));
-    if (!json && (result.failure || !quiet))
-      print(`${verdictMark([check], paint)} ${job.name}: run ${run.name} ${result.failure ? "failed" : "passed"}`);
-    listener?.({ kind: "scenario", job, name: run.name });
-    return check;
-  });
+  result: RunResult,
+  { json, quiet }: CheckRequest,
+  { print, paint, width, warn }: CommandContext,
+): Checked {
+  const { run, failure, warnings = [] } = result;
+  warn(markAccepted(warnings, job.program().ignoreComments));
+  const check = checkOfScenario(job, result);
+  if (json || (quiet && !failure)) return check;
+  if (failure) print(diagnosticText(failure, paint, width));
+  print(`${verdictMark([check], paint)} ${job.name}: run ${run.name} ${failure ? "failed" : "passed"}`);
+  for (const line of footnoteLines(violationNotes(result), paint, width)) print(line);
+  return check;
 }

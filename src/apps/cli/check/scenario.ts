@@ -2,18 +2,38 @@
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import type { Job } from "../../../checker/driver/index.ts";
-import type { ExitCode } from "../../../output/report/index.ts";
+import {
+  declaredScenarios,
+  givenSettingTexts,
+  type Job,
+  parseSettings,
+  selectScenario,
+  settingsByFlag,
+  uniqueDiagnostics,
+} from "../../../checker/driver/index.ts";
+import {
+  checkedDiagnostic,
+  type ExitCode,
+  exitCodes,
+  jsonDocument,
+  scenarioJson,
+} from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { reportFormatNames } from "../invocation/reports.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
 import type { CheckRequest } from "./requests.ts";
-import { runScenarios } from "./run-scenarios.ts";
+import { runNamedScenario } from "./run-scenarios.ts";
+import { saveFirstTrace, traceDocument } from "./trace-document.ts";
 
 const supportedFlags = [
   "scenario",
   "model",
+  "config",
+  "set",
+  "fault",
+  "trace",
+  "trace-out",
   "max-time",
   "html",
   "mermaid",
@@ -37,9 +57,11 @@ function runNamedScenarios(request: CheckRequest, flags: readonly string[], cont
     return refuse({
       rule: "usage",
       message,
-      hint: "`--scenario` only runs scenarios with the settings in the file",
+      hint: "`--scenario` only runs scenarios, and does not search",
     });
   }
+  const given = parseSettings(request.set, request.fault);
+  if (!given.value) return refuse(...given.diagnostics);
   const jobs: Job[] = [];
   for (const model of models) {
     const found = jobsOf(paths[0]!, { model }, context.host);
@@ -47,12 +69,40 @@ function runNamedScenarios(request: CheckRequest, flags: readonly string[], cont
     jobs.push(...found.jobs);
   }
   context.warn(jobs.flatMap(({ warnings }) => warnings));
-  const names = jobs.flatMap((job) => job.model.runs.map(({ name }) => name));
+  const names = jobs.flatMap((job) => declaredScenarios(job).map(({ name }) => name));
   const unknown = wanted.filter((name) => !names.includes(name));
   if (unknown.length > 0) return refuse(...unknown.map((name) => unknownScenario(name, names)));
+  const selected = jobs.flatMap((job) =>
+    declaredScenarios(job)
+      .filter(({ name }) => wanted.includes(name))
+      // A configuration on the command line replaces all that the scenario declares.
+      .flatMap((own) => request.config?.map((configuration) => ({ ...own, configuration, settings: [] })) ?? own)
+      .map((scenario) => selectScenario(job, scenario, given.value)),
+  );
+  const errors = uniqueDiagnostics(selected.flatMap(({ diagnostics }) => diagnostics));
+  if (errors.length > 0) return refuse(...errors);
+  const results = selected.map(({ value }) => {
+    context.warn(value!.job.warnings);
+    return { job: value!.job, ...runNamedScenario(value!, request, context) };
+  });
+  const traces = results.flatMap(({ job, result }) =>
+    (result.violations ?? []).flatMap(({ finding }) =>
+      traceDocument(finding!, job, { ...request, ...settingsByFlag(givenSettingTexts(job)) }),
+    ),
+  );
+  const unwritten = request.traceOut === undefined ? [] : saveFirstTrace(traces[0], request, context);
+  const scenarios = results.map(({ job, result }) => ({
+    model: job.model.name,
+    config: job.configuration.name,
+    ...scenarioJson(result),
+  }));
   return conclude(request, context, {
     strict: request.strict,
-    checks: jobs.flatMap((job) => runScenarios(job, request, context)),
+    checks: [
+      ...results.map(({ check }) => check),
+      ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage)),
+    ],
+    json: (conclusion) => jsonDocument([], [], conclusion, { scenarios }),
   });
 }
 

@@ -6,12 +6,14 @@ import {
   type Finding,
   findingKind,
   type ItfDocument,
+  isWitness,
   storedDocument,
 } from "../../../checker/counterexample/index.ts";
 import type { Job } from "../../../checker/driver/index.ts";
 import { saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { jsonText } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
 
 /**
@@ -44,12 +46,27 @@ export function traceDocument(
         parameters: Object.fromEntries(job.model.parameters.map((parameter) => [parameter.name, parameter.shown])),
         set: [...job.member, ...request.set],
         fault: request.fault,
-        kind: finding.kind === "liveness" && finding.property.kind === "possible" ? "witness" : kind,
+        kind: isWitness(finding) ? "witness" : kind,
         ...(property === undefined ? {} : { property }),
       },
       finding.kind === "error" ? finding.label : undefined,
     ),
   ];
+}
+
+/** Writes the file of `--trace-out`, and says what has happened. Returns the error, if there is one. */
+export function saveFirstTrace(
+  trace: ItfDocument | undefined,
+  { traceOut: path, json, quiet }: CheckRequest,
+  { host, print, printDiagnostics, paint }: CommandContext,
+): readonly Diagnostic[] {
+  const failure = trace && saveTrace(trace, path!, host);
+  if (failure) printDiagnostics([failure]);
+  else if (!json && !quiet)
+    print(
+      `  ${paint.faint(trace ? `trace saved to ${path}` : `nothing was written to ${path}, because there is no trace`)}`,
+    );
+  return failure ? [failure] : [];
 }
 
 export function saveTrace(trace: ItfDocument, path: string, host: Host): Diagnostic | undefined {

@@ -37,7 +37,7 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
     case "replay":
       return liveReplay(event.finding, event.machine, event.job.name);
     case "scenario":
-      return executeScenario(event.job, event.name).live;
+      return executeScenario(event).live;
     case "code":
       return comparisonData(event.result);
     case "searches":

@@ -7,6 +7,7 @@ import {
   type CheckerEnvironment,
   checkJob,
   checkMembers,
+  declaredScenarios,
   defaultRequest,
   type Family,
   isJob,
@@ -17,6 +18,7 @@ import {
   profile,
   RunWarnings,
   selectJobs,
+  selectScenario,
   unsupportedFeaturesOfJobs,
   warningsOfSingleRun,
 } from "../../../checker/driver/index.ts";
@@ -55,8 +57,7 @@ export async function checkTarget(
 ): Promise<Phase<CheckedTarget>> {
   const { path, limits, overrides = {} } = order;
   const config = target?.kind === "check" ? target.name : undefined;
-  // A scenario is written for the file's own values.
-  const { set = [], fault = [] } = target?.kind === "run" ? {} : overrides;
+  const { set = [], fault = [] } = overrides;
   const { value: settings, diagnostics: invalid } = parseSettings(set, fault);
   if (!settings) return { diagnostics: invalid };
   const choice = { model: target?.model, config, all: false, only: [], settings, families: true };
@@ -71,8 +72,13 @@ export async function checkTarget(
   const againOf = (failed: Job) => commandFor(failed, order, library);
   if (!isJob(job)) return checkWholeFamily(job, request, world, againOf);
   if (target?.kind !== "run") return checkConfiguration(job, request, world, againOf(job));
-  const { live, machine } = executeScenario(job, target.name);
-  return { value: { live: withWarnings(live, job.warnings), subject: { job, machine } }, diagnostics };
+  const scenario = selectScenario(job, declaredScenarios(job).find(({ name }) => name === target.name)!, settings);
+  if (!scenario.value) return { diagnostics: scenario.diagnostics };
+  const { live, machine } = executeScenario(scenario.value);
+  return {
+    value: { live: withWarnings(live, job.warnings), subject: { job: scenario.value.job, machine } },
+    diagnostics,
+  };
 }
 
 /**

@@ -59,7 +59,7 @@ interface JsonExtras {
   readonly proofsNotRun?: readonly string[] | undefined;
   readonly trace?: ItfDocument;
   readonly again?: readonly ItfDocument[];
-  /** Witness behaviours for the `possible` properties, in property order. */
+  /** The witnesses of claims, in property order. */
   readonly witnesses?: readonly ItfDocument[];
   /** The expected and the actual result, in the syntax of an `expect` clause. */
   readonly expected?: ExpectationText;
@@ -113,6 +113,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(extras.disk === undefined ? {} : { disk: extras.disk }),
     ...(verdict.found ? { found: verdict.found } : {}),
     ...(first?.kind === "error" ? { error: errorJson(first.failure, model) } : {}),
+    ...(verdict.fromScenario && { fromScenario: verdict.fromScenario }),
     ...(verdict.isRetraced ? { retraced: true } : {}),
     states: statistics.states,
     transitions: statistics.transitions,

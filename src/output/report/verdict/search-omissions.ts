@@ -38,7 +38,7 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
       ...(simulation && !isViolated ? temporalOmissions(job.model, verdict, simulation) : []),
       job.skippedRuns > 0 && [
         plural(job.skippedRuns, "scenario"),
-        "scenarios run only with the file's default settings",
+        "with other settings, a scenario runs only with `--scenario`",
       ],
       // A search of a model that has a `proof` must not be mistaken for that proof.
       proofs === 1 && ["the model's proof", "it needs the command `prove`"],

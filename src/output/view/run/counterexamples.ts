@@ -3,7 +3,7 @@
 import { spanText } from "../../../base/source/index.ts";
 import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
-import { briefExplanation, extentText, type Remark, remarksOf } from "../../report/index.ts";
+import { briefExplanation, extentText, type Remark, remarksOf, violationsText } from "../../report/index.ts";
 import { emptyRun } from "./blank.ts";
 import type { LiveRun, RemarkData, RunData } from "./data.ts";
 import { withFormula } from "./formula.ts";
@@ -41,16 +41,27 @@ export function liveFinding(
   return { ...run, data };
 }
 
-export function liveScenario({ run: { name, span }, failure, trace }: RunResult, machine: Machine): LiveRun {
-  const title = `run ${name} ${failure ? "failed" : "passed"}`;
+export function liveScenario(result: RunResult, machine: Machine): LiveRun {
+  const {
+    run: { name, span },
+    failure,
+    trace,
+    violations,
+  } = result;
+  const violates = violationsText(result);
+  const title = `run ${name} ${failure ? "failed" : "passed"}${violates && `, and ${violates}`}`;
+  const finding = failure ? undefined : violations?.[0]?.finding;
   const run = trace ? liveTrace(trace, machine, title) : withoutSteps(title);
+  const property = finding?.kind === "violated" ? finding.property : undefined;
   const { message: why, expected, found, hint } = failure ?? {};
   const data: RunData = {
-    ...run.data,
+    ...(property ? withFormula(run.data, trace!, property, machine) : run.data),
     kind: "scenario",
-    tone: failure ? "bad" : "good",
+    tone: failure ? "bad" : violates ? "open" : "good",
     place: lineRange(failure?.span ?? span),
-    remarks: labelledLines({ why, expected, found, hint }),
+    remarks: finding
+      ? liveFinding(finding, machine, false).data.remarks
+      : labelledLines({ why, expected, found, hint }),
   };
   return { ...run, data };
 }

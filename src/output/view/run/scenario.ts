@@ -1,7 +1,6 @@
 /** Runs one scenario and returns it as a result of its own, without a search. */
 
-import { runScenario } from "../../../checker/counterexample/index.ts";
-import type { Job } from "../../../checker/driver/index.ts";
+import { judgeScenario, type SelectedScenario } from "../../../checker/driver/index.ts";
 import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
 import { boundsPhrase } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
@@ -9,9 +8,10 @@ import { liveScenario } from "./counterexamples.ts";
 import type { LiveResult } from "./data.ts";
 import { withRuns } from "./result.ts";
 
-export function executeScenario({ name, path, model }: Job, scenario: string): { live: LiveResult; machine: Machine } {
+export function executeScenario(selected: SelectedScenario): { live: LiveResult; machine: Machine } {
+  const { name, path, model } = selected.job;
   const machine = createMachine(model);
-  const run = liveScenario(runScenario(machine, model.runs.find((one) => one.name === scenario)!), machine);
+  const run = liveScenario(judgeScenario(selected, machine), machine);
   const verdict = `One run of ${name}${boundsPhrase(model, { cut: 0 })}`;
   const figures = ["no search"];
   const live = withRuns({ ...emptyResult, name, path, tone: run.data.tone, verdict, figures }, [run]);

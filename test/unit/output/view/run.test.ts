@@ -14,7 +14,7 @@ process B as b {
 run story { ${steps} }`;
 
 async function scenario(text: string, files = {}) {
-  const run = (await resultOf(text, { maxStates: 1 }, files)).runs.at(-1)!;
+  const run = (await resultOf(`${text}\nterminal when True`, { maxStates: 1 }, files)).runs.at(-1)!;
   expect(run.data.remarks).toEqual([]);
   return run;
 }

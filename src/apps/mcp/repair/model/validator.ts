@@ -16,6 +16,7 @@ import {
   type Job,
   type JobResult,
   limitOf,
+  localRuns,
   unsupportedFeaturesOfJobs,
 } from "../../../../checker/driver/index.ts";
 import { createMachine, type Machine, type State } from "../../../../checker/interpreter/index.ts";
@@ -171,7 +172,8 @@ export class ModelValidator {
     this.#known = this.#known.toSpliced(1, 0, { trace, start, kind }).slice(0, maxCounterexamples);
   }
 
-  #isRefuted({ model, withRuns, configuration }: Job): boolean {
+  #isRefuted(job: Job): boolean {
+    const { model, configuration } = job;
     const machine = createMachine(model);
     const { states, failures } = machine.initialStates();
     const recurs = this.#known.some(({ trace, start, kind }) => {
@@ -188,8 +190,8 @@ export class ModelValidator {
       return end.failures.length > 0 || (kind === "deadlock" && isStuck);
     });
     // If the configuration expects a violation, its scenarios demonstrate that violation and may fail after a repair.
-    const keepsRuns = withRuns && !expectedViolations(configuration);
-    return recurs || failures.length > 0 || (keepsRuns && model.runs.some((run) => runScenario(machine, run).failure));
+    const kept = expectedViolations(configuration) ? [] : localRuns(job);
+    return recurs || failures.length > 0 || kept.some((run) => runScenario(machine, run).failure);
   }
 
   /** Checks the file's other configurations and returns their names by result, or undefined if the edit breaks one. */

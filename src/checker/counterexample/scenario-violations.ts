@@ -1,0 +1,95 @@
+/**
+ * Finds what the steps of a scenario violate. A line may match several steps, so a property is violated if it is false on
+ * any path that follows all the lines.
+ */
+
+import type { Property, TemporalProperty } from "../../language/ir/index.ts";
+import {
+  asSearchable,
+  exceedsCapacity,
+  type Failure,
+  isEvaluatorLimit,
+  type Label,
+  type State,
+} from "../interpreter/index.ts";
+import { validateTemporalTrace } from "./behaviours/lasso.ts";
+import { stateAt, type Trace } from "./behaviours/trace.ts";
+import type { ScenarioPaths, Visit } from "./scenario-paths.ts";
+import type { Finding } from "./verdict.ts";
+
+/** What to check besides the properties of the model. */
+export interface ScenarioChecks {
+  readonly deadlock: boolean;
+}
+
+export interface ScenarioViolation {
+  readonly kind: Finding["kind"];
+  /** The name of a property, `deadlock`, or the message of a failed step. */
+  readonly name: string;
+  /** The number of steps after which it first shows. */
+  readonly step: number;
+  /** Whether a search could find it. A scenario may also continue from a state outside the constraints. */
+  readonly isWithinConstraints: boolean;
+  /** Absent if the scenario has other settings than the result that reports it. */
+  readonly finding?: Finding & { readonly trace: Trace };
+}
+
+export interface FailedStep {
+  readonly from: State;
+  readonly label: Label;
+  readonly failure: Failure;
+}
+
+/** The number of paths on which temporal properties are evaluated. Each takes time in proportion to its length. */
+const maxTemporalPaths = 20;
+
+export function violationsOf(
+  paths: ScenarioPaths,
+  checks: ScenarioChecks,
+  failed?: FailedStep,
+): readonly ScenarioViolation[] {
+  const { machine } = paths;
+  const { inside, terminal } = asSearchable(machine);
+  const is = (wanted: boolean, result: ReturnType<typeof inside>): boolean =>
+    "value" in result && result.value === wanted;
+  const levels = paths.completeVisits();
+  const [visits, ends] = [levels.flat(), levels.at(-1)!];
+  const found: ScenarioViolation[] = [];
+  const add = (name: string, finding: NonNullable<ScenarioViolation["finding"]>): void => {
+    const { trace } = finding;
+    const step = trace.steps.length + (finding.kind === "error" ? 1 : 0);
+    const isWithinConstraints = Array.from({ length: step }).every((_, at) => is(true, inside(stateAt(trace, at))));
+    found.push({ kind: finding.kind, name, step, isWithinConstraints, finding });
+  };
+  const violates = (property: Property, { state, arrival }: Visit): boolean =>
+    property.kind !== "reachable" &&
+    (property.kind !== "step invariant" || arrival !== undefined) &&
+    is(false, machine.property(property, state, arrival?.from));
+  for (const property of machine.model.properties) {
+    const visit = visits.find((one) => violates(property, one));
+    if (visit) add(property.name, { kind: "violated", property, trace: paths.traceTo(visit.state) });
+  }
+  // No finite trace refutes `eventually`, and whether a state `canReach` another is unknown here.
+  const refutes = (property: TemporalProperty, trace: Trace): boolean =>
+    property.kind !== "possible" && validateTemporalTrace(trace, property, machine, () => undefined) === undefined;
+  for (const property of machine.model.behaviours.properties) {
+    const traces = ends.slice(0, maxTemporalPaths).map(({ state }) => paths.traceTo(state));
+    const trace = traces
+      .filter((whole) => property.kind === "invariant" || refutes(property, whole))
+      .flatMap(prefixesOf)
+      .find((prefix) => refutes(property, prefix));
+    if (trace) add(property.name, { kind: "liveness", property, trace });
+  }
+  const isDeadlock = ({ state }: Visit): boolean =>
+    is(true, inside(state)) && is(false, terminal(state)) && machine.expand(state).deadlocked;
+  const stuck = checks.deadlock ? ends.find(isDeadlock) : undefined;
+  if (stuck) add("deadlock", { kind: "deadlock", trace: paths.traceTo(stuck.state) });
+  if (failed && !isEvaluatorLimit(failed.failure) && !exceedsCapacity(failed.failure)) {
+    const { from, label, failure } = failed;
+    add(failure.message, { kind: "error", failure, label, trace: paths.traceTo(from) });
+  }
+  return found.sort((one, other) => one.step - other.step);
+}
+
+const prefixesOf = (trace: Trace): readonly Trace[] =>
+  Array.from({ length: trace.steps.length + 1 }, (_, length) => ({ ...trace, steps: trace.steps.slice(0, length) }));
