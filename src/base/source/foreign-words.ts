@@ -22,6 +22,11 @@ const waiting =
   "to wait for a condition, use a guard (`action a when …`); to wait in the middle of the code, use a step of a `task`";
 const awaiting = `a step cannot wait: \`send\` the request, and continue in the handler of its reply (\`on M { … }\`); ${waiting}`;
 
+const resetting =
+  "to reset a field, name its initial value with `define Start: T = …`, and write `= Start` in its declaration and `x := Start` in the code; a record field resets several values at once";
+const timer =
+  "a timer is a field of a process, `volatile timer t: 0..3`, and cannot be part of another type; for a timer per key, declare a process per key, `process Entry as e[1..2] { shared timer t: 0..3 }`, and write `start k.t` for k in Entry";
+
 const fold = "write `fold(total = 0 for x in q: total + x)`: the initial value, the sequence, and the next value";
 
 const foreignDeclarations: Readonly<Record<string, string>> = {
@@ -90,6 +95,8 @@ const foreignStatements: Readonly<Record<string, string>> = {
   elsif: "write `else if`",
   then: "an `if` statement takes blocks: `if c { … } else { … }`; `then` is used only in `if` expressions",
   atomic: "actions are always atomic",
+  reset: resetting,
+  clear: resetting,
 };
 
 const foreignTypes: Readonly<Record<string, string>> = {
@@ -111,6 +118,7 @@ const foreignTypes: Readonly<Record<string, string>> = {
   dict: "write `Map<K, V>`, which has a value for every key",
   function: "write `Map<K, V>`, which has a value for every key",
   multiset: "write `Bag<T, max>`",
+  timer,
 };
 
 const foreignValues: Readonly<Record<string, string>> = {

@@ -175,9 +175,7 @@ function lowerHandler(
   if (!message) {
     context.report("unknown-name", span, `unknown message \`${text}\``, {
       expected: [...names.messages.keys()].join(", "),
-      ...(/^(?:start(?:up)?|init(?:ial|ialize)?|boot)$/.test(text) && {
-        hint: "no handler runs at the start, and the network starts empty. Send initial messages from an action with a flag: `action begin when not started { started := True; send … }`",
-      }),
+      hint: unknownEventHint(names, kind, text),
     });
     return [];
   }
@@ -206,6 +204,19 @@ function lowerHandler(
     ...attack.conditions,
   ];
   return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
+}
+
+/** Says what to write for the handler of an event that is not a message. */
+function unknownEventHint(names: Names, kind: ProcessKind, event: string): string | undefined {
+  const isTimer = names.fieldOf(kind, event)?.role === "timer";
+  if (isTimer || /^(?:timeout|timer|expired)$/.test(event)) {
+    const timer = isTimer ? event : "t";
+    return `a timer has no handler; write \`urgent action timeout when expired(${timer}) { stop ${timer}; … }\``;
+  }
+  if (event === "crash")
+    return "no code runs at a crash, which resets the volatile fields; recover in `on restart { … }`";
+  if (!/^(?:start(?:up)?|init(?:ial|ialize)?|boot)$/.test(event)) return undefined;
+  return "no handler runs at the start, and the network starts empty. Send initial messages from an action with a flag: `action begin when not started { started := True; send … }`";
 }
 
 const honestSenders = ({ senders }: Names, message: Message): readonly ProcessKind[] =>

@@ -232,7 +232,7 @@ export function changeCollection(
   const wanted = node.kind === "append" ? "a sequence" : "a set or a bag";
   const fits = node.kind === "append" ? type.kind === "seq" : type.kind === "set" || type.kind === "bag";
   if (!fits || (type.kind !== "set" && type.kind !== "bag" && type.kind !== "seq")) {
-    mismatchKind(context, readPlace(place), wanted);
+    mismatchKind(context, readPlace(place), wanted, { hint: otherCollectionHint(node, type) });
     return [];
   }
   const item = typed(context, scopeFor(scope, place), node.value, type.item, "the item");
@@ -250,6 +250,20 @@ export function changeCollection(
     },
     node.span,
   );
+}
+
+/** Says what to write instead of `insert` or `remove` on a sequence or a map. */
+function otherCollectionHint(
+  { kind, place, value }: Extract<Statement, { kind: "insert" | "remove" | "append" }>,
+  type: Type,
+): string | undefined {
+  const [name, item] = [spanText(place.span), spanText(value.span)];
+  if (type.kind === "map")
+    return `a map has a value for every key; give it values of an \`Option\` type, and write \`${name}[${item}] := ${kind === "remove" ? "None" : "Some(…)"}\``;
+  if (type.kind !== "seq") return undefined;
+  return kind === "insert"
+    ? `write \`append ${item} to ${name}\``
+    : `write \`${name} := [e for e in ${name} where e != ${item}]\``;
 }
 
 function changedType(

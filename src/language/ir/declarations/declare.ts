@@ -3,8 +3,7 @@
  * Expressions are lowered in the second pass, because they may refer to any of these names.
  */
 
-import type { Span } from "../../../base/source/index.ts";
-import { replace } from "../../../base/source/index.ts";
+import { foreignWordHint, replace, type Span } from "../../../base/source/index.ts";
 import type {
   CodeDeclaration,
   DefineDeclaration,
@@ -296,6 +295,7 @@ export function declareField(
     context.report("type-mismatch", node.type.span, "the type of a timer must be a range of ticks", {
       expected: "a range 0..K",
       found: showType(declared),
+      ...(declared.kind === "map" && { hint: foreignWordHint("timer", "type") }),
     });
   }
   if (node.timer && declared.kind === "int" && declared.low !== 0)

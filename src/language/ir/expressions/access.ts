@@ -3,7 +3,15 @@
  * slices, and `with` updates.
  */
 
-import { closest, didYouMean, type Guidance, replace, type Span, spanText } from "../../../base/source/index.ts";
+import {
+  closest,
+  didYouMean,
+  foreignWordHint,
+  type Guidance,
+  replace,
+  type Span,
+  spanText,
+} from "../../../base/source/index.ts";
 import type { Expression, Setting } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Expr, PathStep } from "../model/model.ts";
@@ -93,6 +101,7 @@ function sizeGuidance(
 /** A hint for a field access on an option or a set of processes. */
 function missingFieldHint(type: Type, field: string): string | undefined {
   if (type.kind === "option") return "use `.value` to get the content of an option";
+  if (type.kind === "record" && /^(?:from|sender|src)$/.test(field)) return foreignWordHint("sender", "value");
   if (type.kind !== "set" || type.item.kind !== "process") return undefined;
   return `access the field of a single process: \`∀ p ∈ ${showType(type.item)}: p.${field} …\``;
 }

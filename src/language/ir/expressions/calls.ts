@@ -66,7 +66,8 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   if (builtin) return builtin(context, scope, node);
   const known = [...scope.names.defines.keys(), ...builtinNames, ...scope.names.cases.keys()];
   const near = closest(name, known);
-  const foreign = foreignWordGuidance(callee.span, "value");
+  const isReset = /^(?:initial|default)$/.test(name) && scope.reads === "own";
+  const foreign = isReset ? { hint: foreignWordHint("reset", "statement") } : foreignWordGuidance(callee.span, "value");
   context.report(
     "unknown-name",
     callee.span,

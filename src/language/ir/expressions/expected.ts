@@ -54,8 +54,16 @@ export function mismatch(context: Context, found: Expr, expected: Type, what: st
     // Arithmetic accepts any integer, so do not show the placeholder range.
     expected: showType(expected, expected.kind !== "int" || expected.high > expected.low),
     found: `${showType(found.type, false)}: \`${shorten(spanText(found.span))}\``,
-    ...(missingSomeHint(found, expected, prefix) ?? optionAsValueHint(found, expected)),
+    ...(missingSomeHint(found, expected, prefix) ??
+      optionAsValueHint(found, expected) ??
+      missingKeysHint(found, expected)),
   });
+}
+
+/** The hint for `{}` or a single value where a map is expected. */
+function missingKeysHint({ type }: Expr, expected: Type): Guidance | undefined {
+  if (expected.kind !== "map" || type.kind === "map") return undefined;
+  return { hint: `a map has a value for every key; write \`{ k: … for k in ${showType(expected.key)} }\`` };
 }
 
 export function mismatchKind(context: Context, found: Expr, expected: string, guidance?: Guidance): void {

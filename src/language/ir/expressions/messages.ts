@@ -9,6 +9,7 @@ import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { coerce, expression, typed, wrongCount } from "./expected.ts";
+import { optionAsValueHint } from "./option-hints.ts";
 import { inboxWithinSide } from "./partitions.ts";
 
 export function findMessage(context: Context, scope: Scope, value: MessageValue): Message | undefined {
@@ -224,6 +225,7 @@ export function receivers(context: Context, scope: Scope, message: Message, node
   if ((!one && !many) || !includes(message.to, type)) {
     context.report("type-mismatch", to.span, `${message.name} cannot be sent to this destination`, {
       expected: message.to.kinds.map((kind) => kind.name).join(" or "),
+      ...optionAsValueHint(to, message.to),
     });
   }
   return to;

@@ -2,7 +2,7 @@
  * Lowers unary and binary operators: checks the operand types, and computes the range or element type of the result.
  */
 
-import { replace, type Span, spanText } from "../../../base/source/index.ts";
+import { foreignWordHint, replace, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { ArithmeticOperator, ComparisonOperator, Expr, TemporalOperator } from "../model/model.ts";
 import { compatible, join, showType } from "../model/relations.ts";
@@ -289,7 +289,10 @@ export function temporal(
 ): Expr {
   if (!scope.temporal) {
     context.report("temporal", span, `\`${symbol}\` is a temporal operator and cannot be used in a state formula`, {
-      hint: "use it in a `property` or an `axiom`",
+      hint:
+        operator === "initially" && scope.reads === "own"
+          ? foreignWordHint("reset", "statement")
+          : "use it in a `property` or an `axiom`",
     });
   }
   if (scope.usage) scope.usage.temporal = true;

@@ -84,6 +84,9 @@ function foreignWord(source: Source, token: IToken, previous: IToken, expected: 
   };
   const declaration = /declaration|an action or a handler|`weak`|`theory`/.test(expected);
   const own = about(token, declaration ? "declaration" : "statement");
+  if (!own && previous.image === "timer" && expected === "`>`") return { hint: foreignWordHint("timer", "type") };
+  if (!own && previous.image === "bound" && expected.includes("`:=`"))
+    return { hint: "a bound comes before the body: `action a when P bound Q { … }`" };
   if (own || previous.tokenType !== Identifier) return own;
   return expected.includes("`:=`")
     ? about(previous, "statement")
@@ -127,6 +130,21 @@ function commonErrorHint({ image, tokenType }: IToken, expected: string, rules: 
   if (image === "where" && within("braced")) return "to filter a set, write `{ x for x in S where P }`";
   if (expected === "`{`" && image === "(" && within("handler"))
     return "a handler has no parameters; read the message through `msg`: `on M from p { x := msg.field }`";
+  if (expected === "`{`" && image === "(" && rules.at(-2) === "step")
+    return "a step has no parameters; choose the values in its body: `step s { pick k in S where P; … }`";
+  if (expected === "`{`" && /^(?:\(|when|bound)$/.test(image) && rules.at(-1) === "task")
+    return "a task has only a name; its steps take `when` and `bound`, and choose values with `pick k in S`";
+  if (expected === "`step`" && image === "urgent")
+    return "a step cannot be urgent; write an `urgent action`, whose guard can test the task: `when self at s`";
+  if (expected === "`{`" && /^(?:when|bound)$/.test(image) && within("procedure"))
+    return image === "when"
+      ? "a procedure has no guard; begin its body with `require P`"
+      : "a procedure has no bound; put `bound P` before the body of each action, handler or step that calls it";
+  if (expected === "`{`" && image === "when" && /^(?:action|handler|step)$/.test(rules.at(-2) ?? ""))
+    return "write one `when`, and then one `bound`: `when P and Q bound R`";
+  if (expected === "`.`" && rules.at(-1) === "timerName") return foreignWordHint("timer", "type");
+  if (expected === "`:`" && image === "[" && within("field"))
+    return "a field has no index; declare a map, `x: Map<K, V>`, or for timers a process per key with a `shared timer`";
   if (expected === "`{`" && image === ":" && within("action")) return "declare an action with `action a when … { … }`";
   if (expected === "`:`" && within("fields"))
     return "write `A | B` for an enumeration, or `{ f: T, g: U }` for a record";
