@@ -1,6 +1,7 @@
 /** Tests each kind of check on assertions and conditions that read ghosts, and on the bound of a task's step. */
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { check, lockstep, simulate } from "../../../src/index.ts";
+import { format, parse } from "../../../src/language/syntax/index.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 import { logOf, runConform } from "../../unit/traces/logs/command-run.ts";
 import { checkModel, linesOf, outcomes } from "../../unit/traces/logs/keys/order-logs.ts";
@@ -133,6 +134,17 @@ describe("the bound of a step", () => {
 
   it("cuts it", async () => {
     expect(await check(source(model))).toMatchObject({ verdict: "holds", cutBy: [{ parameters: ["Max"], steps: 1 }] });
+  });
+
+  it("is formatted like that of an action", () => {
+    expect(format(parse({ path: "m.spec", text: source(model).text }).value!).value).toContain(
+      "step take when n >= 0 bound n < Max {",
+    );
+  });
+
+  it("does not limit a log", async () => {
+    const log = logOf("M", ["w"], Array(4).fill({ node: "w", action: "take" }));
+    expect((await runConform(`model M ${model}`, log, ["--grow", "Max", "--strict"])).code).toBe(0);
   });
 
   it("holds in a proof", async () => {

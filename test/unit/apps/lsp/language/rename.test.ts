@@ -31,6 +31,7 @@ it.each([
   "model M procedure f() { pick $ in Bool } action a { f() } action b { pick x in Bool } run r { a with { $: True } }",
   "theory T param $ = 1 type S = 0..$ model M state s: S = 0 check a { $ = 2 } expect holds check b { T.$ = 3 } expect holds",
   "theory T param $ = 1 type S = 0..$ model M param $ = 1 state s: S = $ check a { $ = 2 } expect holds",
+  "model M param $ = 1 process P as p { task t { step s when $ > 0 bound $ < 2 { } } }",
   "model M action a($ in Bool) { } fair weak a for each $",
   'model M define $ = True invariant I: $ ¶ use "test" model V from M replace state $: Bool = True',
   'theory T state s: Bool axiom $: s ¶ use "test" model M satisfies T only { $ } with { s = True } check c { } expect violates $',
