@@ -51,7 +51,7 @@ const adviceFor = {
   deadlock:
     "`places` shows what blocks each action. Fix that, or the step that should have enabled an action. Add `terminal when` only if the system is meant to stop there.",
   liveness:
-    "If a step is enabled but never taken (see `places`), add `fair weak` or `fair strong` for it. Otherwise fix what blocks progress.",
+    "First fix what blocks the fair actions (see `blocked` in `report`, and `places`). A `fair` line is an assumption that the real system would have to provide: never add one for an optional step, and report any that you add.",
   impossible: "No fair behaviour satisfies the `possible`. Look for a guard that is too strict (see `places`).",
   error:
     "Guard the failing expression (see `places`), or widen its type. Use `bound` to limit values that grow without bound.",

@@ -167,9 +167,13 @@ function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }:
     const rest = tried < candidates ? `; a higher \`suggestSeconds\` would try up to ${candidates}` : "";
     return { ...answer, next: `${answer.next} None of the ${tried} small edits tried fixed it${rest}.` };
   }
+  const caveat = "Each of the `suggestions` passed only what its `checked` states.";
   return {
     ...answer,
-    next: `Each of the \`suggestions\` passed only what its \`checked\` states. If one matches your intent, apply its edits and call again. Otherwise: ${answer.next}`,
+    // An added assumption, such as fairness, can hide the bug, so the advice to fix the model comes first.
+    next: suggestions[0]?.assumes
+      ? `${answer.next} ${caveat} Apply one only if the real system provides what it \`assumes\`.`
+      : `${caveat} If one matches your intent, apply its edits and call again. Otherwise: ${answer.next}`,
     suggestions: suggestions.map(({ checked, assumes, ...fix }) => ({
       ...jsonFix(widenToLines(fix)),
       checked,

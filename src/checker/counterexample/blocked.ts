@@ -36,10 +36,14 @@ const maxBlocked = 400;
 /** The maximum number of values per entry. Without a limit there could be one for each process. */
 const maxValues = 4;
 
-export function blockedActions(state: State, machine: Machine): readonly BlockedAction[] {
+export function blockedActions(
+  state: State,
+  machine: Machine,
+  items: readonly Blocked[] = machine.blocked(state, maxBlocked),
+): readonly BlockedAction[] {
   const show = valueFormatter(machine);
   const groups: (BlockedAction & { processes: string[]; values: string[] })[] = [];
-  for (const item of machine.blocked(state, maxBlocked)) {
+  for (const item of items) {
     const values = item.parameters
       .map((parameter, at) => show(parameter.value, item.action.parameters[at]?.local.type))
       .join(", ");
@@ -63,14 +67,16 @@ export function blockedActions(state: State, machine: Machine): readonly Blocked
 }
 
 /** Returns all that the false guards are computed from, except for those of faults. */
-export const blockingEvidence = (state: State, machine: Machine): readonly Question[] =>
-  machine
-    .blocked(state, maxBlocked)
-    .flatMap((item) =>
-      item.formula && ordinaryKinds.includes(item.action.kind)
-        ? evidenceOf(machine, { expression: item.formula, scope: frameOf(item) }, false, state)
-        : [],
-    );
+export const blockingEvidence = (
+  state: State,
+  machine: Machine,
+  items: readonly Blocked[] = machine.blocked(state, maxBlocked),
+): readonly Question[] =>
+  items.flatMap((item) =>
+    item.formula && ordinaryKinds.includes(item.action.kind)
+      ? evidenceOf(machine, { expression: item.formula, scope: frameOf(item) }, false, state)
+      : [],
+  );
 
 /** Returns the facts that make the guard false, unless they only restate the guard, and the values that it reads. */
 function factsOf(item: Blocked, state: State, machine: Machine): string[] {
@@ -80,7 +86,8 @@ function factsOf(item: Blocked, state: State, machine: Machine): string[] {
   return reason ? [...subexpressionFacts(reason, formula.span), ...reason.values] : [];
 }
 
-function frameOf({ action, self, parameters, envelope }: Blocked): Frame {
+/** Binds the parameters and the message of an action's instance. */
+export function frameOf({ action, self, parameters, envelope }: Omit<Blocked, "reason" | "span">): Frame {
   const bindings = new Map<number, Value>();
   for (const [at, { value }] of parameters.entries()) {
     const local = action.parameters[at]?.local;

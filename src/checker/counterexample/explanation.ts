@@ -20,6 +20,7 @@ import { endsInStuttering, type FairnessOnLoop, fairnessOn, loopStart } from "./
 import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
+import { blockedFairActions } from "./blocked-fair-actions.ts";
 import { countedSends, forgeriesOf } from "./counted-forgeries.ts";
 import { evidenceOf, explain, explainValue, type Reason } from "./explain.ts";
 import { failingProperties } from "./failing-property.ts";
@@ -36,7 +37,7 @@ import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
 import { cutObstacles, type MissingFairness, missingFairness } from "./missing-fairness.ts";
-import { type Origins, originsOf, originsOfDeadlock, originsOfFailure } from "./origins.ts";
+import { type Origins, originsOf, originsOfBlocked, originsOfFailure } from "./origins.ts";
 import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { inside, oneLine } from "./text/expressions.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -75,6 +76,7 @@ export interface Explanation {
   readonly missingFairness?: MissingFairness;
   /** Whether the trace is a finite prefix that decides the property for every continuation. */
   readonly isFinitePrefix?: boolean;
+  /** For a deadlock, all actions. For a lasso, the fair ones that its loop never takes. */
   readonly blocked: readonly BlockedAction[];
   /** For a run that stops: the messages that it never received, and cannot receive. */
   readonly unread?: readonly UnreadMessage[];
@@ -132,44 +134,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         ),
       };
     case "liveness":
-      return {
-        ...headingFields(
-          finding.property,
-          finding.property.kind === "possible" ? "is satisfied by this behaviour" : "violated",
-        ),
-        ...(finding.property.kind === "possible" ? { isWitness: true } : {}),
-        relevantMessages:
-          finding.property.written && relevantMessages(finding.property.written(), finding.trace, machine),
-        ...traceFields(finding.trace, machine),
-        unexplained: explainLinearizability(finding.property, finding.trace, machine),
-        ...(finding.trace.loop === undefined
-          ? { unreached: formulaText(finding.property), isFinitePrefix: finding.property.kind !== "invariant" }
-          : { lasso: explainLasso(finding.trace, machine) }),
-        ...(finding.unmetFairness
-          ? {
-              owed: explainFairnessViolation(
-                finding.trace,
-                finding.unmetFairness.refinement,
-                finding.unmetFairness.condition,
-                machine,
-              ),
-            }
-          : {}),
-        ...(finding.property.kind === "possible"
-          ? {}
-          : {
-              unread:
-                finding.trace.loop !== undefined && endsInStuttering(finding.trace)
-                  ? unreadMessages(finding.trace, machine)
-                  : undefined,
-              advice: finding.trace.loop === undefined ? undefined : blockingDuplicatesAdvice(finding.trace, machine),
-              timedReasons: whyViolated(finding.property, finding.trace, machine),
-              missingFairness: needsLoop(finding.trace, finding.property, machine)
-                ? missingFairness(finding.trace, machine, finding.cutBy)
-                : undefined,
-            }),
-        blocked: [],
-      };
+      return explainBehaviour(finding, machine);
     case "impossible":
       return {
         ...headingFields(finding.property, "is not satisfied by any fair behaviour"),
@@ -182,7 +147,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         cites: [],
         ...traceFields(finding.trace, machine),
         blocked: blockedActions(lastState(finding.trace), machine),
-        origins: originsOfDeadlock(finding.trace, machine),
+        origins: originsOfBlocked(finding.trace, finding.trace.steps.length, machine),
         unread: unreadMessages(finding.trace, machine),
         advice: deadlockAdvice(finding.trace, machine),
       };
@@ -257,6 +222,35 @@ function explainWitness(claim: Property, trace: Trace, machine: Machine): Explan
     relevantState: relevantState(claim, trace, machine),
     reason: explainValue(machine, claim.formula, true, lastState(trace), undefined, scope),
     blocked: [],
+  };
+}
+
+function explainBehaviour(
+  { property, trace, unmetFairness, cutBy }: Extract<Finding, { kind: "liveness" }>,
+  machine: Machine,
+): Explanation {
+  const isWitness = property.kind === "possible";
+  const lasso = trace.loop === undefined ? undefined : explainLasso(trace, machine);
+  const behaviour: Explanation = {
+    ...headingFields(property, isWitness ? "is satisfied by this behaviour" : "violated"),
+    relevantMessages: property.written && relevantMessages(property.written(), trace, machine),
+    ...traceFields(trace, machine),
+    unexplained: explainLinearizability(property, trace, machine),
+    ...(lasso ? { lasso } : { unreached: formulaText(property), isFinitePrefix: property.kind !== "invariant" }),
+    ...(unmetFairness && {
+      owed: explainFairnessViolation(trace, unmetFairness.refinement, unmetFairness.condition, machine),
+    }),
+    blocked: [],
+  };
+  if (isWitness) return { ...behaviour, isWitness };
+  const lacksProgress = lasso && needsLoop(trace, property, machine);
+  return {
+    ...behaviour,
+    unread: lasso && endsInStuttering(trace) ? unreadMessages(trace, machine) : undefined,
+    advice: lasso && blockingDuplicatesAdvice(trace, machine),
+    timedReasons: whyViolated(property, trace, machine),
+    missingFairness: lacksProgress ? missingFairness(trace, machine, cutBy) : undefined,
+    ...(lasso && (lacksProgress || unmetFairness) && blockedFairActions(trace, machine)),
   };
 }
 

@@ -3,6 +3,7 @@ import { cached } from "../../base/support/index.ts";
 import { type Action, allCodeIn, type Variable } from "../../language/ir/index.ts";
 import {
   type Assignment,
+  type Blocked,
   type Inspector,
   is,
   type Label,
@@ -51,11 +52,11 @@ export function originsOf(
   };
 }
 
-/** Returns the origins of the values that block the actions at the end of `trace`. */
-export function originsOfDeadlock(trace: Trace, machine: Machine): Origins {
-  const state = lastState(trace);
-  const sources = blockingEvidence(state, machine).flatMap((one) => inspectorOf(machine).sourcesOf(one, state));
-  return { writes: new WriteHistory(trace, machine).lastWrites(sources, trace.steps.length), forged: [] };
+/** Returns the origins of the values that block the actions after step `at`, or only `items`. */
+export function originsOfBlocked(trace: Trace, at: number, machine: Machine, items?: readonly Blocked[]): Origins {
+  const state = stateAt(trace, at);
+  const sources = blockingEvidence(state, machine, items).flatMap((one) => inspectorOf(machine).sourcesOf(one, state));
+  return { writes: new WriteHistory(trace, machine).lastWrites(sources, at), forged: [] };
 }
 
 /** Returns the origins of the values of a step that fails after the end of `trace`. Its row shows its forgeries. */

@@ -29,7 +29,11 @@ export function formatCounterexample(whole: Explanation, options: Counterexample
     lines.push(...steps, ...endLines(story.final, explanation.relevantState, steps.length, options));
   }
   if (explanation.blocked.length > 0)
-    lines.push(...blockedLines(explanation.blocked, "no action is enabled:", options));
+    lines.push(
+      ...(explanation.lasso
+        ? blockedFairLines(explanation.blocked, options)
+        : blockedLines(explanation.blocked, "no action is enabled:", options)),
+    );
   lines.push(
     ...remarksOf(explanation, options.path, trace.full).flatMap((remark, at, all) =>
       remark.link ? writeLines(all, at, options) : remarkLines(remark, options),
@@ -146,6 +150,17 @@ function remarkLines(remark: Remark, { width, paint }: CounterexampleOptions): r
     ...(quoted ? excerpt(quoted, paint, width - 7, paint.bad).map((line) => `       ${line}`) : []),
     ...(values.length > 0 ? table([[{ pieces: values }]], width, indent) : []),
     ...(rows.length > 0 ? table(rows, width, indent) : []),
+  ];
+}
+
+const maxFairActions = 12;
+
+function blockedFairLines(actions: readonly BlockedAction[], options: CounterexampleOptions): readonly string[] {
+  const shown = options.trace.full ? actions : actions.slice(0, maxFairActions);
+  const more = `… and ${actions.length - shown.length} more (see --trace full)`;
+  return [
+    ...blockedLines(shown, "fair actions that are never taken again:", options),
+    ...(shown.length < actions.length ? [`    ${options.paint.faint(more)}`] : []),
   ];
 }
 

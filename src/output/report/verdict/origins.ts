@@ -1,4 +1,5 @@
 /** Words the origins of the values in `why`, as remarks and as JSON. */
+import { positionAt } from "../../../base/source/index.ts";
 import { groupBy } from "../../../base/support/index.ts";
 import { type Explanation, forgeryText, type LastWrite, type Origins } from "../../../checker/counterexample/index.ts";
 
@@ -42,9 +43,18 @@ const line = (text: string): OriginLine => ({ label: "", style: "faint", text })
 const nameText = ({ name, unchangedSince: since }: LastWrite): string =>
   since === undefined ? name : `${name} (unchanged since ${since === 0 ? "the start" : `step ${since}`})`;
 
-/** The fields `why` and `forged` of a result. Each is absent if it would be empty. */
+/** The fields `blocked`, `why`, `fairnessAssumptions` and `forged` of a result. Each is absent if it would be empty. */
 export function causeJson(explanation: Explanation): Readonly<Record<string, unknown>> {
-  const { reason, failure, unexplained, origins, timedReasons = [], formattedTrace } = explanation;
+  const {
+    reason,
+    failure,
+    unexplained,
+    origins,
+    timedReasons = [],
+    formattedTrace,
+    blocked,
+    missingFairness,
+  } = explanation;
   const untimed = reason ?? (failure && { facts: [failure.message], bindings: [], values: failure.values });
   const reasons = untimed ? [{ ...untimed, when: undefined, origins }] : timedReasons;
   const why = unexplained
@@ -62,5 +72,15 @@ export function causeJson(explanation: Explanation): Readonly<Record<string, unk
     ),
     ...[origins, ...timedReasons.map((one) => one.origins)].flatMap((one) => one?.forged ?? []),
   ];
-  return { ...(why.length > 0 && { why }), ...(forged.length > 0 && { forged }) };
+  const actions = blocked.map(({ span: { source, start }, isFault: _, ...action }) => ({
+    ...action,
+    source: `${source.path}:${positionAt(source, start).line}`,
+  }));
+  const fairnessAssumptions = missingFairness?.targets.map((target) => `fair ${missingFairness.strength} ${target}`);
+  return {
+    ...(actions.length > 0 && { blocked: { actions, writes: origins?.writes ?? [] } }),
+    ...(why.length > 0 && { why }),
+    ...(fairnessAssumptions?.length && { fairnessAssumptions }),
+    ...(forged.length > 0 && { forged }),
+  };
 }

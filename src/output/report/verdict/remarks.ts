@@ -60,6 +60,8 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
   const hasSteps = explanation.formattedTrace?.rows.some(({ number }) => number > 0);
   const originLines = ({ origins }: Pick<Explanation, "origins">) =>
     originRemarks(hasSteps ? origins : origins && { ...origins, writes: [] }, isFull);
+  if (explanation.blocked.length > 0)
+    remarks.push(...originLines(explanation).map((one, at) => (at === 0 ? { ...one, label: "values" } : one)));
   if (lasso) remarks.push(...loopRemarks(lasso, isFull));
   if (image) remarks.push(...refinementRemarks(image, path));
   if (image?.nearest)
@@ -68,8 +70,6 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
   if (failure)
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
   if (failure || image) remarks.push(...originLines(explanation));
-  else if (explanation.blocked.length > 0)
-    remarks.push(...originLines(explanation).map((one, at) => (at === 0 ? { ...one, label: "values" } : one)));
   if (caller) remarks.push(strong("in", caller.name, { aside: `(${lineName(caller.span, path)})`, span: caller.span }));
   if (explanation.fullNetwork) remarks.push(...fullNetworkRemarks(explanation.fullNetwork));
   if (unexplained)
@@ -206,10 +206,9 @@ function missingFairnessRemarks({ strength, steps, targets, obstacle }: MissingF
   return [
     ...fact,
     ...faint("", [
-      `fairness may be missing. ${lines.length > 1 ? "Each of these lines" : "This line"} rules the trace out:`,
+      `the failure is real, unless the real system guarantees such a step. Only then add ${lines.length > 1 ? "one of these assumptions" : "this assumption"}:`,
     ]),
     ...lines.flatMap((line) => faint("", [line])),
-    ...faint("", ["unless the real system guarantees that, the failure is real"]),
   ];
 }
 

@@ -109,8 +109,9 @@ function* ofNetwork(node: NetworkDeclaration, isFull: boolean): Edits {
 }
 
 const fairness = {
-  weak: "an action that stays enabled is eventually taken",
-  strong: "an action that is enabled infinitely often is eventually taken",
+  weak: "the real system guarantees that this action, if it stays enabled, is eventually taken; that is wrong for an optional action",
+  strong:
+    "the real system guarantees that this action, if it is enabled infinitely often, is eventually taken; that is wrong for an optional action",
 };
 
 /** Generates fairness assumptions, weakest first. For a deadlock, only recovery from a fault can help. */

@@ -2,6 +2,7 @@
 
 import type { Span } from "../../../../base/source/index.ts";
 import {
+  explainFinding,
   type Finding,
   lastState,
   sameEnvelope,
@@ -51,14 +52,17 @@ function* ofFinding(finding: Finding, machine: Machine): Generator<Suspect> {
       if (guard) yield { span: guard.span, role: `guard of ${name}` };
     return;
   }
+  if (finding.kind === "liveness")
+    for (const { action, span, isFault } of explainFinding(finding, machine).blocked)
+      if (!isFault) yield { span, role: `blocks the fair action ${action}`, effect: "blocks" };
+  if (finding.kind === "deadlock" || finding.kind === "liveness")
+    for (const { action, span } of machine.blocked(lastState(trace), maxBlocked))
+      if (isUserAction(action)) yield { span, role: `blocks ${action.name} in the last state`, effect: "blocks" };
   if (finding.kind === "liveness") {
     const onLoop = new Set(trace.steps.slice(trace.loop).map(({ label }) => label.action));
     for (const { action } of machine.expand(lastState(trace)).steps.map(({ label }) => label))
       if (isUserAction(action) && !onLoop.has(action)) yield { span: action.span, role: "enabled, but never taken" };
   }
-  if (finding.kind === "deadlock" || finding.kind === "liveness")
-    for (const { action, span } of machine.blocked(lastState(trace), maxBlocked))
-      if (isUserAction(action)) yield { span, role: `blocks ${action.name} in the last state`, effect: "blocks" };
   for (const [at, { label }] of [...trace.steps.entries()].reverse()) yield* ofStep(label, at, trace, machine);
 }
 
