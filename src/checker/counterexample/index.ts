@@ -19,6 +19,7 @@ export { eventsOf } from "./client-events.ts";
 export { forgeryText } from "./counted-forgeries.ts";
 export { type Coverage, CoverageCounter, type CoveredPoint, coverageOf, type Gap } from "./coverage.ts";
 export { recordMarks } from "./coverage-marks.ts";
+export { decisionsOf, type StepDecisions } from "./decisions.ts";
 export { mentionsParameter } from "./disabled-code.ts";
 export { executedOn } from "./executed.ts";
 export { culprits, explain } from "./explain.ts";

@@ -10,6 +10,7 @@ import {
   type Machine,
   type Question,
   type Source,
+  type State,
 } from "../interpreter/index.ts";
 import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";
 import { blockingEvidence } from "./blocked.ts";
@@ -73,6 +74,23 @@ export function originsOfFailure(label: Label, trace: Trace, machine: Machine): 
       )
     : history.lastWrites(sources, steps.length);
   return { writes, forged: [] };
+}
+
+/** Returns the last writes of what `step` reads partway, when its effects so far have led to `state`. */
+export function writesBefore(
+  sources: readonly Source[],
+  state: State,
+  trace: Trace,
+  step: number,
+  machine: Machine,
+): readonly LastWrite[] {
+  const inspector = inspectorOf(machine);
+  const isOwn = ({ of, isOld }: Source) =>
+    !isOld && !is(inspector.valueIn(state, of), inspector.valueIn(stateAt(trace, step - 1), of));
+  const earlier = sources.filter((source) => !isOwn(source)).map(({ of }) => ({ of, isOld: false }));
+  const steps = [...trace.steps.slice(0, step - 1), { ...trace.steps[step - 1]!, target: state }];
+  const history = new WriteHistory({ ...trace, steps }, machine);
+  return [...history.lastWrites(sources.filter(isOwn), step), ...history.lastWrites(earlier, step - 1)];
 }
 
 /** The variables that no row shows being written. */

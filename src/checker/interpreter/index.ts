@@ -11,7 +11,7 @@ export { readsPast } from "./expressions/memoize.ts";
 export type { Observer } from "./expressions/observer.ts";
 export { IncrementalEvaluator } from "./incremental-evaluator.ts";
 export type { Forged } from "./inspection/forgeries.ts";
-export { type Assignment, Inspector, type Question, type Source } from "./inspector.ts";
+export { type Assignment, Inspector, type Moment, type Question, type Source } from "./inspector.ts";
 export type * from "./machine.ts";
 export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";

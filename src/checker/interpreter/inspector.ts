@@ -1,16 +1,17 @@
 /** Repeats steps and evaluations to find what states do not record: what was read and assigned, and which forgeries counted. */
 import { cached } from "../../base/support/index.ts";
-import type { Expr, Model } from "../../language/ir/index.ts";
+import type { Expr, Model, Stmt } from "../../language/ir/index.ts";
 import { labelOf } from "./actions/expand.ts";
 import { eachInstance } from "./actions/instances.ts";
 import { endings } from "./actions/run.ts";
 import { stored } from "./create-machine.ts";
 import { evaluatorOf } from "./evaluate.ts";
+import { itemsOf } from "./expressions/bind.ts";
 import { contains } from "./expressions/membership.ts";
 import { type Evaluator, evaluate, Scope } from "./expressions/scope.ts";
 import { type Forged, neededForgeries, neededSends } from "./inspection/forgeries.ts";
 import { type Location, partAt, type Read, recordingReads } from "./inspection/reads.ts";
-import type { Bindings } from "./machine.ts";
+import type { Bindings, Machine } from "./machine.ts";
 import { attempt } from "./states/failure.ts";
 import { copiesInFlight, type Pattern } from "./states/network.ts";
 import { type Branch, keyOf, StoredState, type View } from "./states/state.ts";
@@ -23,6 +24,15 @@ export interface Question {
   readonly expression: Expr;
   readonly scope: { readonly bindings: Bindings; readonly self?: string };
   readonly member?: Value;
+  readonly inboxes?: Scope["inboxes"];
+}
+
+/** A point within a step. */
+export interface Moment extends Pick<Question, "scope" | "inboxes"> {
+  /** The state with the step's effects so far. */
+  readonly state: State;
+  /** Before a `pick`: the values that it goes on to choose. */
+  readonly picked?: readonly Value[];
 }
 
 /** A part of a state that was read. `isOld` means the state before the step. */
@@ -77,7 +87,12 @@ export class Inspector {
   /** Returns the assignments of a step and the state that they lead to, up to its failure if it has one. */
   assignmentsOf(label: Label, before: State): { readonly assignments: readonly Assignment[]; readonly after: State } {
     const byBranch = new Map<View, Assignment[]>();
-    const onAssign: Evaluator["onAssign"] = ({ place: { root, path: steps }, value }, scope) => {
+    const onExecute: Evaluator["onExecute"] = (statement, scope) => {
+      if (statement.kind !== "assign") return;
+      const {
+        place: { root, path: steps },
+        value,
+      } = statement;
       const { variable } = root;
       const owner = root.owner && (evaluate(root.owner, scope) as string);
       const path = steps.map((step) => ({ key: step.kind === "field" ? step.name : evaluate(step.index, scope) }));
@@ -86,12 +101,41 @@ export class Inspector {
       const isUpdate = reads.some(({ of }) => "variable" in of && of.variable === variable && of.owner === owner);
       cached(byBranch, scope.view, () => []).push({ variable, owner, path, isUpdate });
     };
-    const branch = this.#repeat({ ...this.#plain, onAssign }, label, before)?.branch;
+    const branch = this.#repeat({ ...this.#plain, onExecute }, label, before)?.branch;
     if (!branch) return { assignments: [], after: before };
     return {
       assignments: byBranch.get(branch) ?? [],
       after: new StoredState(this.#plain.universe, branch.slots, branch.networks),
     };
+  }
+
+  /** Returns the statements that a step executes, each with the moment before it. */
+  momentsOf(label: Label, before: State): readonly (Moment & { readonly statement: Stmt })[] {
+    const byBranch = new Map<View, (Moment & { readonly statement: Stmt; readonly picks: number })[]>();
+    const onExecute: Evaluator["onExecute"] = (statement, { view, locals, self, inboxes }) => {
+      const { slots, networks, picks } = view as Branch;
+      const state = new StoredState(this.#plain.universe, [...slots], [...networks]);
+      const scope = { bindings: new Map(locals), self };
+      cached(byBranch, view, () => []).push({ statement, state, scope, inboxes, picks: picks.length });
+    };
+    const branch = this.#repeat({ ...this.#plain, onExecute }, label, before)?.branch;
+    return ((branch && byBranch.get(branch)) ?? []).map(({ picks, ...moment }) =>
+      moment.statement.kind === "pick" && branch!.picks.length > picks
+        ? { ...moment, picked: branch!.picks.slice(picks).map(({ value }) => value) }
+        : moment,
+    );
+  }
+
+  /** Returns the evaluation methods of a machine, for the expressions of a process that has these inboxes. */
+  inRound(inboxes: Scope["inboxes"]): Pick<Machine, "value" | "items"> {
+    const using =
+      <T>(compute: (expression: Expr, scope: Scope) => T) =>
+      (expression: Expr, state: State, old?: State, bindings?: Bindings, self?: string): T | undefined => {
+        const parts = { before: old && stored(old), self, locals: new Map(bindings), inboxes };
+        const result = attempt(() => compute(expression, new Scope(this.#plain, stored(state), parts)));
+        return "value" in result ? result.value : undefined;
+      };
+    return { value: using(evaluate), items: using(itemsOf) };
   }
 
   /** Returns the forgeries without which the step would be disabled or have another effect. */
@@ -173,11 +217,16 @@ const failureKey = ({ span, message }: Failure): string => `${span.start} ${mess
 
 function ask(
   evaluator: Evaluator,
-  { expression, scope: { bindings, self }, member }: Question,
+  { expression, scope: { bindings, self }, member, inboxes }: Question,
   state: State,
   old?: State,
 ): { readonly value: Value } | { readonly failure: Failure } {
-  const scope = new Scope(evaluator, stored(state), { before: old && stored(old), self, locals: new Map(bindings) });
+  const scope = new Scope(evaluator, stored(state), {
+    before: old && stored(old),
+    self,
+    locals: new Map(bindings),
+    inboxes,
+  });
   const isSet = member !== undefined && expression.type.kind === "set";
   return attempt(() => (isSet ? contains(expression, member, scope) : evaluate(expression, scope)));
 }

@@ -95,7 +95,7 @@ export {
 export { exclusionReasons, modelOmissions } from "./verdict/model-omissions.ts";
 export { causeJson } from "./verdict/origins.ts";
 export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
-export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
+export { decisionRemarks, extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export { type ScenarioResult, scenarioJson, violationsText } from "./verdict/scenarios.ts";
 export { auditOff, unselectedConfigurations } from "./verdict/search-omissions.ts";
 export {

@@ -131,7 +131,7 @@ describe("the standalone report", () => {
 
   it("watches variables, explains why other steps are disabled, and shows a summary", { tags: "slow" }, async () => {
     await open(weather, "6");
-    await page.press("summary", "Enter");
+    await page.press("summary:text('why not another step?')", "Enter");
     await page.locator(".blocked").getByText("paused").first().waitFor();
     for (const expression of ["n2.heard", "n2.herd"]) {
       await page.fill(".watch input", expression);

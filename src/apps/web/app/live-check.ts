@@ -88,6 +88,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     const oracleOf = (run: number) => ({
       watch: (expression: string) => askAtLength(async (service, id) => service.watch(id, run, expression)),
       alternatives: (step: number) => askAtLength((service, id) => service.alternatives(id, run, step)),
+      decisions: (step: number) => askAtLength((service, id) => service.decisions(id, run, step)),
     });
     shown.value = { check, model: workspace.model.value, files, hasSpace };
     reader.show([result], oracleOf);

@@ -101,6 +101,7 @@ export function createCheckService() {
     count: async (id: number) => (await results.get(id)?.count?.())?.data.actions,
     watch: (id: number, run: number, expression: string) => runOf(id, run).watch(expression),
     alternatives: (id: number, run: number, step: number) => runOf(id, run).alternatives(step),
+    decisions: (id: number, run: number, step: number) => runOf(id, run).decisions(step),
     space(id: number, method: keyof LiveSpace, args: readonly unknown[]): unknown {
       const { space } = results.get(id)!;
       return Reflect.apply(space![method], space, args);

@@ -1,11 +1,12 @@
 /** The navigation state of the result pane: the selected result, run and step. */
 import { batch, computed, signal } from "@preact/signals";
-import type { Alternatives, ResultData, RunData, WatchedData } from "../../../output/view/run/index.ts";
+import type { Alternatives, RemarkData, ResultData, RunData, WatchedData } from "../../../output/view/run/index.ts";
 
 /** Answers queries about a run by evaluating its model. */
 interface RunEvaluator {
   watch(expression: string): Promise<WatchedData>;
   alternatives(step: number): Promise<Alternatives>;
+  decisions?(step: number): Promise<readonly RemarkData[]>;
 }
 
 type View = "steps" | "summary" | "states";

@@ -1,8 +1,8 @@
 /**
  * The right panel: the formula and the values that it reads, the closing remarks of the counterexample, and the
- * alternative steps.
+ * selected step's guard, branches and alternatives.
  */
-import { useSignal } from "@preact/signals";
+import { type Signal, useSignal } from "@preact/signals";
 import { type RunData, valueLine } from "../../../output/view/run/index.ts";
 import { useAnswer } from "./answer.ts";
 import { BlockedTable, Listed, LocationLink, Marked, splitAnnotation } from "./components.tsx";
@@ -29,6 +29,29 @@ function Alternatives({ reader, run }: Props) {
       </dl>
       <BlockedTable blocked={found.blocked} />
     </>
+  );
+}
+
+/** The guard of the selected step, and the branches that it took. */
+function Decisions({ reader, run, isOpen }: Props & { readonly isOpen: Signal<boolean> }) {
+  const [step, oracle] = [reader.step.value, reader.oracle.value];
+  const asked = useAnswer(() => oracle?.decisions?.(step).catch((error: Error) => error), [oracle, step]);
+  const found = run.steps[step]?.decisions ?? asked;
+  return (
+    <details class="decisions" open={isOpen.value} onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
+      <summary>why step {step} was allowed</summary>
+      {found instanceof Error ? (
+        <p class="soft">{found.message} Run the check again to continue.</p>
+      ) : found?.length ? (
+        <dl>
+          {found.map(({ label, ...remark }) => (
+            <Listed name={label} {...remark} onStep={(linked) => (reader.step.value = linked)} />
+          ))}
+        </dl>
+      ) : (
+        <p class="soft">{found ? "It has no guard, and took no branch." : "…"}</p>
+      )}
+    </details>
   );
 }
 
@@ -93,7 +116,13 @@ export function Why({ reader, run }: Props) {
   const { formula, blocked } = run;
   const isEnd = step === lastStep(run);
   const canAsk = run.steps.some(({ alternatives }) => alternatives ?? reader.oracle.value);
-  const isStuck = isEnd && blocked.length > 0;
+  const isStuck = isEnd && blocked.length > 0 && run.loop === undefined;
+  const showsDecisions = useSignal(true);
+  const decisions = step > 0 && (run.steps[step]?.decisions ?? reader.oracle.value?.decisions) && (
+    <Decisions reader={reader} run={run} isOpen={showsDecisions} />
+  );
+  // Where a run opens, at its end or in its loop, the cause of its outcome comes first. Elsewhere the step does.
+  const isOutcome = (isEnd || step > (run.loop ?? step)) && (run.remarks.length > 0 || blocked.length > 0);
   // Hide remarks about the last state at earlier steps, where they would seem to describe the selected one.
   const remarks =
     isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : stepLinks(run);
@@ -108,18 +137,23 @@ export function Why({ reader, run }: Props) {
 
   return (
     <section class="why" aria-label="Why" tabIndex={0} data-area>
+      {!isOutcome && decisions}
       <h2>
         {title}
         {isStuck ? <span class="soft">no step is enabled</span> : <LocationLink place={formula?.place} />}
       </h2>
       {formula && <p class="mono">{formula.text}</p>}
-      {isStuck && <BlockedTable blocked={blocked} />}
+      {run.loop !== undefined && blocked.length > 0 && (
+        <p class="soft">blocked: fair actions that are never taken again</p>
+      )}
+      {(isStuck || run.loop !== undefined) && blocked.length > 0 && <BlockedTable blocked={blocked} />}
       <dl>
         {remarks.filter(({ label }) => !isBackground(label, run)).map(entry)}
         <Reads run={run} step={step} />
         {remarks.filter(({ label }) => isBackground(label, run)).map(entry)}
       </dl>
       {onlyAsks && <Alternatives reader={reader} run={run} />}
+      {isOutcome && decisions}
       {canAsk && !onlyAsks && !isStuck && (
         <details open={isOpen.value} onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
           <summary>why not another step?</summary>

@@ -30,9 +30,9 @@ export function execute(statements: readonly Stmt[], scope: Scope, branch: Branc
 
 function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
   scope.evaluator.observer?.executed(statement);
+  scope.evaluator.onExecute?.(statement, scope);
   switch (statement.kind) {
     case "assign":
-      scope.evaluator.onAssign?.(statement, scope);
       assign(statement.place, storedValue(statement.value, spanText(statement.place.span), scope), scope, branch);
       return "next";
     case "let":

@@ -33,8 +33,8 @@ export interface Evaluator {
   readonly draw?: { readonly randoms: readonly number[]; isSampled: boolean; mayMissSteps: boolean };
   /** Present if values may contain unknowns. Stored values are not checked then, nor is the order of loops. */
   readonly symbolic?: SymbolicHooks;
-  /** Called before an assignment is executed. */
-  readonly onAssign?: (statement: Extract<Stmt, { kind: "assign" }>, scope: Scope) => void;
+  /** Called before a statement is executed. */
+  readonly onExecute?: (statement: Stmt, scope: Scope) => void;
 }
 
 /** The places outside `compute` in which symbolic execution differs. It is implemented in `symbolic/execution.ts`. */

@@ -7,6 +7,7 @@ import type {
   FullNetwork,
   RefinementExplanation,
   Snapshot,
+  StepDecisions,
 } from "../../../checker/counterexample/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
@@ -102,6 +103,18 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
   if (explanation.missingFairness) remarks.push(...missingFairnessRemarks(explanation.missingFairness));
   if (advice) remarks.push(...faint("hint", [advice]));
   return remarks;
+}
+
+/** The remarks on why a step was allowed, and on the branches that it took. */
+export function decisionRemarks({ received, decisions, isPartial }: StepDecisions, path: string): readonly Remark[] {
+  return [
+    ...originRemarks(received && { writes: [received], forged: [] }, true).map((one) => ({ ...one, label: "on" })),
+    ...decisions.flatMap(({ kind, text, span, details, origins }) => [
+      strong(kind, text, { aside: `(${lineName(span, path)})`, span, values: details }),
+      ...originRemarks(origins, true),
+    ]),
+    ...faint("…", isPartial ? ["the later branches of this step are not shown"] : []),
+  ];
 }
 
 const maxUnread = 4;

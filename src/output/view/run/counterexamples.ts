@@ -1,13 +1,13 @@
 /** Converts findings and scenarios to runs for the web UI, with the same content as their text reports. */
 
-import { spanText } from "../../../base/source/index.ts";
 import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
-import { briefExplanation, extentText, type Remark, remarksOf, violationsText } from "../../report/index.ts";
+import { briefExplanation, extentText, remarksOf, violationsText } from "../../report/index.ts";
 import { emptyRun } from "./blank.ts";
 import type { LiveRun, RemarkData, RunData } from "./data.ts";
 import { withFormula } from "./formula.ts";
 import { lineRange } from "./line-ranges.ts";
+import { remarksData } from "./remarks.ts";
 import { blockedData } from "./state.ts";
 import { liveTrace } from "./trace-run.ts";
 
@@ -69,6 +69,7 @@ export function liveScenario(result: RunResult, machine: Machine): LiveRun {
 const withoutSteps = (title: string): LiveRun => ({
   data: { ...emptyRun, title },
   watch: () => ({ values: [] }),
+  decisions: () => [],
   alternatives: () => ({ instead: [], blocked: [] }),
 });
 
@@ -79,30 +80,3 @@ export const labelledLines = (
   Object.entries(texts)
     .map(([label, lines = []]) => ({ label, lines: [lines].flat() }))
     .filter(({ lines }) => lines.length > 0);
-
-function remarksData(remarks: readonly Remark[]): readonly RemarkData[] {
-  const all: (RemarkData & { lines: string[]; links?: RemarkData["links"] })[] = [];
-  for (const {
-    label,
-    text,
-    link,
-    aside,
-    quoted,
-    span = quoted,
-    values = [],
-    states: [head, ...rows] = [],
-  } of remarks) {
-    if (label !== "" || all.length === 0) all.push({ label, lines: [], place: span && lineRange(span) });
-    const last = all.at(-1)!;
-    if (link) last.links = [...(last.links ?? []), { ...link, line: text }];
-    last.lines.push(
-      aside ? `${text}   ${aside}` : text,
-      ...(quoted ? spanText(quoted).split("\n", 1) : []),
-      ...values,
-      ...rows.flatMap(([owner, ...cells]) =>
-        cells.map((cell, at) => `${owner} ${head?.[at + 1]}: ${cell.join(" · ")}`),
-      ),
-    );
-  }
-  return all;
-}

@@ -117,7 +117,7 @@ export interface RunData {
    * `again`.
    */
   readonly remarks: readonly RemarkData[];
-  /** For a deadlock, the blocked actions. */
+  /** For a deadlock, the blocked actions. For a lasso, the fair actions that are blocked in its loop. */
   readonly blocked: readonly BlockedData[];
 }
 
@@ -164,6 +164,8 @@ export interface StepData {
    * use `LiveRun`.
    */
   readonly alternatives?: Alternatives;
+  /** The step's guard and the branches that it took. Precomputed like `alternatives`. */
+  readonly decisions?: readonly RemarkData[];
 }
 
 /** A variable and its value. A flag such as `down` or `paused` has no `value`, and is listed only while it is set. */
@@ -221,6 +223,8 @@ export interface LiveRun {
   watch(expression: string): WatchedData;
   /** Returns the alternatives in the state after this step. */
   alternatives(step: number): Alternatives;
+  /** Returns the guard of this step and the branches that it took. */
+  decisions(step: number): readonly RemarkData[];
 }
 
 export interface LiveResult {

@@ -198,18 +198,20 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
   );
 }
 
-/** The number of steps that get precomputed alternatives. Each costs an expansion and some kilobytes. */
+/** The number of steps that get precomputed alternatives and decisions. Each costs an expansion and some kilobytes. */
 const maxAlternatives = 200;
 
 /**
- * Builds the data for a standalone page. It has no model to query, so the alternatives for the last steps of each run
+ * Builds the data for a standalone page. It has no model to query, so the answers for the last steps of each run
  * are precomputed.
  */
 export function standalone(results: readonly LiveResult[]): PageData {
-  const answered = ({ data, alternatives }: LiveRun) => ({
+  const answered = ({ data, alternatives, decisions }: LiveRun) => ({
     ...data,
     steps: data.steps.map((step, at) =>
-      at < data.steps.length - maxAlternatives ? step : { ...step, alternatives: alternatives(at) },
+      at < data.steps.length - maxAlternatives
+        ? step
+        : { ...step, alternatives: alternatives(at), decisions: decisions(at) },
     ),
   });
   const all = results.map(({ data, runs }) => ({

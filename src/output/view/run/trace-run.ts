@@ -3,6 +3,7 @@
  */
 
 import {
+  decisionsOf,
   type Explanation,
   eventsOf,
   formatTrace,
@@ -13,10 +14,11 @@ import {
 } from "../../../checker/counterexample/index.ts";
 import type { ImmutableSet, Label, Machine, State, Step } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { plural } from "../../report/index.ts";
+import { decisionRemarks, plural } from "../../report/index.ts";
 import { emptyRun, startStep, withLanes } from "./blank.ts";
 import type { LiveRun, OperationData, RunData, StepData } from "./data.ts";
 import { readExpression } from "./expression.ts";
+import { remarksData } from "./remarks.ts";
 import { alternativesIn, stateData } from "./state.ts";
 import { linesOfSteps } from "./step-lines.ts";
 
@@ -67,6 +69,7 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, details
       const read = readExpression(text, machine);
       return "error" in read ? read : { values: states.map((state, step) => read.show(state, states[step - 1])) };
     },
+    decisions: (step) => (step > 0 ? remarksData(decisionRemarks(decisionsOf(whole, step, machine), model.path)) : []),
     alternatives: (step) =>
       alternativesIn(stateAt(whole, step), machine, (whole.steps[step] ?? whole.steps[trace.loop ?? step])?.label),
   };
