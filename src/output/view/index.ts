@@ -2,4 +2,4 @@
 
 export { isolationHeaders } from "./isolation-headers.ts";
 export * from "./run/index.ts";
-export { type Overrides, type Site, type TextLibrary, textLibrary } from "./site.ts";
+export { type Overrides, type SavedTrace, type Site, type TextLibrary, textLibrary } from "./site.ts";

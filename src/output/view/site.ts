@@ -10,12 +10,26 @@ export interface Overrides {
   readonly fault?: readonly string[];
 }
 
+/** A file that `--trace-out` has written. */
+export interface SavedTrace {
+  readonly name: string;
+  readonly text: string;
+  readonly model: string;
+  /** The configuration to replay it in, instead of the saved one. */
+  readonly config?: string;
+}
+
 /** The contents of `site.json`. */
 export interface Site {
   /** The package's `models/`, `spec/` and `examples/`, plus the files that `opened` needs. */
   readonly files: Readonly<Record<string, string>>;
   /** The arguments of `check view`. */
-  readonly opened?: { readonly path: string; readonly config?: string; readonly overrides?: Overrides };
+  readonly opened?: {
+    readonly path: string;
+    readonly config?: string;
+    readonly overrides?: Overrides;
+    readonly trace?: SavedTrace;
+  };
   /** How the user started `check view`. Absent on a static host, whose visitors may have no clone. */
   readonly command?: string;
   readonly shell?: "posix" | "cmd";

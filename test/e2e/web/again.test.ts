@@ -1,4 +1,4 @@
-/** Copies the `again` command from the page that `check view` serves, and pastes it into a shell. */
+/** Tests the page that `check view` serves: its `again` command, pasted into a shell, and a saved trace. */
 // @module-tag clock
 // @module-tag slow
 import { spawn, spawnSync } from "node:child_process";
@@ -68,4 +68,12 @@ it("shows no command while the model has edits that are not on disk", async () =
   await page.keyboard.insertText("invariant Zero: n = 0\n");
   await page.locator(".why").getByText("n = 0", { exact: true }).waitFor();
   expect(await page.locator(".command").count()).toBe(0);
+});
+
+it("opens a saved trace, and follows a guard to the step that wrote its value", async () => {
+  const page = await open(resolve("test/fixtures/saved-trace/counter.itf.json"));
+  await page.getByText("no search").waitFor();
+  await page.locator(".decisions").getByRole("button", { name: "step 1" }).click();
+  await page.locator(".decisions").getByText("n = 0").waitFor();
+  expect(await page.locator(".decisions summary").textContent()).toBe("why step 1 was allowed");
 });

@@ -1,17 +1,19 @@
 /** `view`: serves the web UI, or exports it as a static site. */
 
 import { spawn } from "node:child_process";
-import { join } from "node:path";
+import { basename, dirname, isAbsolute, join } from "node:path";
 import { jobsOf } from "../../../api/internal/jobs.ts";
-import { ignoredOptions, localShell } from "../../../base/options/index.ts";
+import { ignoredOptions, localShell, shellQuote } from "../../../base/options/index.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
+import { readDocument } from "../../../checker/counterexample/index.ts";
+import { settingsOfReplay } from "../../../checker/driver/index.ts";
 import { watchSaves } from "../../../host/file-watcher.ts";
 import { createLibrary, expandPaths, readSource, saveTexts } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { pageFiles } from "../../../host/page-files.ts";
 import { configurations, link } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
-import type { Overrides } from "../../../output/view/index.ts";
+import type { Overrides, SavedTrace } from "../../../output/view/index.ts";
 import { serve } from "../../web/server/server.ts";
 import { type ReadSite, siteReader } from "../../web/server/site.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -32,28 +34,91 @@ export const view: Subcommand = {
   declare(command, call) {
     command
       .description("Open a model in the web UI to edit it, step through counterexamples and explore its states")
-      .argument("[file]", "model to open (default: the bundled examples)")
-      .action((file: string | undefined, options: ViewOptions) => call((context) => show(file, options, context)));
+      .argument("[file]", "model or saved trace to open (default: the bundled examples)")
+      .argument("[model]", "the model of a saved trace, if it has moved")
+      .action((file: string | undefined, model: string | undefined, options: ViewOptions) =>
+        call((context) => show(file, model, options, context)),
+      );
   },
 };
 
-async function show(file: string | undefined, options: ViewOptions, context: CommandContext): Promise<ExitCode> {
+async function show(
+  file: string | undefined,
+  model: string | undefined,
+  options: ViewOptions,
+  context: CommandContext,
+): Promise<ExitCode> {
   const { host } = context;
-  const path = file && localOrBundled(file, host);
   const { set = [], fault = [] } = options;
   const overrides = set.length + fault.length > 0 ? { set, fault } : undefined;
-  let errors = path === undefined ? [] : validateInput(path, options.config, overrides, host);
-  if (path === undefined && overrides)
+  const input: Input = file === undefined ? {} : inputOf(file, model, options.config, overrides, host);
+  const { path, trace } = input;
+  let errors = input.errors ?? [];
+  if (file === undefined && overrides)
     errors = [{ rule: "usage", message: "`--set` and `--fault` need a model", hint: "pass the model's file" }];
-  if (path === undefined) context.warn(ignoredOptions("view", options, { input: "without a model" }));
+  if (file === undefined) context.warn(ignoredOptions("view", options, { input: "without a model" }));
   if (errors.length === 0) {
-    const read = siteReader(host, path, options.config, overrides);
+    const read = siteReader(host, path, { config: options.config, overrides, trace });
     errors =
       options.out === undefined ? await serveSite(read, options, context) : writeSite(read, options.out, context);
   }
   context.printDiagnostics(errors);
   return errors.length > 0 ? exitCodeOfErrors(errors) : exitCodes.holds;
 }
+
+interface Input {
+  readonly path?: string;
+  readonly trace?: SavedTrace;
+  readonly errors?: readonly Diagnostic[];
+}
+
+function inputOf(
+  file: string,
+  model: string | undefined,
+  config: string | undefined,
+  overrides: Overrides | undefined,
+  host: Host,
+): Input {
+  const path = localOrBundled(file, host);
+  if (path.endsWith(".json")) return traceInput(path, model && localOrBundled(model, host), config, overrides, host);
+  if (model === undefined) return { path, errors: validateInput(path, config, overrides, host) };
+  const hint = "pass one model, or a saved trace and then its model";
+  return { errors: [{ rule: "usage", message: "too many paths for `view`", hint }] };
+}
+
+/** Reads a saved trace and finds its model. The web UI replays it, and says if its steps do not fit. */
+function traceInput(
+  file: string,
+  model: string | undefined,
+  config: string | undefined,
+  overrides: Overrides | undefined,
+  host: Host,
+): Input {
+  const read = readSource(host, file);
+  if ("diagnostic" in read) return { errors: [read.diagnostic] };
+  const { text } = read.source;
+  const opened = readDocument(text);
+  if ("failure" in opened) {
+    const hint =
+      "pass a file that `--trace-out` wrote; for a log or a history, use `conform` or `history` with `--html run.html`";
+    return { errors: [{ rule: "unreadable-file", message: `cannot open \`${file}\`: ${opened.failure}`, hint }] };
+  }
+  const { origin } = opened;
+  const path = model ?? (isAbsolute(origin.source) ? origin.source : join(dirname(file), origin.source));
+  if (host.kind(path) !== "file") {
+    const message = `cannot open \`${file}\`: its model \`${path}\` does not exist`;
+    const hint = `pass the model's new path: \`view ${shellQuote(file)} models/that.spec\``;
+    return { errors: [{ rule: "missing-file", message, hint }] };
+  }
+  const { config: chosen, set, fault } = settingsOfReplay(origin, { ...overrides, config });
+  const found = jobsOf(path, { model: origin.model, config: chosen, settings: set, faults: fault }, host);
+  const errors = "diagnostics" in found ? found.diagnostics.filter(isInArguments) : [];
+  return { path, trace: { name: basename(file), text, model: origin.model, config }, errors };
+}
+
+/** Whether an error is in what was asked for, and not in the text of the model. */
+const isInArguments = ({ rule, span }: Diagnostic): boolean =>
+  rule === "unknown-configuration" || !span || span.source.path === commandLinePath;
 
 /** Falls back to the bundled model of that path, which is also its name in the web UI. */
 function localOrBundled(path: string, host: Host): string {
@@ -63,8 +128,7 @@ function localOrBundled(path: string, host: Host): string {
 
 /** For files that are not models, by extension: the command that renders them as HTML. */
 const otherCommands = [
-  [/\.itf\.json$/, "`check --replay`"],
-  [/\.(?:jsonl?|ndjson|edn|log)$/, "`check conform` or `check history`"],
+  [/\.(?:jsonl|ndjson|edn|log)$/, "`check conform` or `check history`"],
   [/\.[cm]?[jt]s$/, "`check compare`"],
 ] as const;
 
@@ -98,11 +162,7 @@ function validateInput(
     { model: model?.name.text, config, settings: overrides?.set, faults: overrides?.fault },
     host,
   );
-  return "diagnostics" in found
-    ? found.diagnostics.filter(
-        ({ rule, span }) => rule === "unknown-configuration" || span?.source.path === commandLinePath,
-      )
-    : [];
+  return "diagnostics" in found ? found.diagnostics.filter(isInArguments) : [];
 }
 
 function writeSite(read: ReadSite, folder: string, { host, printLine }: CommandContext): readonly Diagnostic[] {

@@ -1,6 +1,6 @@
 /** Keeps the URL in sync with the open model, check and step, and opens whatever a URL describes. */
 import { computed, effect } from "@preact/signals";
-import type { NoVerdict } from "../checking/protocol.ts";
+import { type NoVerdict, savedTraceKey } from "../checking/protocol.ts";
 import { linkVersion, packTexts, readLink, unpackTexts, validateVersion, writeLink } from "./link.ts";
 import type { LiveCheck } from "./live-check.ts";
 import { tab } from "./tab.ts";
@@ -45,9 +45,9 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
       : (validateVersion(link) ?? (link.text === undefined ? undefined : await unpackTexts(link)));
     if (hash !== location.hash) return;
     known = hash;
-    const { path, config } = site.value.opened ?? { path: firstExample };
+    const { path, config, trace } = site.value.opened ?? { path: firstExample };
     const openFirst = (instead = notice) =>
-      live.open({ project: siteProject, path }, { target: config, notice: instead });
+      live.open({ project: siteProject, path }, { target: trace ? savedTraceKey : config, notice: instead });
     const refuse = (why: string) =>
       openFirst({ title: "This link cannot be opened", detail: `${why} Opened ${path} instead.` });
     if (own) live.open(own, { target, at, notice });

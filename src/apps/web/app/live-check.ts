@@ -128,6 +128,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
         target: target.value,
         limits,
         overrides: isOpened ? opened?.overrides : undefined,
+        trace: isOpened ? opened?.trace : undefined,
         terminal: command === undefined ? undefined : { command, shell, saved: new Map(saved) },
       };
       const check = client.start(order, shown.value?.check.id ?? 0, (update) => {

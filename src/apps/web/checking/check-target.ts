@@ -17,6 +17,7 @@ import {
   parseSettings,
   profile,
   RunWarnings,
+  replaySavedTrace,
   selectJobs,
   selectScenario,
   unsupportedFeaturesOfJobs,
@@ -29,6 +30,7 @@ import {
   type LiveResult,
   liveFamily,
   liveResult,
+  liveSavedTrace,
   type TextLibrary,
   withWarnings,
 } from "../../../output/view/index.ts";
@@ -55,7 +57,14 @@ export async function checkTarget(
   library: TextLibrary,
   world: CheckerEnvironment,
 ): Promise<Phase<CheckedTarget>> {
-  const { path, limits, overrides = {} } = order;
+  const { path, limits, overrides = {}, trace } = order;
+  if (trace && target?.kind === "trace") {
+    const { value: subject, diagnostics } = replaySavedTrace(trace, path, library, {
+      ...overrides,
+      config: trace.config,
+    });
+    return { value: subject && { live: liveSavedTrace(trace.name, subject), subject }, diagnostics };
+  }
   const config = target?.kind === "check" ? target.name : undefined;
   const { set = [], fault = [] } = overrides;
   const { value: settings, diagnostics: invalid } = parseSettings(set, fault);

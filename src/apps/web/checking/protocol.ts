@@ -1,6 +1,6 @@
 /** The messages between the main thread and its workers. All are plain data. */
 import type { ShellKind } from "../../../base/options/index.ts";
-import type { LineRange, Overrides, ResultData } from "../../../output/view/index.ts";
+import type { LineRange, Overrides, ResultData, SavedTrace } from "../../../output/view/index.ts";
 
 /** File texts by path. */
 export type Texts = ReadonlyMap<string, string>;
@@ -11,12 +11,15 @@ export interface Sources {
   readonly files: Texts;
 }
 
-/** A configuration or scenario that can be checked. */
+/** The key of the target that replays the trace which `view` was given. No name in a model has a space. */
+export const savedTraceKey = "saved trace";
+
+/** A configuration, scenario or saved trace that can be checked. */
 export interface Target {
   /** For example `Raft.crashes` or `Raft.run.Election`. */
   readonly key: string;
   readonly model: string;
-  readonly kind: "check" | "run";
+  readonly kind: "check" | "run" | "trace";
   readonly name: string;
 }
 
@@ -27,6 +30,7 @@ export interface CheckRequest extends Sources {
    */
   readonly target?: string;
   readonly overrides?: Overrides;
+  readonly trace?: SavedTrace;
   /** What a terminal needs to repeat the check. Absent on a static host. */
   readonly terminal?: {
     /** The command that starts Lockstep. */

@@ -4,7 +4,7 @@ import { notCheckedText } from "../../../base/support/index.ts";
 import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import type { ResultData, TextLibrary } from "../../../output/view/index.ts";
-import type { CheckRequest, FileSurvey, Target } from "./protocol.ts";
+import { type CheckRequest, type FileSurvey, savedTraceKey, type Target } from "./protocol.ts";
 
 /** The default configuration comes first. */
 function targetsOf(unit: Unit): readonly Target[] {
@@ -23,14 +23,16 @@ function targetsOf(unit: Unit): readonly Target[] {
  * on the file.
  */
 export function notesOnOthers({ targets, chosen }: FileSurvey): ResultData["notes"] {
+  if (chosen?.kind === "trace") return [];
   const others = [...new Set(targets.map(({ model }) => model))].filter((model) => model !== chosen?.model);
   const text = notCheckedText(others.join(", "), "also in this file; select from the menu of checks");
   return others.length > 0 ? [{ text, tone: "open" }] : [];
 }
 
-export function surveyFile({ path, target }: CheckRequest, library: TextLibrary): FileSurvey {
+export function surveyFile({ path, target, trace }: CheckRequest, library: TextLibrary): FileSurvey {
   const units = link(path, library).value?.units ?? [];
   const targets = units.filter(({ kind }) => kind === "model").flatMap(targetsOf);
+  if (trace) targets.push({ key: savedTraceKey, model: trace.model, kind: "trace", name: trace.name });
   const chosen = targets.find(({ key, kind, name }) => key === target || (kind === "check" && name === target));
   return { paths: [...library.texts.keys()], targets, chosen: chosen ?? targets[0] };
 }

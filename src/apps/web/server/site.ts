@@ -3,7 +3,7 @@ import { basename, join, relative, resolve, sep } from "node:path";
 import { expandPaths, readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { link } from "../../../language/ir/index.ts";
-import { type Overrides, type Site, textLibrary } from "../../../output/view/index.ts";
+import { type Site, textLibrary } from "../../../output/view/index.ts";
 
 const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
 
@@ -16,8 +16,7 @@ export type ReadSite = (onInput?: (path: string) => void) => Site;
 export function siteReader(
   host: Host,
   path: string | undefined,
-  config: string | undefined,
-  overrides?: Overrides,
+  options: Omit<NonNullable<Site["opened"]>, "path">,
 ): ReadSite {
   const textAt = (filePath: string) => {
     const read = readSource(host, filePath);
@@ -49,7 +48,7 @@ export function siteReader(
       return textAt(filePath);
     });
     const inPackage = nameIn(host.packageFolder, path);
-    const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), config, overrides };
+    const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), ...options };
     link(opened.path, { ...library, onFallback: host.onFallback });
     return withPaths({ files: { ...files, ...Object.fromEntries(library.texts) }, opened });
   };

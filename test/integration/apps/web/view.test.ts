@@ -87,3 +87,31 @@ it("serves localhost only, announces saves, and exits when interrupted", async (
   server.kill("SIGINT");
   expect(await once(server, "exit")).toEqual([0, null]);
 });
+
+it("finds the model of a saved trace, and says what is wrong with either", { tags: "slow" }, () => {
+  const [model, trace] = ["counter.spec", "counter.itf.json"].map((name) =>
+    readFileSync(`test/fixtures/saved-trace/${name}`, "utf8"),
+  );
+  const folder = projectWith({
+    "moved.spec": model!,
+    "other.spec": "model Other\n",
+    "t.itf.json": trace!,
+    "x.json": "{",
+  });
+  for (const [shows = "", ...args] of [
+    ["`view t.itf.json models/that.spec`", "t.itf.json"],
+    ["Counter", "t.itf.json", "other.spec"],
+    ["unknown-configuration", "t.itf.json", "moved.spec", "--config", "large"],
+    ["not valid JSON", "x.json"],
+    ["too many paths", "moved.spec", "other.spec"],
+  ])
+    expect(view(folder, ...args, "--out", "site")).toMatchObject({
+      status: 151,
+      stderr: expect.stringContaining(shows),
+    });
+  expect(view(folder, "t.itf.json", "moved.spec", "--out", "site").status).toBe(0);
+  expect(JSON.parse(readFileSync(join(folder, "site/site.json"), "utf8")).opened).toEqual({
+    path: "moved.spec",
+    trace: { name: "t.itf.json", text: trace, model: "Counter" },
+  });
+});
