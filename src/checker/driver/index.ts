@@ -20,7 +20,7 @@ export { profile } from "./profile.ts";
 export { raisedJob } from "./raised-job.ts";
 export { reachesAny } from "./reachability.ts";
 export { linksProcesses } from "./reduction-plan.ts";
-export { type ReplayedJob, replaySavedTrace, settingsOfReplay } from "./replay-job.ts";
+export { type ReplayedJob, replayJob, replaySavedTrace, settingsOfReplay } from "./replay-job.ts";
 export { defaultRequest, type JobRequest, memoryFor, symmetries } from "./request.ts";
 export {
   type NameMatches,

@@ -1,7 +1,14 @@
 /** Replays a saved trace on the current text of its model, without a search. */
 import { type Diagnostic, type Phase, reportableDiagnostics } from "../../base/source/index.ts";
 import type { Library } from "../../language/ir/index.ts";
-import { type ItfDocument, modelToReplay, readDocument, replay, type TraceOrigin } from "../counterexample/index.ts";
+import {
+  type ItfDocument,
+  modelToReplay,
+  readDocument,
+  replay,
+  replayChoices,
+  type TraceOrigin,
+} from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { type Job, selectJobs } from "./selection.ts";
 import { parseSettings } from "./settings.ts";
@@ -48,7 +55,8 @@ export function replaySavedTrace(
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const current = selected.value?.jobs[0];
   if (!current || diagnostics.length > 0) return { diagnostics };
-  const { job, machine, result } = replayOn(current, document, origin);
+  const isOverridden = Boolean(given.config ?? (given.set?.length || given.fault?.length));
+  const { job, machine, result } = replayJob(current, document, origin, isOverridden);
   if (result.kind === "stale" && !result.trace) {
     const hint = "restore the model's earlier text, or check the model to find a new trace";
     return { diagnostics: [{ rule: "usage", message: `${name} does not fit ${job.name}: ${result.reason}`, hint }] };
@@ -56,8 +64,15 @@ export function replaySavedTrace(
   return { value: { job, machine, result, savedSteps: document.states.length - 1 }, diagnostics };
 }
 
-function replayOn(job: Job, document: ItfDocument, origin: TraceOrigin): Omit<ReplayedJob, "savedSteps"> {
+/** With `isOverridden`, the job has other settings than the saved ones, so only the steps have to match. */
+export function replayJob(
+  job: Job,
+  document: ItfDocument,
+  origin: TraceOrigin,
+  isOverridden: boolean,
+): Omit<ReplayedJob, "savedSteps"> {
   const machine = createMachine(modelToReplay(job.model, document, origin));
+  if (isOverridden) return { job, machine, result: replayChoices(document, origin, machine) };
   const result = replay(document, origin, machine);
   // The trace may have been saved with an earlier text of a bundled model.
   for (const text of result.kind === "stale" ? job.releasedTexts() : []) {

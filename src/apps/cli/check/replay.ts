@@ -8,16 +8,16 @@ import { dirname, isAbsolute, join } from "node:path";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { Supervisor } from "../../../base/support/index.ts";
+import { explainFinding, readDocument, type TraceOrigin } from "../../../checker/counterexample/index.ts";
 import {
-  explainFinding,
-  modelToReplay,
-  readDocument,
-  replay,
-  replayChoices,
-  type TraceOrigin,
-} from "../../../checker/counterexample/index.ts";
-import { type Job, limitOf, parseSettings, selectJobs, stoppedDiagnostic } from "../../../checker/driver/index.ts";
-import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
+  type Job,
+  limitOf,
+  parseSettings,
+  replayJob,
+  selectJobs,
+  settingsOfReplay,
+  stoppedDiagnostic,
+} from "../../../checker/driver/index.ts";
 import { createLibrary, readSource } from "../../../host/files.ts";
 import {
   type Checked,
@@ -64,23 +64,21 @@ export function replayTrace(request: CheckRequest, file: string, given: CommandC
   const repeated = (["config", "model"] as const).find((name) => (request[name]?.length ?? 0) > 1);
   if (repeated)
     return refuse([{ rule: "usage", message: `\`--replay\` takes only one \`--${repeated}\`` }], exitCodes.usage);
-  const [config, model] = [request.config?.[0], request.model?.[0]];
-  // A configuration replaces all saved settings. Otherwise a saved `--set Bug=True` would undo the fix.
-  const kept = config === undefined ? origin : { set: [], fault: [] };
-  const settings = parseSettings([...kept.set, ...request.set], [...kept.fault, ...request.fault]);
+  const { config, set, fault } = settingsOfReplay(origin, { ...request, config: request.config?.[0] });
+  const settings = parseSettings(set, fault);
   const isOverridden = [request.config, request.model, request.set, request.fault].some((values) => values?.length);
   if (!settings.value) return refuse(settings.diagnostics, exitCodes.usage);
   const overrides = settings.value;
   const library = createLibrary(host);
   const selected = withinLimit(host, request, () =>
     selectJobs(path, library, {
-      config: config ?? origin.configuration,
+      config,
       all: false,
       only: [],
       every: true,
       judged: origin.property,
       settings: overrides,
-      model: model ?? origin.model,
+      model: request.model?.[0] ?? origin.model,
     }),
   );
   const errors = [...library.diagnostics, ...selected.diagnostics];
@@ -90,22 +88,9 @@ export function replayTrace(request: CheckRequest, file: string, given: CommandC
 
   const started = host.now();
   const watch = new Supervisor(host, request);
-  let job = current;
-  let machine: Machine;
-  let result: ReturnType<typeof replay>;
+  let onModel: ReturnType<typeof replayJob>;
   try {
-    machine = watch.cancellable(() => createMachine(modelToReplay(job.model, document, origin)));
-    result = watch.cancellable(() => (isOverridden ? replayChoices : replay)(document, origin, machine));
-    // The trace may have been saved with an earlier text of a bundled model.
-    for (const text of current.releasedTexts()) {
-      const released = result.kind === "stale" && !isOverridden && current.withReleasedText(text, "the trace is stale");
-      if (!released) continue;
-      const other = watch.cancellable(() => createMachine(released.model));
-      const replayed = watch.cancellable(() => replay(document, origin, other));
-      if (replayed.kind === "stale") continue;
-      [job, machine, result] = [released, other, replayed];
-      context.warn(released.model.deprecations.slice(0, 1));
-    }
+    onModel = watch.cancellable(() => replayJob(current, document, origin, isOverridden));
   } catch (error) {
     const limit = limitOf(error);
     if (limit === undefined) throw error;
@@ -113,6 +98,8 @@ export function replayTrace(request: CheckRequest, file: string, given: CommandC
   } finally {
     watch.end();
   }
+  const { job, machine, result } = onModel;
+  if (job !== current) context.warn(job.model.deprecations.slice(0, 1));
   if (result.kind !== "stale") context.listener?.({ kind: "replay", job, machine, finding: result.finding });
   const check: Checked = {
     suite: job.name,
