@@ -268,7 +268,7 @@ function savedSteps(machine: Machine, state: State, saved: { readonly [name: str
   const named = steps.filter(({ label }) => isNamed(label));
   const matching = named.filter((step) => wanted === "{}" || canonical(nondetPicks(step.label)) === wanted);
   const failure = failures.find(({ label }) => startsAlike(label))?.failure;
-  return { action, wanted, named, matching, isCut: cuts.some(startsAlike), failure };
+  return { action, wanted, named, matching, isCut: cuts.some(startsAlike), failure, startsAlike };
 }
 
 function nextStep(
@@ -278,7 +278,7 @@ function nextStep(
   comparison: Comparison | undefined,
   number: number,
 ): Step | string {
-  const { action, wanted, named, matching, isCut, failure } = savedSteps(machine, state, saved);
+  const { action, wanted, named, matching, isCut, failure, startsAlike } = savedSteps(machine, state, saved);
   const found = matching.find((step) => comparison?.(step.target) === undefined);
   if (found) return found;
   const what = `step ${number} (${typeof action === "string" ? action : "unnamed"})`;
@@ -286,9 +286,7 @@ function nextStep(
   if (failure) return `${what} now fails: ${failure.message}`;
   if (isCut) return `${what} is not possible: ${cutReason}`;
   if (named.length > 0) return `${what} is possible, but not with these choices: ${wanted}`;
-  const blocked = machine
-    .blocked(state, 500)
-    .find((item) => actionName({ ...emptyLabel, action: item.action }) === action);
+  const blocked = machine.blocked(state, 500).find((item) => startsAlike({ ...emptyLabel, ...item }));
   return `${what} is no longer possible${blocked ? `: ${blocked.reason}` : ""}`;
 }
 
