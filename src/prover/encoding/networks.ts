@@ -45,7 +45,17 @@ import {
 } from "./shapes.ts";
 import { type Slot, type State, slotOf } from "./state.ts";
 import { byName, type Types } from "./types.ts";
-import { type Bag, expect, fieldOf, type MapValue, memoized, product, type SetValue, type Value } from "./values.ts";
+import {
+  type Bag,
+  expect,
+  fieldOf,
+  type MapValue,
+  memoized,
+  payloadOf,
+  product,
+  type SetValue,
+  type Value,
+} from "./values.ts";
 
 /** The parts of an envelope that a formula gives. `fields` are in the order of their declaration. */
 export interface Pattern {
@@ -65,10 +75,14 @@ const sameChannel = (envelope: Value) => ({ from: fieldOf(envelope, "from"), to:
 const anyEnvelope = (message: Message): Pattern => ({ message, fields: [] });
 
 /** Whether the value can be an argument of a function. A collection needs a box for that. */
-const isArgument = (value: Value | undefined, shape: Shape): boolean =>
-  value !== undefined &&
-  (!hasCollection(shape) ||
-    ("box" in value && "isListed" in shape && !shape.isListed && value.box?.among === boxSortOf(shape).name));
+function isArgument(value: Value | undefined, shape: Shape): boolean {
+  if (value === undefined || !hasCollection(shape)) return value !== undefined;
+  if (value.kind === "product" && shape.kind === "product")
+    return [...shape.fields].every(([name, field]) => isArgument(fieldOf(value, name), field));
+  if (value.kind === "sum" && shape.kind === "sum")
+    return [...shape.cases].every(([tag, one]) => !value.arms.has(tag) || isArgument(payloadOf(value, tag), one.shape));
+  return "box" in value && "isListed" in shape && !shape.isListed && value.box?.among === boxSortOf(shape).name;
+}
 
 export class Networks {
   readonly #model: Model;
@@ -135,7 +149,7 @@ export class Networks {
   arbitrary(message: Message, envelope: Value, name: string, operands: readonly Term[]): Term {
     const { sort } = this.#none(message);
     const found = withKey(envelope, this.shapeOf(message), { name, operands }, (path) =>
-      call(path.name, sort, path.operands, { role: sort === Bool ? "message" : undefined }),
+      call(path.name, sort, path.operands, { role: "message" }),
     );
     return found.kind === "term" ? found : this.#none(message);
   }

@@ -3,6 +3,7 @@
  * term matches one of its triggers, and a plain translation of a lemma often has none that fits. The result is
  * equivalent to the formula, given that `seen` is true of everything and given the axioms of the projections.
  */
+import { withNamedArguments } from "./arguments.ts";
 import {
   type Axiom,
   all,
@@ -35,7 +36,8 @@ const maxClauses = 24;
 /** A conjunct with more nodes is not copied into several clauses, or nested quantifiers would grow exponentially. */
 const maxCopiedNodes = 200;
 
-export const withClauses = (formula: Term): Term => splitQuantifiers(withoutKnown(formula, new Set()));
+export const withClauses = (formula: Term): Term =>
+  withNamedArguments(splitQuantifiers(withoutKnown(formula, new Set())));
 
 const isDisjunction = ({ operator, operands }: Term): boolean => operator === "not" && operands[0]!.operator === "and";
 const disjunctsOf = (disjunction: Term): readonly Term[] => disjunction.operands[0]!.operands.map(not);

@@ -14,7 +14,7 @@ import {
   type Term,
   True,
 } from "./terms.ts";
-import { type Candidate, candidatesIn, triggersOf } from "./triggers.ts";
+import { type Candidate, candidatesIn, isMerged, triggersOf } from "./triggers.ts";
 
 /** A bound variable and its printed name. */
 type Binder = readonly [Term, string];
@@ -124,18 +124,21 @@ class Printer {
     return `(assert ${this.#quantifier("forall", [...names], text, patterns, isLazy)})`;
   }
 
-  /** Prints nested existentials as one quantifier. One over sets stays nested, so that it is used only when needed. */
+  /** Prints nested existentials as one quantifier, as far as `isMerged` allows. */
   #exists(root: Term, outer: Names): string {
     const binders: Binder[] = [];
     const conjuncts = new Set<string>();
     const candidates: Candidate<Binder>[] = [];
     const collect = (term: Term, names: Names): void => {
       const [bound, body] = term.operands as readonly [Term, Term];
-      const isMerged = () =>
-        term === root ||
-        (term.free.length > 0 && (bound.sort.role !== "set" || binders.every(([{ sort }]) => sort.role === "set")));
       if (term.operator === "and") for (const part of term.operands) collect(part, names);
-      else if (term.operator === "exists" && isMerged()) {
+      else if (
+        term.operator === "exists" &&
+        isMerged(
+          term,
+          binders.map(([one]) => one),
+        )
+      ) {
         const binder = [bound, `y${this.#variableCount++}`] as const;
         binders.push(binder);
         collect(body, new Map([...names, binder]));

@@ -30,7 +30,7 @@ export interface Axiom {
 }
 
 export interface SymbolFacts {
-  /** A `parameter` is the same in all states. A `message` symbol says whether a message is in the network. */
+  /** A `parameter` is the same in all states. A `message` symbol says whether, or how often, a message is in flight. */
   readonly role?: "parameter" | "message";
   /** The values that an integer has in a well-typed state, if they are listed. No proof assumes this. */
   readonly range?: { readonly low: number; readonly high: number } | undefined;

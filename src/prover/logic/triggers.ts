@@ -18,12 +18,45 @@ const isMatchable = (term: Term): boolean =>
   isPlain(term) ||
   ((term.operator === "call" || (isSize(term) && term.operator !== "ite")) && term.operands.every(isMatchable));
 
-/** The calls in `term` whose arguments are variables, constants, or sets that a witness names. */
+/** Whether a trigger can have this argument: a variable, a constant, or a set that a witness names. */
+export const isTriggerArgument = (term: Term): boolean =>
+  isPlain(term) || (term.sort.role === "set" && term.operator === "call" && term.operands.every(isMatchable));
+
+/** The calls in `term` that have a variable, apart from those under a quantifier. */
+export function callsIn(term: Term): readonly Term[] {
+  const parts = new Set([term]);
+  for (const { operator, operands } of parts)
+    if (operator !== "exists") for (const operand of operands) if (operand.free.length > 0) parts.add(operand);
+  return [...parts].filter(({ operator, free }) => operator === "call" && free.length > 0);
+}
+
+/** Whether `bound` is a field of a message in `term`. */
+function isMessageField(bound: Term, term: Term): boolean {
+  const parts = new Set([term]);
+  for (const { symbol, operands } of parts) {
+    if (symbol?.role === "message" && operands.includes(bound)) return true;
+    for (const operand of operands) if (operand.free.includes(bound)) parts.add(operand);
+  }
+  return false;
+}
+
+/**
+ * Whether an existential joins the quantifier around it, which has the variables `outer`. One over sets stays nested, so
+ * that it is used only when needed, unless the set is in a message, which is then the trigger of all variables.
+ */
+export function isMerged({ operands, free }: Term, outer: readonly Term[]): boolean {
+  const [bound, body] = operands as readonly [Term, Term];
+  if (outer.length === 0) return true;
+  const isSet = ({ sort }: Term) => sort.role === "set";
+  return free.length > 0 && (!isSet(bound) || outer.every(isSet) || isMessageField(bound, body));
+}
+
+/** The calls in `term` that can be part of a trigger. */
 export function candidatesIn(term: Term): readonly Term[] {
   if (term.operator === "exists" || term.free.length === 0) return [];
-  const isArgument = (part: Term) =>
-    isPlain(part) || (part.sort.role === "set" && part.operator === "call" && part.operands.every(isMatchable));
-  return term.operator === "call" && term.operands.every(isArgument) ? [term] : term.operands.flatMap(candidatesIn);
+  return term.operator === "call" && term.operands.every(isTriggerArgument)
+    ? [term]
+    : term.operands.flatMap(candidatesIn);
 }
 
 /**
