@@ -15,6 +15,7 @@ import {
   below,
   between,
   call,
+  exists,
   False,
   type FunctionSymbol,
   Int,
@@ -272,16 +273,17 @@ export const hasMoreThanHalf = (set: SetValue, of: SetValue): Term =>
   below(sizeOf(of), arithmetic("*", literal(2), sizeOf(set)));
 
 /**
- * `isQuorum(set, of)`. If `of` is a type of members, this says that the set contains a majority, of which the solver
- * knows only that any two intersect. Most proofs need no more, and are much faster without arithmetic.
+ * `isQuorum(set, of)`. If its items are members, this says that the set contains a majority, of which the solver
+ * knows only when two intersect. Most proofs need no more, and are much faster without arithmetic.
  */
 export function containsMajority(set: SetValue, of: SetValue): Term {
   const { item } = of;
   const whole = cardinalityOf(erased(item));
   const shape = setsOf(item);
-  if (!of.isDomain || !whole || isListed(item) || boxSortOf(setsOf(set.item)).name !== boxSortOf(shape).name)
+  if (!whole || isListed(item) || boxSortOf(setsOf(set.item)).name !== boxSortOf(shape).name)
     return hasMoreThanHalf(set, of);
   if (partsOfShape(item).some((part) => part.kind !== "scalar" || !part.isMember)) return hasMoreThanHalf(set, of);
+  if (!of.isDomain) return containsMajorityOfPart(set, of);
   const axioms = (symbol: FunctionSymbol) => [
     axiom([...symbol.parameters, ...symbol.parameters], (a, b) => {
       const both = [apply(symbol, [a]), apply(symbol, [b])];
@@ -295,6 +297,46 @@ export function containsMajority(set: SetValue, of: SetValue): Term {
   const isMajority = ({ box }: SetValue) => call("isMajority", Bool, [box!.term], { axioms });
   if (set.box?.among === boxSortOf(shape).name) return isMajority(set);
   return someValue(shape, (part) => and(isMajority(expect("set", part)), every(expect("set", part), set.has)));
+}
+
+/**
+ * The same for some of the members, such as a configuration. `isMajorityOf(a, m)` means that a is a subset of m, with more
+ * than half of its items. Majorities of m and of m ∪ {p} intersect: together they have more items than the larger set.
+ * Those of {1, 2, 3} and {1, 2, 4} need not.
+ */
+function containsMajorityOfPart(set: SetValue, of: SetValue): Term {
+  const { item } = of;
+  const at = (box: Term) => setAt(box, item);
+  const axioms = (symbol: FunctionSymbol) => [
+    axiom([...symbol.parameters, ...symbol.parameters], (a, m, b, n) => {
+      const both = [apply(symbol, [a, m]), apply(symbol, [b, n])];
+      const changed: SetValue = { kind: "set", item, has: (one) => not(same(at(m).has(one), at(n).has(one))) };
+      return { triggers: [both], body: implies(all(both), or(hasAtLeast(2, changed), some(at(a), at(b).has))) };
+    }),
+    axiom(symbol.parameters, (a, m) => {
+      const isMajority = apply(symbol, [a, m]);
+      return { triggers: [[isMajority]], body: implies(isMajority, every(at(a), at(m).has)) };
+    }),
+    axiom(symbol.parameters, (a, m) => {
+      const sizes = [anySizeOf(a, item), anySizeOf(m, item)] as const;
+      const isLarge = below(sizes[1], arithmetic("*", literal(2), sizes[0]));
+      return {
+        triggers: [sizes],
+        body: same(apply(symbol, [a, m]), and(isLarge, every(at(a), at(m).has))),
+        isLazy: true,
+      };
+    }),
+  ];
+  const sort = boxSortOf(setsOf(item));
+  return exists(sort, (members) =>
+    exists(sort, (part) =>
+      and(
+        call("isMajorityOf", Bool, [part, members], { axioms }),
+        equal({ ...at(members), box: undefined }, of),
+        every(at(part), set.has),
+      ),
+    ),
+  );
 }
 
 // Types

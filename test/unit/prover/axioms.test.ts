@@ -40,7 +40,7 @@ state log: Seq<0..N, N> = [N]
 invariant Arithmetic: x * x + N div x = N mod x
 invariant Sizes: len(nodes) + len(numbers ∪ (1..x)) + len(options) + len(pairs) + len(groups) = x
 invariant Sums: sum(numbers) + sum(x for p in nodes) + sum(index(v) for v in Value) = x
-invariant Quorum: isQuorum(nodes)
+invariant Quorum: isQuorum(nodes) ∧ isQuorum(Node, nodes)
 invariant Choices: min(numbers ∖ {x}) = max((x..N + 1) ∪ numbers) + indexOf(log, x)
 invariant Extremum: max({ i for i in 1..N where log[i] > N }) = x
 invariant Ordered: (choose p in pairs where p.1).0 < (choose v in Value where index(v) > x)
@@ -81,7 +81,7 @@ it("has only axioms that are true of finite instances, and witnesses that exist"
     const axioms = axiomsIn([...formulas, ...formulas.map((formula) => withClauses(not(formula)))]);
     const names = new Set(axioms.map(({ symbol }) => printedName(symbol.name).replace(/.*\.any\d+$/, "projection")));
     expect([...names].sort().join(" ")).toBe(
-      "choice index isMajority member product projection quotient remainder sameContents set size sizeOfConstant sorted total weights",
+      "choice index isMajority isMajorityOf member product projection quotient remainder sameContents set size sizeOfConstant sorted total weights",
     );
 
     const untested = new Set(axioms);

@@ -192,6 +192,10 @@ export class Structure implements Interpretation {
       sizeOfConstant: (operands) => counts(operands).length,
       total: (operands) => counts(operands).reduce((a, b) => a + b, 0),
       isMajority: (operands) => 2 * counts(operands).length > this.valuesOf(item!).length,
+      isMajorityOf: (operands) => {
+        const [part, whole] = operands.map((one) => [...(one as Compound).entries.keys()]);
+        return part!.every((one) => whole!.includes(one)) && 2 * part!.length > whole!.length;
+      },
     };
     const readItem = (access: Access) => {
       const [datum, key] = [access.operands.shift() as Compound, readKey(item!, access)];
