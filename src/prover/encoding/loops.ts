@@ -3,7 +3,8 @@
  *
  * 1. Independent iterations are encoded all at once, which is exact.
  * 2. A loop over a listed shape is unrolled, which is exact too.
- * 3. Any other loop may do anything to what it writes, as far as its invariants allow (Hoare's rule).
+ * 3. Any other loop may do anything to what it writes, as far as its invariants allow (Hoare's rule). It sends only what
+ *    its iterations can send.
  */
 import {
   allCodeIn,
@@ -11,6 +12,7 @@ import {
   type Expr,
   eachStatement,
   type LoopInvariant,
+  type Message,
   outerLocalsSetBy,
   type Stmt,
   type Variable,
@@ -20,7 +22,9 @@ import {
   and,
   andThen,
   any,
+  atMost,
   Bool,
+  below,
   False,
   ite,
   literal,
@@ -30,6 +34,8 @@ import {
   plus,
   type Term,
   True,
+  uniqueSuffix,
+  weakened,
 } from "../logic/index.ts";
 import { contains, partAt, updated } from "./collections.ts";
 import { isWithinMaxima } from "./counting.ts";
@@ -37,11 +43,12 @@ import { areRowsDefined, isDefined } from "./errors.ts";
 import type { Evaluator, Rows } from "./expressions.ts";
 import { assignmentsTo, type Effects, effectsOf, type Loop, returnsFrom } from "./independence.ts";
 import { refuse } from "./limits.ts";
-import { endOf } from "./networks.ts";
+import { factsOfSending, type Iterations, sendingByAll } from "./loop-sends.ts";
+import { endOf, positionOf } from "./networks.ts";
 import { equal, every, fits, some, valuesOf } from "./quantifiers.ts";
-import type { Run } from "./run.ts";
+import { Run } from "./run.ts";
 import { changesByAll, type SetChange, withChanges } from "./set-updates.ts";
-import { isListed } from "./shapes.ts";
+import { integers, isListed } from "./shapes.ts";
 import { type Frame, mergeFrames, slotOf, withLocal, withSlot } from "./state.ts";
 import { expect, fieldOf, memoized, merge, type Value } from "./values.ts";
 
@@ -105,6 +112,8 @@ function allAtOnce(
   const changes = changesByAll(steps, (item) => iteration(item).own.setChanges);
   for (const { isInsertion, affects } of changes)
     run.setChanges.push({ isInsertion, affects: (one) => and(start.path, affects(one)) });
+  const iterations: Iterations = { steps, sendingsAt: (item) => iteration(item).own.sendings };
+  for (const message of effects.messages.keys()) run.sendings.push(sendingByAll(iterations, message, start.path));
   // This precedes the assumption that no iteration blocks, because a set may overflow before one does.
   let frame = withSharedSets(loop, effects, changes, start, interpreter);
   if (allCodeIn(loop.body).some((code) => code.kind === "require" && code.cuts)) run.approximate("a `bound` in a loop");
@@ -175,7 +184,8 @@ function withSharedSets(
   return frame;
 }
 
-function unrolled(loop: Loop, { steps, frameAt }: Rows, start: Flow, interpreter: Interpreter): Flow {
+function unrolled(loop: Loop, rows: Rows, start: Flow, interpreter: Interpreter): Flow {
+  const { steps } = rows;
   const { run, evaluator } = interpreter;
   const establish = (next: Value, { frame, path }: Flow) => {
     for (const invariant of path === False ? [] : (loop.invariants ?? [])) {
@@ -191,8 +201,7 @@ function unrolled(loop: Loop, { steps, frameAt }: Rows, start: Flow, interpreter
     const is = steps.has(step);
     if (is === False) continue;
     establish(step, { ...flow, path: and(flow.path, is) });
-    const { locals } = frameAt(step);
-    const frame = loop.binders.reduce((inner, { local }) => withLocal(inner, local, locals.get(local.id)!), flow.frame);
+    const frame = withNames(flow.frame, loop, rows, step);
     flow = interpreter.branches(flow, [
       { is, body: loop.body, frame },
       { is: not(is), body: [], frame: flow.frame },
@@ -210,13 +219,15 @@ function oblige(invariant: LoopInvariant, scope: Frame, path: Term, goal: Term, 
   run.obligations.push({ invariant, assumed: [...run.assumed, path], goal });
 }
 
-function approximated(loop: Loop, { steps, frameAt }: Rows, start: Flow, interpreter: Interpreter): Flow {
+function approximated(loop: Loop, rows: Rows, start: Flow, interpreter: Interpreter): Flow {
+  const { steps } = rows;
   const { evaluator, run } = interpreter;
   const { invariants = [] } = loop;
   run.approximate("a loop whose iterations depend on each other");
   if (returnsFrom(loop)) refuse("`return` in a loop of arbitrary length");
-  if (invariants.length === 0) run.approximatedLoops.add(loop.span);
   const written = writtenBy(loop);
+  const hasVariables = written.size > 0 || [...outerLocalsSetBy(loop.body)].length > 0;
+  if (invariants.length === 0 && hasVariables) run.approximatedLoops.add(loop.span);
   const establish = (next: Term, { frame, path }: Flow, by: Interpreter) => {
     for (const invariant of invariants) {
       const { scope, equations, rest } = solved(invariant, withLocal(frame, invariant.next, next), written, evaluator);
@@ -224,34 +235,57 @@ function approximated(loop: Loop, { steps, frameAt }: Rows, start: Flow, interpr
     }
   };
   /** Any frame that the invariants allow before the iteration `next`. */
-  const assumeInvariants = (next: Value, own: Run): Frame =>
-    invariants.reduce(
-      (frame, invariant) => {
-        const { scope, rest } = solved(invariant, withLocal(frame, invariant.next, next), written, evaluator);
-        own.assume(start.path, rest);
-        return scope;
-      },
-      havoc(loop, written, start.frame, own, evaluator),
-    );
+  const assumeInvariants = (next: Value, own: Run, changed: Frame): Frame =>
+    invariants.reduce((frame, invariant) => {
+      const { scope, rest } = solved(invariant, withLocal(frame, invariant.next, next), written, evaluator);
+      own.assume(start.path, rest);
+      return scope;
+    }, changed);
 
   if (steps.bounds) establish(steps.bounds.low, start, interpreter);
 
   const inner = interpreter.withRun(run.nested([...run.assumed, start.path]));
   const step = run.choose(steps.item, loop.binders[0]!.local.name, loop);
   inner.run.assume(True, contains(steps, step));
-  const { locals } = frameAt(step);
-  const bound = loop.binders.reduce(
-    (frame, { local }) => withLocal(frame, local, locals.get(local.id)!),
-    assumeInvariants(step, inner.run),
-  );
-  const end = inner.block(loop.body, { frame: bound, path: True });
+  const before = assumeInvariants(step, inner.run, havoc(loop, start.frame, inner.run, evaluator).frame);
+  const end = inner.block(loop.body, { frame: withNames(before, loop, rows, step), path: True });
   if (invariants.length > 0) establish(plus(expect("term", step), 1), end, inner);
   run.errors.push(...inner.run.errors);
   run.obligations.push(...inner.run.obligations);
   for (const span of inner.run.approximatedLoops) run.approximatedLoops.add(span);
 
-  const after = assumeInvariants(steps.bounds ? valueAfter(steps.bounds) : step, run);
+  const { frame: changed, added } = havoc(loop, start.frame, run, evaluator);
+  const iterations = iterationsFromAnyState(loop, rows, start.frame, interpreter);
+  for (const [message, copies] of added) {
+    const sending = sendingByAll(iterations, message, True);
+    run.assume(start.path, all(factsOfSending(iterations, sending, copies, evaluator.networks)));
+    run.sendings.push(sendingByAll(iterations, message, start.path));
+  }
+  const after = assumeInvariants(steps.bounds ? valueAfter(steps.bounds) : step, run, changed);
   return { path: start.path, frame: mergeFrames(True, after, after, start.frame) };
+}
+
+/** Gives the loop's names the values that they have in one iteration. */
+function withNames(frame: Frame, { binders }: Loop, { frameAt }: Rows, step: Value): Frame {
+  const { locals } = frameAt(step);
+  return binders.reduce((inner, { local }) => withLocal(inner, local, locals.get(local.id)!), frame);
+}
+
+/** What each iteration sends, whatever the earlier ones have done, and whatever it picks or a full network drops. */
+function iterationsFromAnyState(loop: Loop, rows: Rows, start: Frame, interpreter: Interpreter): Iterations {
+  const prefix = `unknown${uniqueSuffix()}.`;
+  const weaken = (formula: Term) => weakened(formula, ({ name }) => name.startsWith(prefix));
+  const sendingsAt = memoized((step: Value) => {
+    const run = Run.withConstants("ignore", undefined, prefix);
+    const { frame } = havoc(loop, start, run, interpreter.evaluator);
+    interpreter.withRun(run).block(loop.body, { frame: withNames(frame, loop, rows, step), path: True });
+    return run.sendings.map((one) => ({
+      ...one,
+      may: (envelope: Value) => weaken(one.may(envelope)),
+      must: (envelope: Value) => not(weaken(not(one.must(envelope)))),
+    }));
+  });
+  return { steps: rows.steps, sendingsAt };
 }
 
 /** The variables that a loop assigns, each with whether it assigns only the copy of `self`. */
@@ -265,16 +299,19 @@ function writtenBy({ body }: Loop): ReadonlyMap<Variable, boolean> {
   return written;
 }
 
+/** The number of copies of each envelope that a loop adds. */
+type Added = ReadonlyMap<Message, (envelope: Value) => Term>;
+
 /** Gives arbitrary values to all that the loop can change. */
 function havoc(
   loop: Loop,
-  written: ReadonlyMap<Variable, boolean>,
   start: Frame,
   run: Run,
-  { types, networks }: Evaluator,
-): Frame {
+  evaluator: Evaluator,
+): { readonly frame: Frame; readonly added: Added } {
+  const { types } = evaluator;
   let frame = start;
-  for (const [variable, isOwn] of written) {
+  for (const [variable, isOwn] of writtenBy(loop)) {
     const whole = types.ofVariable(variable);
     const shape = isOwn ? types.declared(variable.type) : whole;
     const value = run.choose(shape, variable.name, loop, false);
@@ -287,27 +324,39 @@ function havoc(
   }
   for (const local of outerLocalsSetBy(loop.body))
     frame = withLocal(frame, local, run.choose(types.inferred(local.type), local.name, loop, false));
-  eachStatement(loop.body, (statement) => {
-    if (
-      statement.kind === "discard" ||
-      (statement.kind === "send" && networks.disciplineOf(statement.message) === "fifo")
-    )
-      refuse("a loop of arbitrary length that may send several messages on one FIFO channel");
-    if (statement.kind !== "send") return;
-    const { message } = statement;
-    const sent = expect(
-      "bag",
-      run.choose({ kind: "bag", item: networks.shapeOf(message), isListed: false }, "sent", loop, false),
-    );
-    const { self } = frame;
-    const state = networks.change(frame.state, message, (envelope, old) => {
-      const isOwn = statement.from.kind === "self" ? equal(fieldOf(envelope, "from"), self!) : True;
-      const added = ite(isOwn, sent.count(envelope), literal(0));
-      return old.sort === Bool ? or(old, not(equal(added, literal(0)))) : plus(old, added);
-    });
-    frame = { ...frame, state };
+  return withAnyMessages(loop, frame, run, evaluator);
+}
+
+/** Adds arbitrary messages of each type that the loop sends. In a channel, they go behind those that it holds. */
+function withAnyMessages(loop: Loop, start: Frame, run: Run, { networks }: Evaluator): ReturnType<typeof havoc> {
+  /** For each type: whether only `self` sends it. */
+  const senders = new Map<Message, boolean>();
+  eachStatement(loop.body, (one) => {
+    if (one.kind === "discard") refuse("a loop of arbitrary length that empties a FIFO channel");
+    if (one.kind === "send") senders.set(one.message, (senders.get(one.message) ?? true) && one.from.kind === "self");
   });
-  return frame;
+  const isFifo = (message: Message) => networks.disciplineOf(message) === "fifo";
+  const oldEnd = endOf(start.state);
+  const end = [...senders.keys()].some(isFifo) ? expect("term", run.choose(integers, "newEnd", loop, false)) : oldEnd;
+  run.assume(True, atMost(oldEnd, end));
+  let { state } = withSlot(start, "end of channels", end);
+  const added = new Map<Message, (envelope: Value) => Term>();
+  for (const [message, isFromSelf] of senders) {
+    const shape = { kind: "bag", item: networks.shapeOf(message), isListed: false } as const;
+    const sent = expect("bag", run.choose(shape, "sent", loop, false));
+    const copies = (envelope: Value) => {
+      const isOwn = isFromSelf ? equal(fieldOf(envelope, "from"), start.self!) : True;
+      const isNew = isFifo(message)
+        ? and(atMost(oldEnd, positionOf(envelope)), below(positionOf(envelope), end))
+        : True;
+      return ite(and(isOwn, isNew), sent.count(envelope), literal(0));
+    };
+    added.set(message, copies);
+    state = networks.change(state, message, (envelope, old) =>
+      old.sort === Bool ? or(old, atMost(literal(1), copies(envelope))) : plus(old, copies(envelope)),
+    );
+  }
+  return { frame: { ...start, state }, added };
 }
 
 /**

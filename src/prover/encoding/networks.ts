@@ -70,7 +70,7 @@ export interface Pattern {
 const listedPositions = 3;
 const listedSends = 6;
 
-const positionOf = (envelope: Value): Term => expect("term", fieldOf(envelope, "position"));
+export const positionOf = (envelope: Value): Term => expect("term", fieldOf(envelope, "position"));
 const sameChannel = (envelope: Value) => ({ from: fieldOf(envelope, "from"), to: fieldOf(envelope, "to") });
 const anyEnvelope = (message: Message): Pattern => ({ message, fields: [] });
 
@@ -114,6 +114,11 @@ export class Networks {
         ...(this.disciplineOf(message) === "fifo" ? [["position", positions] as const] : []),
       ]);
     });
+  }
+
+  /** The shape of an envelope without its position. */
+  contentShapeOf(message: Message): ProductShape {
+    return productShape([...this.shapeOf(message).fields].filter(([name]) => name !== "position"));
   }
 
   /** The envelopes that the arbitrary state of an instance can hold. */
@@ -298,14 +303,19 @@ export class Networks {
     );
   }
 
+  /** Whether a `send` adds the envelope, at some position. */
+  isSent(state: State, envelope: Value, from: Value, isReceiver: Test, body: Value): Term {
+    const to = fieldOf(envelope, "to");
+    return andThen(equal(fieldOf(envelope, "from"), from), () =>
+      andThen(isReceiver(to), () => and(equal(fieldOf(envelope, "body"), body), not(this.isByzantine(state, to)))),
+    );
+  }
+
   send(state: State, message: Message, from: Value, isReceiver: Test, body: Value): State {
     const isFifo = this.disciplineOf(message) === "fifo";
     const after = this.#add(state, message, (envelope) => {
-      const to = fieldOf(envelope, "to");
       const isLast = isFifo ? same(positionOf(envelope), endOf(state)) : True;
-      return andThen(and(isLast, equal(fieldOf(envelope, "from"), from)), () =>
-        andThen(isReceiver(to), () => and(equal(fieldOf(envelope, "body"), body), not(this.isByzantine(state, to)))),
-      );
+      return andThen(isLast, () => this.isSent(state, envelope, from, isReceiver, body));
     });
     return isFifo ? new Map(after).set("end of channels", plus(endOf(state), 1)) : after;
   }

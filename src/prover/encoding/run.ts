@@ -6,6 +6,7 @@ import type { Span } from "../../base/source/index.ts";
 import type { Local, LoopInvariant, Message } from "../../language/ir/index.ts";
 import { all, and, implies, not, type Term, True, uniqueSuffix } from "../logic/index.ts";
 import { refuse } from "./limits.ts";
+import type { Sending } from "./loop-sends.ts";
 import { arbitrary, everyValue, someValue, type Test } from "./quantifiers.ts";
 import type { SetChange } from "./set-updates.ts";
 import type { Shape } from "./shapes.ts";
@@ -51,6 +52,8 @@ export class Run {
   readonly obligations: LoopObligation[] = [];
   /** What has been inserted into sets and removed from them, in order. A loop combines those of its iterations. */
   readonly setChanges: SetChange[] = [];
+  /** What has been sent. A loop combines what its iterations send. */
+  readonly sendings: Sending[] = [];
   /** The loops without an invariant that may do anything to their variables. */
   readonly approximatedLoops = new Set<Span>();
   /** Set if the result is used under a negation or a quantifier, where a superset of the steps would be wrong. */
@@ -73,11 +76,11 @@ export class Run {
     this.#choose = choose;
   }
 
-  /** A run whose choices are new constants. */
-  static withConstants(errorMode: ErrorMode, reading?: StepReading): Run {
+  /** A run whose choices are new constants, with names that start with `prefix`. */
+  static withConstants(errorMode: ErrorMode, reading?: StepReading, prefix = ""): Run {
     let count = 0;
     const choose: Chooser = (shape, name, _, isBoxed) =>
-      arbitrary(shape, { name: `${name}.${count++}`, operands: [] }, isBoxed);
+      arbitrary(shape, { name: `${prefix}${name}.${count++}`, operands: [] }, isBoxed);
     return new Run(errorMode, false, choose, reading);
   }
 

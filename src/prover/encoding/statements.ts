@@ -201,6 +201,9 @@ export class Executor implements Interpreter {
     if (!hasCollection(networks.shapeOf(message)))
       this.run.envelopes.push({ message, some: (test) => someReceiver(to, (one) => test(envelopeTo(one))) });
     const isReceiver = (one: Value) => and(to.kind === "set" ? to.has(one) : equal(one, to), isReached(one));
+    const isSent = (envelope: Value) =>
+      and(flow.path, networks.isSent(flow.frame.state, envelope, from, isReceiver, body));
+    this.run.sendings.push({ message, may: isSent, must: isSent, repeats: false });
     return { ...flow.frame, state: networks.send(flow.frame.state, message, from, isReceiver, body) };
   }
 

@@ -4,4 +4,5 @@ export { outerConditionIn, replaced } from "./cases.ts";
 export { withClauses } from "./clauses.ts";
 export { smtlibOf } from "./smtlib.ts";
 export * from "./terms.ts";
+export { weakened } from "./weaken.ts";
 export { witness } from "./witness.ts";

@@ -225,15 +225,18 @@ export class Comparison {
     this.#next = instance.contentsOf(target);
     // The duplicate needs a gap, which the few positions of an instance do not have.
     if (label.action.kind === "duplication" && this.#formulas.isInstance && this.#next.end > 1) return;
-    const bags = this.#model.messages.map(({ id }) => {
-      const own = sent.filter(({ envelope, dropped }) => envelope.message.id === id && !dropped);
-      const envelopes = own.map(({ envelope }) => instance.envelopeOf(envelope));
+    const { end } = instance.current;
+    const bags = this.#model.messages.map(({ id, network }) => {
+      const isFifo = this.#model.networks[network]!.discipline === "fifo";
+      const envelopes = sent.flatMap(({ envelope, dropped }, at) =>
+        envelope.message.id === id && !dropped ? [instance.envelopeOf(envelope, isFifo ? end + at : undefined)] : [],
+      );
       return compound(
         "bag",
         envelopes.map((one) => [one, envelopes.filter((other) => other === one).length]),
       );
     });
-    this.#prefer(label, bags);
+    this.#prefer(label, [...bags, end + sent.length]);
     const isFound = this.#expect("steps", `${this.#show(label)} is a step`, state, () =>
       this.#forSomeChoices(encoded.choices, () => this.#holds(encoded.run.assumed) && this.#leadsToNext(encoded)),
     );

@@ -6,6 +6,7 @@ import { subjectOf } from "../../../unit/prover/subject.ts";
 import { bundledModels } from "./acceptance.ts";
 import { compareModel } from "./compare-model.ts";
 import { randomModel } from "./random-models.ts";
+import { compareSendModel, networks, sendModel } from "./send-models.ts";
 import { compareSetModel, exactFormsIn, forms, setModel } from "./set-models.ts";
 
 const folder = "test/integration/prover/encoding/models";
@@ -24,7 +25,7 @@ export function encodingTests(sample: Sample): void {
       const options = { seed: sample.seed(1), length: isExtended ? 40 : 5 };
       const { general, instance, sizes, refusals } = await compareModel(subject, options);
       // Only an instance has a connection reset.
-      expect(refusals).toEqual(name === "channels.spec" ? [expect.stringContaining("one FIFO channel")] : []);
+      expect(refusals).toEqual(name === "channels.spec" ? [expect.stringContaining("empties a FIFO channel")] : []);
       expect(sizes).toBeGreaterThan(subject.defaults.size > 0 ? 1 : 0);
       for (const { initial, steps, converses, properties } of [general, instance])
         expect(Math.min(initial, steps, converses, properties)).toBeGreaterThan(0);
@@ -68,6 +69,18 @@ export function encodingTests(sample: Sample): void {
         expect(Object.keys(forms).filter((form) => !reached.has(form))).toEqual([]);
         expect(converses).toBeGreaterThan(10 * runs);
         expect(errors).toBeGreaterThan(runs);
+      },
+    );
+
+    it.each(sample.seeds(isExtended ? 5 : 1))(
+      "on the random loops that send, and majorities, of batch %$",
+      { tags: "slow" },
+      async (seed) => {
+        for (let run = 0; run < (isExtended ? 10 : 3) * networks.length; run++) {
+          const text = sendModel(seed, run);
+          const { general } = await compareSendModel(text, run);
+          expect(Math.min(general.steps, general.clauses), text).toBeGreaterThan(0);
+        }
       },
     );
   });

@@ -126,21 +126,23 @@ export class Formulas {
   }
 }
 
-/** Records the constants that `encode` chooses. Those under `enabled` are quantified instead. */
+/** Records the constants that `encode` chooses. Those with a prefix do not reach its result. */
 function withChoices(encode: () => Transition): Transition & Pick<Encoded, "choices" | "isExact"> {
-  const { choose } = Run.prototype;
+  const { withConstants } = Run;
   const choices: Choice[] = [];
   let isExact = true;
-  Run.prototype.choose = function (shape, name, site, isBoxed) {
-    if (!this.mustBeExact) {
+  Run.withConstants = (errorMode, reading, prefix) => {
+    const run = withConstants(errorMode, reading, prefix);
+    const choose: Run["choose"] = (shape, name, site, isBoxed) => {
       choices.push({ name: `${name}.${choices.length}`, shape });
       if (isBoxed === false) isExact = false;
-    }
-    return choose.call(this, shape, name, site, isBoxed);
+      return run.choose(shape, name, site, isBoxed);
+    };
+    return prefix ? run : new Run(errorMode, false, choose, reading);
   };
   try {
     return { ...encode(), choices, isExact };
   } finally {
-    Run.prototype.choose = choose;
+    Run.withConstants = withConstants;
   }
 }
