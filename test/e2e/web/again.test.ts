@@ -66,7 +66,7 @@ it("shows no command while the model has edits that are not on disk", async () =
   await page.locator(".cm-content").click();
   await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.insertText("invariant Zero: n = 0\n");
-  await page.locator(".why").getByText("n = 0", { exact: true }).waitFor();
+  await page.locator(".why > p").getByText("n = 0", { exact: true }).waitFor();
   expect(await page.locator(".command").count()).toBe(0);
 });
 
