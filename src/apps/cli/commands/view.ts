@@ -112,13 +112,13 @@ function traceInput(
   }
   const { config: chosen, set, fault } = settingsOfReplay(origin, { ...overrides, config });
   const found = jobsOf(path, { model: origin.model, config: chosen, settings: set, faults: fault }, host);
-  const errors = "diagnostics" in found ? found.diagnostics.filter(isInArguments) : [];
+  const errors = "diagnostics" in found ? found.diagnostics.filter((one) => !one.span || isInArguments(one)) : [];
   return { path, trace: { name: basename(file), text, model: origin.model, config }, errors };
 }
 
 /** Whether an error is in what was asked for, and not in the text of the model. */
 const isInArguments = ({ rule, span }: Diagnostic): boolean =>
-  rule === "unknown-configuration" || !span || span.source.path === commandLinePath;
+  rule === "unknown-configuration" || span?.source.path === commandLinePath;
 
 /** Falls back to the bundled model of that path, which is also its name in the web UI. */
 function localOrBundled(path: string, host: Host): string {
