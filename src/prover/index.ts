@@ -8,5 +8,7 @@ export {
   isProgress,
   type ProgressExample,
   type ProgressGap,
+  QueryCutShort,
   SolverError,
+  type UndecidedClaim,
 } from "./induction/index.ts";

@@ -4,7 +4,7 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { EnvironmentError } from "../../base/source/index.ts";
 import { reasonOf } from "../../files/index.ts";
-import { SolverError, type SolverSession } from "../../prover/index.ts";
+import { QueryCutShort, SolverError, type SolverSession } from "../../prover/index.ts";
 import { parentWatchdog } from "../exit-with-parent.ts";
 import { addressSpaceLimit } from "../kernel-limits.ts";
 
@@ -21,7 +21,10 @@ export interface SolverProcess {
 /** The solver is not installed, or cannot be started. */
 export class MissingSolverError extends Error {}
 
-const maxMegabytes = 800;
+/** Z3's own count, which leaves out the program and the overhead of its allocator. The process stays below 1 GB. */
+const maxMegabytes = 600;
+/** Z3's exit code if it exceeds that limit. */
+const outOfMemory = 101;
 
 export const stopped = (): SolverError => new SolverError("the solver was stopped");
 
@@ -51,7 +54,8 @@ function watchFailure(child: ChildProcess): (how: string | number | null) => Sol
   return (how) => {
     const line = errorLineOf(errors);
     const reason = typeof how === "number" ? `exit code ${how}` : how;
-    return new SolverError(`the solver ended without an answer (${reason})${line ? `: ${line}` : ""}`);
+    const message = `the solver ended without an answer (${reason})${line ? `: ${line}` : ""}`;
+    return how === outOfMemory ? new QueryCutShort("memory", message) : new SolverError(message);
   };
 }
 
@@ -62,7 +66,7 @@ function watchFailure(child: ChildProcess): (how: string | number | null) => Sol
  */
 const server = (module: string): string => `
   new (require("node:worker_threads").Worker)(${JSON.stringify(parentWatchdog(process.pid, "process.pid"))}, { eval: true }).unref();
-  const fail = (error) => { console.error(String(error?.message ?? error).split("\\n")[0]); process.exit(1); };
+  const fail = (error) => { console.error(String(error?.message ?? error).split("\\n")[0]); process.exit(error?.status || 1); };
   const loaded = Promise.resolve().then(() => require(${JSON.stringify(module)})());
   loaded.then(() => process.send(true), fail);
   process.on("disconnect", () => process.exit());

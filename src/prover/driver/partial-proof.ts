@@ -8,6 +8,8 @@ import {
   induce,
   otherErrors,
   provedIn,
+  QueryCutShort,
+  SolverError,
 } from "../induction/index.ts";
 import type { Lemmas, ProofJob } from "./job.ts";
 import type { ProofAttempt } from "./lemma-search.ts";
@@ -73,7 +75,10 @@ export class PartialProof {
       {
         async solve(script) {
           beforeQuery(script);
-          const output = await solve(script);
+          // A query that is cut short ends the sessions of the search too, so the induction must not continue.
+          const output = await solve(script).catch((error) => {
+            throw error instanceof QueryCutShort ? new SolverError(error.message) : error;
+          });
           afterQuery(script, output);
           return output;
         },
@@ -106,7 +111,8 @@ export class PartialProof {
   #merged({ claims: later, obligations }: Induction): Induction {
     const proved = later.filter(({ name, status }) => status === "proved" && name !== otherErrors);
     const claims = [...new Map([...this.first.claims, ...proved].map((claim) => [claim.name, claim])).values()];
-    return { claims: withoutProvedAssumptions(claims), obligations: this.first.obligations + obligations };
+    const { obligations: earlier, undecided } = this.first;
+    return { claims: withoutProvedAssumptions(claims), obligations: earlier + obligations, undecided };
   }
 
   /** Records an induction with these lemmas, which have these names, unless an earlier one has proved more. */

@@ -20,7 +20,7 @@ import { isAuxiliary } from "./claims.ts";
 import { type FoundLemmas, findAndProve, stoppedSearch } from "./found-lemmas.ts";
 import { unprovedPartOf } from "./guess.ts";
 import type { ProofJob, Values } from "./job.ts";
-import type { LemmaSearch, LemmaSearchEnvironment, LemmaSearchResult } from "./lemma-search.ts";
+import type { LemmaSearch, LemmaSearchResult } from "./lemma-search.ts";
 import { contradicts, otherSizesOf, progressSizesOf, searchOtherSize } from "./other-sizes.ts";
 import { isOnlyErrorOpen, PartialProof, type Query } from "./partial-proof.ts";
 import {
@@ -35,15 +35,11 @@ import {
   type Violation,
   violationAtStart,
 } from "./searches.ts";
-
-type Solver = Pick<InductionEnvironment, "solve"> & Pick<LemmaSearchEnvironment, "openSession">;
+import { type CancellableSolver, supervisedSolver } from "./supervised-solver.ts";
 
 export interface ProverEnvironment extends Pick<InductionEnvironment, "onQuery" | "onOnlyCapacity"> {
   readonly watch: CheckerSupervisor;
-  readonly solver: Solver & {
-    /** Stops the current `solve`, or the current `run` of a session. */
-    cancel(): void;
-  };
+  readonly solver: CancellableSolver;
   /** Without it, a failed induction is final. */
   readonly findLemmas?: LemmaSearch;
 }
@@ -89,7 +85,7 @@ export async function proveJob(
 ): Promise<ProofResult> {
   const { seed = 0, effort = 1 } = request;
   const { watch } = environment;
-  const supervised = supervisedSolver(environment);
+  const supervised = supervisedSolver(environment.solver, watch, effort);
   const names = new Set([...job.requested, ...job.provable.filter(isAuxiliary)].map(({ name }) => name));
   const searches: Search[] = [];
   const otherSizes: Search[] = [];
@@ -121,6 +117,7 @@ export async function proveJob(
         instantiate: (values) => proved.instantiate(values, true),
         onProgress: ({ claim, step, done, total }) => watch.show(`${done} of ${total} claims; ${claim}, ${step}`),
         onQuery,
+        isLate: () => watch.hasUsed(1 / 2),
         onOnlyCapacity: hasNoOtherError ? undefined : onOnlyCapacity,
         onStop(decided) {
           queries.set(decided, own);
@@ -294,24 +291,6 @@ export async function proveJob(
   } finally {
     watch.clear();
   }
-}
-
-/** Returns a solver whose calls throw `Cancelled` at a limit. */
-function supervisedSolver({ solver, watch }: ProverEnvironment): Solver {
-  const answerOf = async (ask: () => Promise<string>): Promise<string> => {
-    await watch.pauseOrThrow();
-    return watch.wait(ask()).catch((error) => {
-      solver.cancel();
-      throw error;
-    });
-  };
-  return {
-    solve: (script) => answerOf(() => solver.solve(script)),
-    openSession() {
-      const session = solver.openSession();
-      return { run: (script) => answerOf(() => session.run(script)), close: () => session.close() };
-    },
-  };
 }
 
 function initialViolationOf(induction: Induction, job: ProofJob): Violation | undefined {

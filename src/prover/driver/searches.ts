@@ -127,9 +127,10 @@ export async function searchSize(
 
 /** The violation that a counterexample to induction is, if it starts in an initial state. */
 export function violationAtStart(finding: Finding, values: Values, job: ProofJob): Violation | undefined {
-  if (!("trace" in finding) || !finding.trace || isFullNetwork(finding)) return undefined;
+  // An initial value that cannot be evaluated has no trace.
+  const model = ("trace" in finding && finding.trace?.model) || job.instantiate(values, true);
+  if (!model || isFullNetwork(finding)) return undefined;
   const claim = claimOf(finding, job);
-  const { model } = finding.trace;
   const only = model.properties
     .map(({ name }) => name)
     .filter((name) => (finding.kind === "error" ? job.available.includes(name) : name === claim.name));

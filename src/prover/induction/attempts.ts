@@ -2,8 +2,9 @@
  * Decides the obligations of one claim. Whether Z3 finds a proof depends on the hypotheses that it is given and on its
  * seed, so there are several attempts. Any `unsat` is a proof, under the hypotheses of that attempt.
  *
- * The order is: short attempts, a counterexample in small instances, longer attempts, and larger instances.
+ * The order is: short attempts, a counterexample in tiny and then in small instances, longer attempts, and larger instances.
  */
+import { cached } from "../../base/support/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { atMost, literal, nodeCountOf } from "../logic/index.ts";
 import type { Claim } from "./claims.ts";
@@ -60,6 +61,15 @@ function withoutLargeGuards(obligation: Obligation): Obligation | undefined {
   return context.length < obligation.context.length ? { ...obligation, context } : undefined;
 }
 
+/** Receives a counterexample before it is minimized, which a limit may prevent. */
+type OnRefuted = (outcome: ClaimOutcome) => void;
+
+/** An instance in which the search for a counterexample to an obligation has failed. */
+interface Miss {
+  readonly values: Values;
+  readonly reason: Extract<Awaited<ReturnType<Counterexamples["find"]>>, string>;
+}
+
 export class Attempts {
   readonly obligations: Obligations;
   /** How many obligations have been sent to the solver. */
@@ -68,6 +78,7 @@ export class Attempts {
   readonly counterexamples: Counterexamples;
   readonly #model: Model;
   readonly #environment: InductionEnvironment;
+  readonly #misses = new Map<Obligation, Map<string, Miss>>();
   #counting: Obligations | undefined;
 
   constructor(model: Model, solver: Solver, environment: InductionEnvironment) {
@@ -84,6 +95,8 @@ export class Attempts {
     usable: Usable,
     isCapped: boolean,
     onResume: () => void,
+    /** Called after all hypotheses have failed with one effort, or a query was cut short. */
+    onFailure: () => void,
   ): Staged<Proof | undefined> {
     const byTriggers = { ...short("triggers"), isCapped };
     const tiers = this.#tiers(obligation, usable.named, usable);
@@ -91,46 +104,65 @@ export class Attempts {
     if (lighter) for (const tier of tiers) if (await this.#proves(lighter, tier, byTriggers)) return tier;
     // A claim often does not follow from the earlier ones. Then the search for models would use its whole limit.
     const limit = obligation.place === "any state" ? { units: 100_000 } : {};
-    for (const effort of [byTriggers, { ...short("models"), ...limit, isCapped }]) {
-      yield costs[effort.instances];
-      onResume();
-      for (const tier of tiers) if (await this.#proves(obligation, tier, effort)) return tier;
-    }
+    for (const effort of [byTriggers, { ...short("models"), ...limit, isCapped }])
+      for (const tier of tiers) {
+        yield costs[effort.instances];
+        onResume();
+        const cuts = this.solver.cuts.length;
+        if (await this.#proves(obligation, tier, effort)) return tier;
+        if (this.solver.cuts.length > cuts || tier === tiers.at(-1)) onFailure();
+      }
     return undefined;
+  }
+
+  /** Looks for a counterexample at these sizes. It prefers a state that satisfies all lemmas, since no `using` helps then. */
+  async refute(
+    obligation: Obligation,
+    usable: Usable,
+    sizes: readonly Values[],
+    onRefuted: OnRefuted,
+  ): Promise<ClaimOutcome | undefined> {
+    const search = async (among: readonly Values[], claims: readonly Claim[], misses: Map<string, Miss>) => {
+      const hypotheses = this.#tiers(obligation, claims, usable).at(-1)!;
+      for (const values of among) {
+        if (misses.has(keyOf(values))) continue;
+        const found = await this.counterexamples.find(obligation, hypotheses, values);
+        if (typeof found === "string") misses.set(keyOf(values), { values, reason: found });
+        else {
+          onRefuted({ status: "not inductive", step: nameOfPlace(obligation.place), counterexample: found });
+          return this.counterexamples.smallest(obligation, hypotheses, found);
+        }
+      }
+      return undefined;
+    };
+    const found = await search(
+      sizes,
+      usable.named,
+      cached(this.#misses, obligation, () => new Map()),
+    );
+    if (!found) return undefined;
+    const better = found.omitted.length > 0 && (await search([found.values, ...sizes], usable.all, new Map()));
+    return this.#failure(obligation, usable, { status: "not inductive", counterexample: better || found });
+  }
+
+  /** The sizes at which `refute` has failed for this reason. */
+  missed(obligation: Obligation, reason: Miss["reason"]): readonly Values[] {
+    return [...(this.#misses.get(obligation)?.values() ?? [])].flatMap((one) =>
+      one.reason === reason ? one.values : [],
+    );
   }
 
   /** Decides the obligations that the short attempts left open. It stops at the first that has no proof. */
   async *thoroughly(
     open: readonly Obligation[],
     usable: Usable,
-    onProof: (proof: Proof) => void,
-    /** Receives each counterexample before it is minimized, which a limit may prevent. */
-    onRefuted: (outcome: ClaimOutcome) => void,
+    onProof: (proof: Proof, obligation: Obligation) => void,
+    onRefuted: OnRefuted,
     onResume: (obligation: Obligation) => void,
   ): Staged<ClaimOutcome | undefined> {
-    const unconfirmed = new Map<Obligation, Values>();
     const { instances } = this.counterexamples;
-    const tried = new Map(open.map((one) => [one, new Map<string, Values>()]));
-    const search = async (obligation: Obligation, sizes: readonly Values[], claims: readonly Claim[]) => {
-      const hypotheses = this.#tiers(obligation, claims, usable).at(-1)!;
-      for (const values of sizes) {
-        const found = await this.counterexamples.find(obligation, hypotheses, values);
-        if (found === "none") tried.get(obligation)!.set(keyOf(values), values);
-        if (found === "unconfirmed" && !unconfirmed.has(obligation)) unconfirmed.set(obligation, values);
-        if (typeof found === "string") continue;
-        onRefuted({ status: "not inductive", step: nameOfPlace(obligation.place), counterexample: found });
-        return this.counterexamples.smallest(obligation, hypotheses, found);
-      }
-      return undefined;
-    };
-    /** Prefers a state that satisfies all lemmas, because then no `using` can help. */
-    const refute = async (obligation: Obligation, sizes: readonly Values[]): Promise<ClaimOutcome | undefined> => {
-      const found = await search(obligation, sizes, usable.named);
-      if (!found) return undefined;
-      const better = found.omitted.length > 0 && (await search(obligation, [found.values, ...sizes], usable.all));
-      return this.#failure(obligation, usable, { status: "not inductive", counterexample: better || found });
-    };
-
+    const refute = (obligation: Obligation, sizes: readonly Values[]) =>
+      this.refute(obligation, usable, sizes, onRefuted);
     const cheap = this.counterexamples.cheap();
     for (const obligation of open) {
       const outcome = await refute(obligation, cheap);
@@ -141,14 +173,16 @@ export class Attempts {
       onResume(obligation);
       const answer = await this.#retry(obligation, usable, cheap.at(-1));
       if (typeof answer !== "string") {
-        onProof(answer);
+        onProof(answer, obligation);
         continue;
       }
       const hypotheses = this.#tiers(obligation, usable.named, usable).at(-1)!;
       const suggested = await this.suggestedValues(obligation, hypotheses);
       const outcome = await refute(obligation, [
-        ...instances.small().slice(cheap.length),
+        ...instances.small(),
         ...suggested,
+        // The solver may choose a size at which the model has no initial state, because of a parameter that is irrelevant.
+        ...(obligation.place === "the initial state" ? suggested.flatMap((one) => instances.eachTowards(one)) : []),
         ...instances.large(),
       ]);
       if (outcome) return outcome;
@@ -156,12 +190,12 @@ export class Attempts {
       const solved = answer === "sat" ? await this.#solvedValues(obligation, hypotheses) : [];
       const larger = await refute(obligation, solved);
       if (larger) return larger;
-      const values = unconfirmed.get(obligation);
+      const [values] = this.missed(obligation, "unconfirmed");
       const counterexample = values && (await this.counterexamples.find(obligation, hypotheses, values, true));
       if (typeof counterexample === "object")
         return this.#failure(obligation, usable, { status: "not inductive", counterexample });
       const refuted = values || answer === "sat" ? { values: values ?? solved[0] ?? suggested[0] } : undefined;
-      return this.unknown(obligation, usable, [...tried.get(obligation)!.values()], refuted);
+      return this.unknown(obligation, usable, this.missed(obligation, "none"), refuted);
     }
     return undefined;
   }

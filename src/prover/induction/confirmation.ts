@@ -26,7 +26,9 @@ export function initialStatesOf(machine: Machine): ReturnType<Machine["initialSt
 /** How an initial state breaks the claim, if one does. */
 export function breakAtStart(machine: Machine, claim: Claim): Finding | undefined {
   const { states, failures } = initialStatesOf(machine);
-  if (claim.subject.kind === "errors") return failures[0] && { kind: "error", failure: failures[0] };
+  // At a size without an initial state, every claim holds.
+  const failure = failures.find(({ rule }) => rule !== "no-initial-state");
+  if (claim.subject.kind === "errors") return failure && { kind: "error", failure };
   for (const state of states) {
     const finding = breakOf(machine, claim, state, undefined);
     if (finding) return finding;

@@ -4,7 +4,7 @@
  */
 import { cached } from "../../base/support/index.ts";
 import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
-import { type Action, cardinality, type Message, type Model } from "../../language/ir/index.ts";
+import { type Action, cardinality, type Model } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { all, any, not, type Term } from "../logic/index.ts";
 import { type Claim, orderedClaimsOf, propertyOf } from "./claims.ts";
@@ -18,9 +18,11 @@ import { type StateParts, StateReader } from "./state-reader.ts";
 export const instanceEffort: Effort = { units: 10_000_000, round: 0, instances: "models" };
 
 /** The number of distinct envelopes is what makes the query of an instance large. */
-const maxCheapEnvelopes = 3000;
-const envelopeCount = ({ from, to, fields }: Message): number =>
-  cardinality({ kind: "tuple", items: [from, to, ...fields.map(({ type }) => type)] });
+const [maxCheapEnvelopes, maxEnvelopes] = [3000, 20_000];
+const envelopeCount = ({ messages }: Model): number =>
+  messages
+    .map(({ from, to, fields }) => cardinality({ kind: "tuple", items: [from, to, ...fields.map(({ type }) => type)] }))
+    .reduce((sum, count) => sum + count, 0);
 
 interface Instance {
   readonly model: Model;
@@ -52,16 +54,24 @@ export class Counterexamples {
     this.#solver = solver;
   }
 
-  /** The first of the small instances, as long as searching one costs less than a longer attempt at the proof. */
-  cheap(): readonly Values[] {
-    const small = this.instances.small();
-    const firstCostly = small.findIndex((values) => {
-      const instance = this.instanceFor(values);
-      return (
-        !instance || instance.model.messages.reduce((count, one) => count + envelopeCount(one), 0) > maxCheapEnvelopes
-      );
-    });
-    return firstCostly < 0 ? small : small.slice(0, Math.max(1, firstCostly));
+  /** The first of these instances, as long as searching one costs less than a longer attempt at the proof. */
+  cheap(sizes = this.instances.small()): readonly Values[] {
+    const firstCostly = sizes.findIndex((values) => !this.#isCheap(values));
+    return firstCostly < 0 ? sizes : sizes.slice(0, Math.max(1, firstCostly));
+  }
+
+  /** The cheap instances with up to two processes. If 2 is too much for all parameters at once, each gets it in turn. */
+  tiny(): readonly Values[] {
+    const all = this.instances.tiny();
+    const cheap = this.cheap(all);
+    return cheap.length === all.length
+      ? all
+      : [...cheap, ...this.instances.narrow().filter((one) => this.#isCheap(one))];
+  }
+
+  #isCheap(values: Values): boolean {
+    const instance = this.instanceFor(values);
+    return instance && envelopeCount(instance.model) <= maxCheapEnvelopes;
   }
 
   /**
@@ -171,7 +181,7 @@ export class Counterexamples {
   instanceFor(values: Values): Instance | false {
     return cached(this.#known, keyOf(values), () => {
       const lowered = this.#instantiate(values);
-      if (!lowered) return false;
+      if (!lowered || envelopeCount(lowered) > maxEnvelopes) return false;
       // The proof is for any capacity. A network that drops messages keeps its own, so that it can be full.
       const networks = lowered.networks.map((one) => (one.overflow === "drop" ? one : { ...one, capacity: undefined }));
       const model = { ...lowered, networks };

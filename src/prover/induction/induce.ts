@@ -20,6 +20,7 @@ import {
 } from "./claims.ts";
 import { unlessUnsupported } from "./counterexamples.ts";
 import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
+import { type OpenStep, OpenSteps } from "./open-steps.ts";
 import { proveProgress } from "./progress.ts";
 import {
   type ClaimOutcome,
@@ -28,7 +29,9 @@ import {
   type InductionEnvironment,
   type InductionRequest,
   mayLackLemma,
+  type QueryCutShort,
   SolverError,
+  type UndecidedClaim,
 } from "./result.ts";
 import { Solver } from "./solver.ts";
 
@@ -63,6 +66,9 @@ class Prover {
   readonly #started = new Map<Claim, { readonly work: Staged<Progress>; cost: number }>();
   /** The claims that were tried again without the failed ones, and those tried without the undecided ones too. */
   readonly #retried = { late: new Set<string>(), early: new Set<string>() };
+  readonly #steps = new OpenSteps();
+  /** The claims of which a query was cut short, with the limit that did it. */
+  readonly #cuts = new Map<Claim, QueryCutShort["limit"]>();
   #hasTriedOtherErrors = false;
   #openErrorStep: string | undefined;
   #attempts: Attempts | undefined;
@@ -80,7 +86,12 @@ class Prover {
       obligations: this.#attempts?.count ?? 0,
       ...(this.#unproved().has(criticalErrors) && { hasCriticalError: true }),
     });
-    const unfinished = (): Induction => ({ ...decided(), isUnfinished: true, openErrorStep: this.#openErrorStep });
+    const unfinished = (): Induction => ({
+      ...decided(),
+      isUnfinished: true,
+      undecided: this.#undecided(),
+      openErrorStep: this.#openErrorStep,
+    });
     try {
       if (!(await this.#proveAll())) return unfinished();
     } catch (error) {
@@ -105,6 +116,12 @@ class Prover {
       open.sort((a, b) => proofOf(a).cost - proofOf(b).cost);
       // Nearly every claim assumes this one, so a limit would otherwise leave them all undecided.
       const claim = open.find(({ name }) => name === criticalErrors) ?? open[0];
+      const suspect = this.#environment.isLate?.() && this.#steps.of(open).find(({ stage }) => stage === "failed");
+      if (suspect) {
+        const failure = await this.#refuteInTinyInstances(suspect);
+        if (failure) await this.#settle(suspect.obligation.claim, { assumed: new Set(), failure });
+        continue;
+      }
       if (!claim || proofOf(claim).cost === costs.long) {
         if (await this.#retryOne(open.filter((one) => !isNoModelError(one) && one.subject.kind !== "progress")))
           continue;
@@ -112,15 +129,50 @@ class Prover {
         if (claim && open.every(isNoModelError) && this.#canPostponeErrors()) return false;
       }
       if (!claim) return true;
+      const { cuts } = this.#solver;
+      const earlierCuts = cuts.length;
       const { done, value } = await proofOf(claim).work.next();
+      if (cuts.length > earlierCuts) this.#cuts.set(claim, cuts.at(-1)!);
       if (!done) proofOf(claim).cost = value;
       else {
-        this.#progress.set(claim.name, value);
+        await this.#settle(claim, value);
         if (!value.failure || !this.#request.stopsAtFailure) continue;
         if (rest || claim.name === criticalErrors) return false;
         rest = this.#independentOf(claim.partOf ?? claim.name);
       }
     }
+  }
+
+  async #settle(claim: Claim, { assumed, failure }: Progress): Promise<void> {
+    const cutShortBy = this.#cuts.get(claim);
+    const outcome = cutShortBy && failure?.status === "unknown" ? { ...failure, cutShortBy } : failure;
+    this.#progress.set(claim.name, { assumed, failure: outcome });
+    if (failure && mayLackLemma({ ...claim, ...failure })) await this.#environment.onFailure?.();
+  }
+
+  #refuteInTinyInstances(step: OpenStep): Promise<ClaimOutcome | undefined> {
+    const { obligation, usable } = step;
+    const attempts = this.#attempts!;
+    step.stage = "searched";
+    this.#report(obligation.claim, nameOfPlace(obligation.place));
+    return attempts.refute(obligation, usable, attempts.counterexamples.tiny(), (failure) =>
+      this.#progress.set(obligation.claim.name, { assumed: new Set(), failure }),
+    );
+  }
+
+  #undecided(): readonly UndecidedClaim[] {
+    const decided = this.#results().map(({ name }) => name);
+    const needed = this.#needed();
+    return needed.flatMap(({ name, kind, partOf }): UndecidedClaim[] => {
+      if (partOf || decided.includes(name)) return [];
+      const unfinished = needed.filter((one) => (one.partOf ?? one.name) === name && !this.#progress.has(one.name));
+      const open = this.#steps.of(unfinished);
+      if (unfinished.length > 0 && open.length === 0) return [];
+      const failed = open.filter(({ stage }) => stage !== "started");
+      const steps = [...new Set([...failed, ...open].map(({ obligation }) => nameOfPlace(obligation.place)))];
+      const tried = failed[0] ? this.#attempts!.missed(failed[0].obligation, "none") : [];
+      return [{ name, kind, steps, hasFailedAttempt: failed.length > 0, tried }];
+    });
   }
 
   #canPostponeErrors(): boolean {
@@ -250,7 +302,10 @@ class Prover {
   /** With `failed`, it makes only the short attempts, without those claims. */
   async *#prove(claim: Claim, failed?: ReadonlySet<string>): Staged<Progress> {
     const assumed = new Set(propertyOf(claim) ? [definednessOf(claim.name)] : []);
-    const record = (proof: Proof) => {
+    // A retry leaves the claim's earlier result in place, so its steps are not open.
+    const steps = failed ? new OpenSteps() : this.#steps;
+    const record = (proof: Proof, obligation: Obligation) => {
+      steps.close(obligation);
       for (const hypothesis of proof) assumed.add(hypothesis.claim.name);
     };
     try {
@@ -265,8 +320,13 @@ class Prover {
       const startsCapped = this.#request.effort > 1 && !failed && !isQuick;
       const report = ({ place }: Obligation) => this.#report(claim, nameOfPlace(place));
       async function* quickly(obligation: Obligation, isCapped = startsCapped): Staged<boolean> {
-        const proof = yield* attempts.quickly(obligation, usable, isCapped, () => report(obligation));
-        if (proof) record(proof);
+        // If a claim does not follow from the earlier ones, the induction comes next.
+        const step = obligation.place === "any state" ? undefined : steps.open(obligation, usable);
+        const onFailure = (): void => {
+          if (step?.stage === "started") step.stage = "failed";
+        };
+        const proof = yield* attempts.quickly(obligation, usable, isCapped, () => report(obligation), onFailure);
+        if (proof) record(proof, obligation);
         return !!proof;
       }
       const mayFollow = this.#mayFollow(claim, usable);
@@ -292,6 +352,8 @@ class Prover {
         if (yield* quickly(obligation)) continue;
         if (failed) return { assumed, failure: { status: "depends", on: [] } };
         if (isQuick) return { assumed, failure: attempts.unknown(obligation, usable, []) };
+        const failure = await this.#refuteInTinyInstances(steps.open(obligation, usable));
+        if (failure) return { assumed, failure };
         open.push(obligation);
       }
       if (open.length === 0) return { assumed };

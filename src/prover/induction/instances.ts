@@ -23,9 +23,25 @@ export class Instances {
     this.counts = [...new Set(processes.flatMap((kind) => parametersIn(sizes!.boundsOf(kind)?.high ?? 0)))];
   }
 
+  /** The instances with up to two processes of each type, smallest first. */
+  tiny(): readonly Values[] {
+    return distinct([this.#near(1, 1), this.#near(2, 1), this.#near(2, 2)], keyOf);
+  }
+
   /** The instances that most counterexamples fit in, smallest first. */
   small(): readonly Values[] {
-    return distinct([this.#near(1, 1), this.#near(2, 2), this.#near(3, 2), this.defaults], keyOf);
+    return distinct([...this.tiny(), this.#near(3, 2), this.defaults], keyOf);
+  }
+
+  /** The instances with two processes of each type, one other parameter at 2, and the rest at 1. */
+  narrow(): readonly Values[] {
+    const others = [...this.defaults.keys()].filter((name) => !this.counts.includes(name));
+    return others.map((name) => this.#moved(this.#near(2, 1), name, 2));
+  }
+
+  /** The default instance with one parameter at its value in `values`, for each parameter. */
+  eachTowards(values: Values): readonly Values[] {
+    return [...values].map(([name, value]) => this.#moved(this.defaults, name, value));
   }
 
   /** Further instances. The numbers of processes grow first, because growing all parameters at once takes too long. */

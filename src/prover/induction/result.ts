@@ -42,6 +42,10 @@ export interface InductionEnvironment {
   onStop?(decided: Induction): void;
   /** Called if the other safety claims are proved, and so is `noModelError` apart from the capacities of collections. */
   onOnlyCapacity?(): void;
+  /** Called after a safety claim has failed, unless in an initial state. It may throw in order to end the induction. */
+  onFailure?(): Promise<void>;
+  /** Whether the time may soon run out. A counterexample to induction then takes priority over further proofs. */
+  isLate?(): boolean;
 }
 
 export type ClaimKind =
@@ -110,6 +114,8 @@ export type ClaimOutcome =
       readonly loopsWithInvariant?: readonly Span[];
       /** Set if the solver has a counterexample that the interpreter cannot repeat. More effort does not help then. */
       readonly unconfirmed?: { readonly values?: ReadonlyMap<string, number> | undefined } | undefined;
+      /** Set if this limit has ended one of its queries before the resource limit did. */
+      readonly cutShortBy?: QueryCutShort["limit"];
       readonly gap?: ProgressGap | undefined;
       /** For a claim of progress: sizes at which the solver suspects that it is false. */
       readonly suspects?: readonly ReadonlyMap<string, number>[];
@@ -126,6 +132,18 @@ export const mayLackLemma = (claim: ClaimResult): boolean =>
   (claim.status === "unknown" && !isProgress(claim)) ||
   (claim.status === "not inductive" && !claim.counterexample.isInitial);
 
+/** A claim that the induction had started, but not decided, when it ended early. */
+export interface UndecidedClaim {
+  readonly name: string;
+  readonly kind: ClaimKind;
+  /** The steps that were tried and are not proved. If there are none, its own steps hold, but assume an open claim. */
+  readonly steps: readonly string[];
+  /** Whether an attempt at one of the steps has failed. Otherwise the first attempt was still under way. */
+  readonly hasFailedAttempt: boolean;
+  /** The instances in which the first of the steps has no counterexample. */
+  readonly tried: readonly ReadonlyMap<string, number>[];
+}
+
 export interface Induction {
   /** The requested claims, and those that their proofs assume, in the order of the proof. */
   readonly claims: readonly ClaimResult[];
@@ -135,6 +153,7 @@ export interface Induction {
   readonly hasCriticalError?: boolean;
   /** Set if it ended early. `claims` then lacks those that are undecided, or that assume an undecided one. */
   readonly isUnfinished?: boolean;
+  readonly undecided?: readonly UndecidedClaim[] | undefined;
   /** If it ended early: a step for which the short attempts have not proved `noModelError`. */
   readonly openErrorStep?: string | undefined;
 }
@@ -144,3 +163,13 @@ export const provedIn = ({ claims }: Induction): readonly string[] =>
 
 /** The solver reported an error, or its output cannot be read. Nothing is proved. */
 export class SolverError extends Error {}
+
+/** One query has used up its time or memory, and the solver's process has ended. The induction continues with the next. */
+export class QueryCutShort extends SolverError {
+  readonly limit: "time" | "memory";
+
+  constructor(limit: QueryCutShort["limit"], message: string) {
+    super(message);
+    this.limit = limit;
+  }
+}

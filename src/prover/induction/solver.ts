@@ -3,7 +3,7 @@
  * same answer on every machine.
  */
 import { smtlibOf, type Term } from "../logic/index.ts";
-import { type InductionEnvironment, type InductionRequest, SolverError } from "./result.ts";
+import { type InductionEnvironment, type InductionRequest, QueryCutShort, SolverError } from "./result.ts";
 
 export type Answer = "sat" | "unsat" | "unknown";
 
@@ -26,6 +26,7 @@ const triggersOnly = "(set-option :auto_config false)(set-option :smt.mbqi false
 
 /** A long query gets at least this many units for its length, because reading it already takes some. */
 const unitsPerCharacter = 10;
+const maxUnitsForLength = 20_000_000;
 
 /** A script that any solver can run. */
 export const standardScript = (assertions: readonly Term[]): string =>
@@ -37,11 +38,18 @@ const usedUnits = /\(:rlimit (\d+)\)\s*$/;
 export const unitsIn = (output: string): number => Number(usedUnits.exec(output)?.[1] ?? 0);
 
 export class Solver {
+  /** For each query that was cut short, the limit that did it. Its answer is `unknown`. */
+  readonly cuts: QueryCutShort["limit"][] = [];
   readonly #solve: InductionEnvironment["solve"];
   readonly #request: Pick<InductionRequest, "seed" | "effort">;
 
   constructor(solve: InductionEnvironment["solve"], request: Pick<InductionRequest, "seed" | "effort">) {
-    this.#solve = solve;
+    this.#solve = (script) =>
+      solve(script).catch((error) => {
+        if (!(error instanceof QueryCutShort)) throw error;
+        this.cuts.push(error.limit);
+        return "unknown";
+      });
     this.#request = request;
   }
 
@@ -85,11 +93,12 @@ export class Solver {
   #script(body: string, { units, round, instances, isCapped }: Effort, command = "(check-sat)"): string {
     const { seed } = this.#request;
     const effort = isCapped ? Math.min(1, this.#request.effort) : this.#request.effort;
+    const forLength = Math.min(maxUnitsForLength, unitsPerCharacter * body.length);
     return [
       `(set-option :smt.random_seed ${(Math.abs(seed) * 16 + round) % 2 ** 31})`,
       instances === "triggers" ? triggersOnly : "",
       body,
-      `(set-option :rlimit ${Math.min(2 ** 31, Math.ceil(Math.max(units, unitsPerCharacter * body.length) * effort))})`,
+      `(set-option :rlimit ${Math.min(2 ** 31, Math.ceil(Math.max(units, forLength) * effort))})`,
       command,
       "(set-option :rlimit 0)",
     ].join("\n");

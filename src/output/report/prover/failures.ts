@@ -1,7 +1,15 @@
 /** Explains why one claim is not proved, and what to do about it. */
 import { explainFinding, formatTrace } from "../../../checker/counterexample/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
-import { actionName, type Claim, type ClaimResult, type ProofResult, type Violation } from "../../../prover/index.ts";
+import {
+  actionName,
+  type Claim,
+  type ClaimResult,
+  type ProofResult,
+  type UndecidedClaim,
+  type Values,
+  type Violation,
+} from "../../../prover/index.ts";
 import type { Paint } from "../text/paint.ts";
 import { againLines, labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
@@ -9,7 +17,7 @@ import { formatCounterexample } from "../verdict/counterexample.ts";
 import { boundTexts } from "../verdict/verdict-line.ts";
 import { orderHint, placeText } from "./obstacles.ts";
 import { exampleLines, exclusionHint, gapText } from "./progress.ts";
-import { sizeText } from "./summary.ts";
+import { sizeText, undecidedOf } from "./summary.ts";
 
 export interface FailureOptions {
   readonly isVerbose?: boolean;
@@ -28,7 +36,31 @@ const titleOf = ({ kind, name }: Claim): string =>
 export function failureText(name: string, result: ProofResult, options: FailureOptions): string {
   if (result.violation?.claim.name === name) return violationLines(result.violation, result, options).join("\n");
   const claim = result.induction?.claims.find((one) => one.name === name);
-  return claim ? outcomeLines(claim, result, options).join("\n") : "";
+  if (claim) return outcomeLines(claim, result, options).join("\n");
+  const undecided = undecidedOf(result).find((one) => one.name === name && one.hasFailedAttempt);
+  return undecided ? undecidedLines(undecided, result, options).join("\n") : "";
+}
+
+const headingOf = (claim: Claim, text: string, { width, paint }: FailureOptions): readonly string[] =>
+  wrap(`? ${titleOf(claim)} ${text}`, width, "  ").map((part) => paint.warning(part));
+
+const triedLines = (tried: readonly Values[], { width, paint }: FailureOptions): readonly string[] =>
+  tried.length > 0
+    ? labelled("tried", `no counterexample for ${tried.map(sizeText).join("; ")}`, width, paint.faint)
+    : [];
+
+export const maxTimeOption = ({ proveCommand }: FailureOptions): string =>
+  proveCommand ? "`--max-time`" : "`maxTime`";
+
+function undecidedLines(claim: UndecidedClaim, { job }: ProofResult, options: FailureOptions): readonly string[] {
+  const line = (label: string, text: string) => labelled(label, text, options.width, options.paint.faint);
+  return [
+    ...headingOf(claim, `is open for ${claim.steps.join(", ")}`, options),
+    ...line("why", "the first attempts found no proof, and the others were cut short"),
+    ...triedLines(claim.tried, options),
+    ...line("hint", "try this step alone, name the lemmas that it needs with `using`, or split it into smaller lemmas"),
+    ...againAtStep(claim.name, claim.steps[0]!, job, options),
+  ];
 }
 
 function violationLines(violation: Violation, { job }: ProofResult, options: FailureOptions): readonly string[] {
@@ -51,6 +83,9 @@ function violationLines(violation: Violation, { job }: ProofResult, options: Fai
       },
     ),
     ...(enlarged.length > 0 ? labelled("note", note, width, paint.warning) : []),
+    ...(violation.values.size > 0
+      ? labelled("hint", "if the design is not meant for these sizes, exclude them with `assume`", width, paint.faint)
+      : []),
   ];
 }
 
@@ -72,7 +107,7 @@ function outcomeLines(
 ): readonly string[] {
   const { width, paint } = options;
   const line = (label: string, text: string) => labelled(label, text, width, paint.faint);
-  const heading = (text: string) => wrap(`? ${titleOf(claim)} ${text}`, width, "  ").map((part) => paint.warning(part));
+  const heading = (text: string) => headingOf(claim, text, options);
   const again = (step: string) => againAtStep(claim.name, step, job, options);
   if (
     lemmaSearch?.hasOutdatedFailures &&
@@ -98,12 +133,10 @@ function outcomeLines(
     const effort = options.proveCommand ? "`--effort 4` or another `--seed`" : "`effort: 4` or another `seed`";
     const remedy = claim.kind === "property" ? "add a lemma or a rank" : "split it into smaller lemmas";
     const { unconfirmed, loopsWithInvariant = [] } = claim;
-    const tried =
-      claim.tried.length > 0 ? line("tried", `no counterexample for ${claim.tried.map(sizeText).join("; ")}`) : [];
     const explained = (title: string, why: string, hint: string) => [
       ...heading(`${title} for ${claim.step}`),
       ...line("why", why),
-      ...tried,
+      ...triedLines(claim.tried, options),
       ...loopsWithInvariant.flatMap((loop) =>
         line("hint", `the \`loop invariant\` may say too little about the loop (${placeText(loop)})`),
       ),
@@ -124,6 +157,12 @@ function outcomeLines(
           ? "the claim may be false at the start; correct it, or exclude those sizes with `assume`"
           : "add a lemma that excludes the state before that step, or exclude those sizes with `assume`",
       );
+    if (claim.cutShortBy)
+      return explained(
+        "is unknown",
+        `the solver found no proof, and was cut short in a query that ran out of ${claim.cutShortBy}`,
+        `name the lemmas that it needs with \`using\`, or ${remedy}${claim.cutShortBy === "time" ? `. A query may use a quarter of ${maxTimeOption(options)}` : ""}`,
+      );
     return explained(
       "is unknown",
       "the solver found no proof within its resource limit",
@@ -133,7 +172,14 @@ function outcomeLines(
   if (claim.status !== "not inductive") return [];
   const { finding, omitted } = claim.counterexample;
   const trace = "trace" in finding ? finding.trace : undefined;
-  if (!trace) return heading(`is not inductive for ${claim.step}`);
+  if (!trace)
+    return [
+      ...heading(`fails in ${claim.step}`),
+      ...(finding.kind === "error"
+        ? line("why", `${finding.failure.message} (${placeText(finding.failure.span)})`)
+        : []),
+      ...line("sizes", sizeText(claim.counterexample.values)),
+    ];
   const machine = createMachine(trace.model);
   const { origins, ...rest } = explainFinding(finding, machine);
   const explanation = {

@@ -1,5 +1,5 @@
 /** The result of a proof as plain data. The checks, the text, JSON and the library all derive from it. */
-import type { Claim, ClaimResult, ProofResult } from "../../../prover/index.ts";
+import type { Claim, ClaimResult, ProofResult, UndecidedClaim } from "../../../prover/index.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 import { obstaclesOf, type ProofObstacle, placeText } from "./obstacles.ts";
 import { gapText } from "./progress.ts";
@@ -28,8 +28,10 @@ export interface ProofClaim {
     | "undecided";
   /** Why it is not proved. */
   readonly reason?: string;
-  /** For `not inductive` and `unknown`: the action whose step fails, or `the initial state` or `any state`. */
+  /** The action whose step fails or is open, or `the initial state` or `any state`. */
   readonly step?: string;
+  /** For `undecided`: all steps whose attempts were cut short. `step` is the first. */
+  readonly openSteps?: readonly string[];
   /** For a temporal property or `deadlock` that is `unknown`: what its proof lacks, if the claim is true. */
   readonly missing?: "lemma" | "rank";
   /** The values of arbitrary parameters in the counterexample, unless they are the defaults. */
@@ -99,10 +101,17 @@ export const sizeText = (values: ReadonlyMap<string, number>): string =>
 
 export const nothingToProve = "the model has no invariant, step invariant or refinement to prove";
 
+/** The claims whose proofs a limit has cut short. */
+export const undecidedOf = ({ induction, limit, violation }: ProofResult): readonly UndecidedClaim[] =>
+  (limit &&
+    !violation &&
+    induction?.undecided?.filter((one) => !induction.claims.some(({ name }) => name === one.name))) ||
+  [];
+
 export function summaryOf(result: ProofResult): ProofSummary {
   const { job, induction, violation, limit, seconds } = result;
   const outcomes = new Map(induction?.claims.map((claim) => [claim.name, claim]));
-  const listed = [...job.requested, ...outcomes.values(), ...(violation ? [violation.claim] : [])];
+  const listed = [...job.requested, ...outcomes.values(), ...(violation ? [violation.claim] : undecidedOf(result))];
   const claims = [...new Map(listed.map((claim) => [claim.name, claim])).values()].map((claim) => ({
     name: claim.name,
     kind: claim.kind,
@@ -164,8 +173,9 @@ function lemmaSearchOf(
 function statusOf(
   { name }: Claim,
   outcome: ClaimResult | undefined,
-  { job, violation, obstacle, limit }: ProofResult,
+  result: ProofResult,
 ): Omit<ProofClaim, "name" | "kind"> {
+  const { job, violation, obstacle, limit } = result;
   if (violation?.claim.name === name) {
     const reason = `a run violates it for ${sizeText(violation.values)}`;
     return { status: "violated", reason, values: Object.fromEntries(violation.values) };
@@ -177,7 +187,12 @@ function statusOf(
   switch (outcome?.status) {
     case undefined: {
       const stop = violation ? "the search found a violation first" : limit && limitTexts[limit];
-      return { status: "undecided", reason: stop ?? obstacle ?? "the induction did not decide it" };
+      const steps = undecidedOf(result).find((one) => one.name === name)?.steps;
+      if (!steps) return { status: "undecided", reason: stop ?? obstacle ?? "the induction did not decide it" };
+      if (steps.length === 0)
+        return { status: "undecided", reason: `${stop}; the steps hold, but assume an open claim` };
+      const reason = `${stop}, which cut short the attempts at ${steps.join(", ")}`;
+      return { status: "undecided", reason, step: steps[0], openSteps: steps };
     }
     case "proved":
       return job.actions ? partial : { status: "proved" };
@@ -197,7 +212,8 @@ function statusOf(
         const reason = `the solver has an unconfirmed counterexample for ${step}`;
         return { status, step, reason, ...(values && { values: Object.fromEntries(values) }) };
       }
-      if (!gap) return { status, step, reason: `unknown for ${step}` };
+      const cut = outcome.cutShortBy ? `; a query ran out of ${outcome.cutShortBy}` : "";
+      if (!gap) return { status, step, reason: `unknown for ${step}${cut}` };
       const { missing, problem } = gapText(gap, outcome);
       const values = "example" in gap && { values: Object.fromEntries(gap.example.values) };
       return { status, step, missing, reason: `a ${missing} is missing: ${problem}`, ...values };

@@ -10,11 +10,11 @@ import { statesText } from "../text/statistics.ts";
 import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
-import { againAtStep, failureText } from "./failures.ts";
+import { againAtStep, failureText, maxTimeOption } from "./failures.ts";
 import { type LemmaTextOptions, lemmaEndTexts, lemmaHints, lemmaSections } from "./lemmas.ts";
 import { obstacleHints, obstacleText } from "./obstacles.ts";
 import type { ProofScope } from "./scope.ts";
-import { nothingToProve, type ProofClaim, type ProofSummary, sizeText } from "./summary.ts";
+import { nothingToProve, type ProofClaim, type ProofSummary, sizeText, undecidedOf } from "./summary.ts";
 
 export type ProofTextOptions = LemmaTextOptions;
 
@@ -41,13 +41,15 @@ export function proofText(
     obstacles.some(({ kind, claim }) => kind === "loop" && claim === name) && hasStatus(name, "not inductive");
   const remedies = [...new Set(obstacles.flatMap(({ kind }) => obstacleHints[kind] ?? []))];
   const isExplained = obstacles.length > 0 && obstacles.every(({ kind }) => obstacleHints[kind]) && !summary.limit;
-  const failures = (violation ? [violation.claim] : summary.claims)
-    .filter(({ name }) => violation || result.induction?.claims.some((one) => one.name === name && "step" in one))
+  const failed = summary.claims.filter(({ status }) => status === "not inductive" || status === "unknown");
+  const cutShort = undecidedOf(result).filter(({ hasFailedAttempt }) => hasFailedAttempt);
+  const failures = (violation ? [violation.claim] : [...failed, ...cutShort])
     .filter(({ name }) => !isMisleading(name))
     .slice(0, maxExplained)
     .map(({ name }) => `${failureText(name, result, options)}\n`);
   const section = (label: string, texts: readonly string[]) =>
     texts.flatMap((text, at) => labelled(at === 0 ? label : "", text, width, paint.faint));
+  const needsTime = summary.limit === "time" && !violation && !summary.lemmaSearch && failed.length === 0;
   const proved = summary.claims.filter(({ status }) => status === "proved");
   const hasProgress = proved.some(isProgress);
   const { caveat } = summary.scope;
@@ -80,9 +82,15 @@ export function proofText(
     ...section("note", result.isWithdrawn ? [withdrawal] : []),
     ...footnoteLines(notes, paint, width),
     ...section("hint", [...remedies, ...(isExplained ? [] : lemmaHints(summary, options))]),
+    ...section(
+      "hint",
+      needsTime ? [`raise ${maxTimeOption(options)}, or run it again: the solver's answers are cached`] : [],
+    ),
     ...(job.isEmpty ? section("hint", selectionHints(job.model)) : []),
     ...obstacles.flatMap(({ claim, step }) =>
-      step && hasStatus(claim, "undecided") ? againAtStep(claim, step, job, options) : [],
+      step && hasStatus(claim, "undecided") && !cutShort.some(({ name }) => name === claim)
+        ? againAtStep(claim, step, job, options)
+        : [],
     ),
   ].join("\n");
 }
