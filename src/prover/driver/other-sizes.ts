@@ -65,7 +65,7 @@ export function searchOtherSize(job: ProofJob, values: Values, induction: Induct
   const matters = (finding: Finding): boolean => {
     fillsNetwork ||= isFullNetwork(finding);
     // The encoding of a step relies on its loop invariants, even if the induction does not list them.
-    return contradicts(finding, model, job, induction) || claimOf(finding, job).kind === "loop invariant";
+    return contradicts(finding, model, job, provedIn(induction)) || claimOf(finding, job).kind === "loop invariant";
   };
   const work = workFor(induction);
   const first = new ShortSearch(model, work / 3, matters);
@@ -87,16 +87,16 @@ export function searchOtherSize(job: ProofJob, values: Values, induction: Induct
   return { values, states, fillsNetwork, violation };
 }
 
-/** Whether a finding in `instance` shows that a proved claim is false. */
-export function contradicts(finding: Finding, instance: Model, job: ProofJob, induction: Induction): boolean {
+/** Whether a finding in `instance` shows that one of these claims is false. */
+export function contradicts(finding: Finding, instance: Model, job: ProofJob, claims: readonly string[]): boolean {
   if (finding.kind === "error") {
     const { failure, property } = finding;
     // A proof covers neither full networks, nor the checker's limits, nor the monitor of a history.
     const canOverflow = instance.networks.some(({ capacity, overflow }) => capacity && overflow === "error");
     const mayBeOverflow = canOverflow && failure.cause === "some-orders";
     if (isFullNetwork(finding) || mayBeOverflow || isEvaluatorLimit(failure)) return false;
-    if (property) return provedIn(induction).includes(property.name);
+    if (property) return claims.includes(property.name);
     if (instance.variables.some(({ role }) => role === "monitor")) return false;
   }
-  return provedIn(induction).includes(claimOf(finding, job).name);
+  return claims.includes(claimOf(finding, job).name);
 }

@@ -1,7 +1,7 @@
 /**
  * Runs one proof. A quick search of the default size comes first, because it finds most false lemmas and shows that there is
- * an initial state. Then comes the induction. If that fails, a search for lemmas follows. Short searches at other sizes
- * test what is proved, and longer ones look for a real violation of the rest.
+ * an initial state. Then comes the induction. If that fails, the neighbours of the default size are searched, and then
+ * lemmas. Short searches at other sizes test what is proved, and longer ones look for a real violation of the rest.
  */
 import { type CheckerSupervisor, limitOf } from "../../checker/driver/index.ts";
 import {
@@ -21,9 +21,11 @@ import { type FoundLemmas, findAndProve, stoppedSearch } from "./found-lemmas.ts
 import { unprovedPartOf } from "./guess.ts";
 import type { ProofJob, Values } from "./job.ts";
 import type { LemmaSearch, LemmaSearchResult } from "./lemma-search.ts";
+import { violationAtNeighbours } from "./neighbouring-sizes.ts";
 import { contradicts, otherSizesOf, progressSizesOf, searchOtherSize } from "./other-sizes.ts";
 import { isOnlyErrorOpen, PartialProof, type Query } from "./partial-proof.ts";
 import {
+  briefSearch,
   deepSearch,
   progressSearch,
   progressTest,
@@ -76,6 +78,16 @@ export interface ProofResult {
 const maxSizes = 3;
 const defaultSize: Values = new Map();
 
+/** Ends an induction, because a search has violated a claim. */
+class Refuted extends Error {
+  readonly violation: Violation;
+
+  constructor(violation: Violation) {
+    super("a claim is violated");
+    this.violation = violation;
+  }
+}
+
 /** Tests replace `induceClaims`. */
 export async function proveJob(
   job: ProofJob,
@@ -102,6 +114,16 @@ export async function proveJob(
     watch.clear();
     environment.onOnlyCapacity?.();
   };
+  let neighbourStates = 0;
+  /** Throws `Refuted` if a requested claim is false near the default size, since no lemma helps then. */
+  const searchNeighbours = async (budget: SearchBudget): Promise<void> => {
+    if (job.actions || budget.states <= neighbourStates) return;
+    neighbourStates = budget.states;
+    watch.enter("searching");
+    const violation = await violationAtNeighbours(job, { ...budget, seed }, watch);
+    if (violation) throw new Refuted(violation);
+    watch.enter("proving");
+  };
   // If a second induction may replace the first, the queries wait until it is known which one is reported.
   const queries = new Map<Induction | undefined, Query[]>();
   const prove = async (proved: ProofJob, partial?: PartialProof): Promise<Induction> => {
@@ -117,6 +139,8 @@ export async function proveJob(
         instantiate: (values) => proved.instantiate(values, true),
         onProgress: ({ claim, step, done, total }) => watch.show(`${done} of ${total} claims; ${claim}, ${step}`),
         onQuery,
+        // If a search for lemmas follows, the proof may still succeed, and should not wait long for that.
+        onFailure: () => searchNeighbours(findLemmas ? briefSearch : quickSearch),
         isLate: () => watch.hasUsed(1 / 2),
         onOnlyCapacity: hasNoOtherError ? undefined : onOnlyCapacity,
         onStop(decided) {
@@ -229,16 +253,13 @@ export async function proveJob(
   };
   /** Lemmas are of no use for a model that has a bug, so this reports the `plain` induction without them. */
   const violated = (violation: Violation, plain: Induction): ProofResult => {
-    const isWithdrawn = contradicts(violation.finding, violation.machine.model, job, induction!);
+    const isWithdrawn = contradicts(violation.finding, violation.machine.model, job, provedIn(induction!));
     return result({ violation, isWithdrawn, induction: isWithdrawn ? undefined : plain, lemmaSearch: undefined });
   };
   const search = async (values: Values, budget: SearchBudget): Promise<Search | undefined> => {
     await watch.pauseOrThrow();
     watch.enter("searching");
-    const part = watch.part(
-      values.size === 0 ? "the default size" : [...values].map((one) => one.join("=")).join(", "),
-    );
-    const found = await searchSize(job, values, names, { ...budget, seed }, part);
+    const found = await searchSize(job, values, names, { ...budget, seed }, watch);
     if (found) searches.push(found);
     if (!found?.violation) await watch.pauseOrThrow();
     return found;
@@ -253,14 +274,17 @@ export async function proveJob(
     }
     return undefined;
   };
+  let plain: Induction | undefined;
   try {
     if (job.requested.length === 0) return result();
-    const first = await search(defaultSize, quickSearch);
+    // Under a short time limit, most of the time must remain for the induction.
+    const seconds = Math.min(quickSearch.seconds, Math.max(briefSearch.seconds, (watch.secondsLeft ?? Infinity) / 4));
+    const first = await search(defaultSize, { ...quickSearch, seconds });
     if (first?.violation) return result({ violation: first.violation });
     // Without an initial state, every claim would be true.
     if (first?.emptiness) return result({ obstacle: `the model has no initial state: ${first.emptiness}` });
     if (!first?.states) return result({ obstacle: "the search of the default size found no initial state" });
-    let plain = await prove(job);
+    plain = await prove(job);
     induction = plain;
     const violation = initialViolationOf(plain, job);
     if (violation) return violated(violation, plain);
@@ -277,6 +301,7 @@ export async function proveJob(
     const stall = await searchProgress(induction.claims.filter(isProgress));
     if (stall) return violated(stall, plain);
     if (induction.claims.every(({ status }) => status === "proved")) return result();
+    if (induction.claims.some(mayLackLemma)) await searchNeighbours(quickSearch);
     for (const { name } of [...plain.claims, ...induction.claims]) names.add(name);
     for (const [values, budget] of plannedSearches(job, induction, lemmaSearch)) {
       const found = (await search(values, budget))?.violation;
@@ -284,6 +309,7 @@ export async function proveJob(
     }
     return result();
   } catch (error) {
+    if (error instanceof Refuted) return violated(error.violation, plain ?? induction!);
     const limit = watch.limit ?? limitOf(error);
     if (limit !== undefined) return result({ limit, violation: induction && initialViolationOf(induction, job) });
     if (error instanceof SolverError) return result({ obstacle: `the solver failed: ${error.message}` });

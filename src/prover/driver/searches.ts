@@ -54,6 +54,8 @@ export interface SearchBudget {
 }
 
 export const quickSearch: SearchBudget = { states: 50_000, walks: 0, seconds: 10, enlarges: false };
+/** For each of many sizes, before a search for lemmas. */
+export const briefSearch: SearchBudget = { states: 10_000, walks: 0, seconds: 3, enlarges: false };
 export const thoroughSearch: SearchBudget = { states: 1_000_000, walks: 5000, seconds: 8, enlarges: true };
 /** For each of many sizes. Walks cannot refute a temporal property. */
 export const progressSearch: SearchBudget = { states: 200_000, walks: 0, seconds: 5, enlarges: true };
@@ -81,7 +83,8 @@ export async function searchSize(
   const instance = packed ?? job.instantiate(values, true, names);
   if (!instance) return undefined;
   const model = claimedPartOf(instance, names, job);
-  const watch = parent.child({ maxTime: budget.seconds });
+  const position = values.size === 0 ? "the default size" : [...values].map((one) => one.join("=")).join(", ");
+  const watch = parent.part(position, { maxTime: budget.seconds });
   const explore = async (explored: Model): Promise<JobResult> => {
     const checked = checkerJob(job, explored);
     const isCompiled = packed !== undefined && unsupportedFeaturesOfJobs([checked]).length === 0;

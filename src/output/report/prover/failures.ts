@@ -83,7 +83,7 @@ function violationLines(violation: Violation, { job }: ProofResult, options: Fai
       },
     ),
     ...(enlarged.length > 0 ? labelled("note", note, width, paint.warning) : []),
-    ...(violation.values.size > 0
+    ...(job.model.sizes!.parameters.some(({ name, value }) => (violation.values.get(name) ?? value) !== value)
       ? labelled("hint", "if the design is not meant for these sizes, exclude them with `assume`", width, paint.faint)
       : []),
   ];
