@@ -12,7 +12,7 @@ import { Candidates } from "./candidates.ts";
 import { type Declarations, declarationsOf } from "./declarations.ts";
 import type { GeneralProof, ProofFailure } from "./general-proof.ts";
 import type { Scopes } from "./scopes.ts";
-import { Strengthening, type Stuck } from "./strengthening.ts";
+import { Strengthening } from "./strengthening.ts";
 import { dearestFirst } from "./supports.ts";
 import type { Workspace } from "./workspace.ts";
 
@@ -163,7 +163,7 @@ export class Search {
       const stuck = await this.#strengthening.run(goals);
       if (stuck) {
         this.suspects.unshift(stuck.scope.values);
-        this.#giveUp(this.#describe(stuck));
+        this.#giveUp({ claim: stuck.claim, step: nameOfPlace(stuck.place) });
         candidates.drop([stuck.claim]);
       } else await this.#generalize(goals);
     }
@@ -176,14 +176,7 @@ export class Search {
   /** A loop remains the obstacle if the search then fails to avoid it. */
   #giveUp(stuck: StuckClaim): void {
     const earlier = this.#stuck.get(stuck.claim);
-    if (!earlier?.loops) this.#stuck.set(stuck.claim, { ...earlier, ...stuck });
-  }
-
-  #describe({ claim, places }: Stuck): StuckClaim {
-    const { networks } = this.#request.job.model;
-    const received = places.flatMap((place) => (typeof place !== "string" && place.receives?.message) || []);
-    const ordered = received.filter(({ network }) => networks[network]!.discipline === "fifo").map(({ name }) => name);
-    return { claim, step: nameOfPlace(places.at(-1)!), orderedMessages: [...new Set(ordered)] };
+    if (!earlier?.loops) this.#stuck.set(stuck.claim, stuck);
   }
 
   #propose(goals: readonly string[], statements: readonly Statement[] = goals): Proposal {

@@ -3,9 +3,8 @@
  * either gives a new lemma, or shows that no lemma of this level excludes its state. The state after the step must then
  * be admitted too, which refutes the lemma that the step breaks.
  */
-import { cached } from "../../base/support/index.ts";
 import type { Claim } from "../../prover/index.ts";
-import type { Counterexample, Scope, Statement } from "../bounded/index.ts";
+import type { Counterexample, Scope } from "../bounded/index.ts";
 import type { Clause } from "../clauses/index.ts";
 import { Learner, type Level } from "../learning/index.ts";
 import type { Candidates } from "./candidates.ts";
@@ -23,11 +22,11 @@ interface Options {
 }
 
 /** A claim that no lemmas of the level make inductive. */
-export interface Stuck {
+interface Stuck {
   readonly claim: string;
   readonly scope: Scope;
-  /** The steps at which a state could not be excluded: first for the lemmas that the claim needed, and last for itself. */
-  readonly places: readonly Counterexample["place"][];
+  /** The step before which a state could not be excluded. */
+  readonly place: Counterexample["place"];
 }
 
 export class Strengthening {
@@ -57,7 +56,6 @@ export class Strengthening {
   /** Returns undefined if all goals are inductive. */
   async run(goals: readonly string[]): Promise<Stuck | undefined> {
     const [candidates, learner] = [this.#candidates, this.#learner!];
-    const lost = new Map<Statement, Counterexample["place"][]>();
     for (;;) {
       this.#options.onProgress(candidates.believed.size);
       const open = await candidates.nextCounterexample(goals);
@@ -67,12 +65,8 @@ export class Strengthening {
       if (lemma) {
         candidates.believed.add(lemma);
         if (typeof lemma !== "string" && typeof statement === "string") this.learnedForClaims.push(lemma);
-      } else if (typeof statement === "string")
-        return { claim: statement, scope, places: [...(lost.get(statement) ?? []), counterexample.place] };
+      } else if (typeof statement === "string") return { claim: statement, scope, place: counterexample.place };
       else {
-        for (const goal of goals)
-          if (candidates.supports.neededBy([goal]).includes(statement))
-            cached(lost, goal, () => []).push(counterexample.place);
         const isRefuted = learner.admit({ table: scope.table, cells: counterexample.after() });
         const refuted = [...candidates.believed].filter((one) => typeof one !== "string" && isRefuted(one));
         candidates.drop([statement, ...refuted]);

@@ -5,7 +5,7 @@ import type { Place } from "./places.ts";
 
 /** Noun phrases. `detailed` are those of the places whose sequences and wide integers have relations. */
 export function omissionsOf(
-  { messages, networks, processes, faults }: Model,
+  { messages, processes, faults }: Model,
   places: readonly Place[],
   detailed: readonly Place[],
   sorts: Sorts,
@@ -19,12 +19,10 @@ export function omissionsOf(
     const what = !place.inSequence && omittedFrom(place, detailed.includes(place), sorts);
     if (what) add(what, place.pattern.text(place.pattern.sorts.map((sort) => nameFor(sort))));
   }
-  for (const { name, fields, network } of messages) {
+  for (const { name, fields } of messages)
     for (const field of fields)
       if (!field.isGenerated && patternsOf(field.type, sorts).length === 0)
         add("the exact value of", `${name}.${field.name}`);
-    if (networks[network]!.discipline === "fifo") add("the order of the messages", name);
-  }
   if (faults.some(({ dropsReplies }) => dropsReplies) && names.hasDefine("incarnation"))
     add("which replies are dropped, because a `define` hides the built-in", "incarnation");
   return [...found].map(([what, subjects]) => `${what} ${[...subjects].join(", ")}`);

@@ -24,8 +24,6 @@ export interface StuckClaim {
   readonly step: string;
   /** Set if the proof for all sizes fails there because it approximates these loops. */
   readonly loops?: readonly Span[];
-  /** The messages of FIFO networks whose handlers break the claim, or the lemmas that it would need. */
-  readonly orderedMessages?: readonly string[];
 }
 
 export interface LemmaSearchResult {

@@ -21,6 +21,7 @@ import { type FoundLemmas, findAndProve, stoppedSearch } from "./found-lemmas.ts
 import { unprovedPartOf } from "./guess.ts";
 import type { ProofJob, Values } from "./job.ts";
 import type { LemmaSearch, LemmaSearchResult } from "./lemma-search.ts";
+import { orderedMessagesOf } from "./message-order.ts";
 import { violationAtNeighbours } from "./neighbouring-sizes.ts";
 import { contradicts, otherSizesOf, progressSizesOf, searchOtherSize } from "./other-sizes.ts";
 import { isOnlyErrorOpen, PartialProof, type Query } from "./partial-proof.ts";
@@ -61,6 +62,8 @@ export interface ProofResult {
   readonly lemmaSearch?: FoundLemmas;
   /** Set if all is proved, except that no sequence, set or bag exceeds its capacity. */
   readonly isOnlyCapacityOpen?: boolean;
+  /** For the open claims that are false unless some messages keep their order: the names of those messages. */
+  readonly orderedMessages: ReadonlyMap<string, readonly string[]>;
   readonly violation?: Violation;
   /** Set if the violation is of a claim that the induction has proved. Nothing of that induction is kept. */
   readonly isWithdrawn?: boolean;
@@ -159,7 +162,13 @@ export async function proveJob(
     for (const query of queries.get(whole.induction)?.splice(0) ?? []) environment.onQuery!(query);
     const isOnlyCapacityOpen =
       hasNoOtherError && !whole.violation && !!whole.induction && isOnlyErrorOpen(whole.induction);
-    return { ...whole, isOnlyCapacityOpen };
+    const open = whole.violation ? [] : (whole.induction?.claims.filter(mayLackLemma) ?? []);
+    const orderedMessages = orderedMessagesOf(
+      job,
+      open.map(({ name }) => name),
+      seed,
+    );
+    return { ...whole, isOnlyCapacityOpen, orderedMessages };
   };
   /** Reports what the search has proved on its way, unless the final induction has proved as much. */
   const keep = (partial: PartialProof): void => {

@@ -15,7 +15,7 @@ import { againLines, labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 import { formatCounterexample } from "../verdict/counterexample.ts";
 import { boundTexts } from "../verdict/verdict-line.ts";
-import { orderHint, placeText } from "./obstacles.ts";
+import { overtakingHint, placeText } from "./obstacles.ts";
 import { exampleLines, exclusionHint, gapText } from "./progress.ts";
 import { sizeText, undecidedOf } from "./summary.ts";
 
@@ -102,7 +102,7 @@ export function againAtStep(
 
 function outcomeLines(
   claim: ClaimResult,
-  { job, lemmaSearch }: ProofResult,
+  { job, lemmaSearch, orderedMessages }: ProofResult,
   options: FailureOptions,
 ): readonly string[] {
   const { width, paint } = options;
@@ -189,8 +189,7 @@ function outcomeLines(
     title: `${titleOf(claim)} is not inductive`,
     steps: undefined,
   };
-  const received = job.model.actions.find((one) => actionName(one) === claim.step)?.receives?.message;
-  const isOrdered = received && job.model.networks[received.network]!.discipline === "fifo";
+  const ordered = orderedMessages.get(claim.name);
   const from = formatTrace({ ...trace, steps: [] }, machine).final;
   const sizes =
     claim.counterexample.values.size > 0 ? sizeText(claim.counterexample.values) : boundTexts(trace.model).join(", ");
@@ -205,7 +204,7 @@ function outcomeLines(
     }),
     ...(sizes === "" ? [] : line("sizes", sizes)),
     ...line("hint", exclusionHint(omitted)),
-    ...(isOrdered && !lemmaSearch ? line("hint", orderHint) : []),
+    ...(ordered && !lemmaSearch ? line("hint", overtakingHint(ordered)) : []),
     ...again(claim.step),
   ];
 }

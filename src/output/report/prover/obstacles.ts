@@ -7,8 +7,8 @@ import { formatLocation } from "../text/diagnostics.ts";
 export interface ProofObstacle {
   /**
    * `capacity`: all is proved, except that no sequence, set or bag exceeds its capacity. `loop`: the proof only
-   * approximates a loop. `step`: the search for lemmas last failed at a step. `message order`: the same, and the missing
-   * lemma may be about the order of messages, which the search cannot state.
+   * approximates a loop. `step`: the search for lemmas last failed at a step. `message order`: the same, and the claim
+   * is false without the order of some messages, which the search cannot state.
    */
   readonly kind: "capacity" | "loop" | "step" | "message order";
   readonly claim: string;
@@ -30,6 +30,7 @@ export function obstaclesOf({
   lemmaSearch,
   violation,
   isOnlyCapacityOpen,
+  orderedMessages,
 }: ProofResult): readonly ProofObstacle[] {
   if (violation || !induction) return [];
   const found = induction.claims.flatMap((outcome): ProofObstacle[] => {
@@ -39,9 +40,10 @@ export function obstaclesOf({
       return [{ kind: "loop", claim, step: outcome.step, places: outcome.approximatedLoops.map(placeText) }];
     const stuck = lemmaSearch?.stuck?.find((one) => one.claim === claim);
     if (!stuck) return [];
-    const { step, loops, orderedMessages: messages = [] } = stuck;
+    const { step, loops } = stuck;
+    const messages = orderedMessages.get(claim);
     if (loops) return [{ kind: "loop", claim, step, places: loops.map(placeText) }];
-    return [messages.length > 0 ? { kind: "message order", claim, step, messages } : { kind: "step", claim, step }];
+    return [messages ? { kind: "message order", claim, step, messages } : { kind: "step", claim, step }];
   });
   if (!isOnlyCapacityOpen) return found;
   const claim = job.provable.find(({ kind }) => kind === "no model error")!.name;
@@ -72,7 +74,11 @@ export function obstacleText({ kind, claim, step, places, messages }: ProofObsta
   }
 }
 
-export const orderHint = "a lemma can state the order of messages with `inFlight(A before B)`";
+const orderHint = "a lemma can state the order of messages with `inFlight(A before B)`";
+
+/** `messages` are the one that is overtaken and the one that overtakes it, unless they have the same name. */
+export const overtakingHint = ([first, later = `a later ${first}`]: readonly string[]): string =>
+  `the claim is false if ${later} can overtake ${first}; ${orderHint}`;
 
 export const obstacleHints: Readonly<Record<ProofObstacle["kind"], string | undefined>> = {
   capacity:
