@@ -55,6 +55,9 @@ async function finish<Result>(work: Staged<Result>, maxCost: number = costs.long
   }
 }
 
+/** The claims that were tried again in this round, those whose retry has failed, and how many of those it started with. */
+const newRetries = () => ({ tried: new Set<string>(), failed: new Set<string>(), failedBefore: 0 });
+
 const isNoModelError = ({ subject }: Claim): boolean => subject.kind === "errors" && subject.mode === "collect";
 
 class Prover {
@@ -64,8 +67,8 @@ class Prover {
   readonly #claims: readonly Claim[];
   readonly #progress = new Map<string, Progress>();
   readonly #started = new Map<Claim, { readonly work: Staged<Progress>; cost: number }>();
-  /** The claims that were tried again without the failed ones, and those tried without the undecided ones too. */
-  readonly #retried = { late: new Set<string>(), early: new Set<string>() };
+  /** The retries without the failed claims, and those without the undecided ones too. */
+  readonly #retries = { late: newRetries(), early: newRetries() };
   readonly #steps = new OpenSteps();
   /** The claims of which a query was cut short, with the limit that did it. */
   readonly #cuts = new Map<Claim, QueryCutShort["limit"]>();
@@ -201,15 +204,21 @@ class Prover {
    */
   async #retryOne(undecided: readonly Claim[]): Promise<boolean> {
     const isEarly = undecided.length > 0;
-    const retried = this.#retried[isEarly ? "early" : "late"];
-    const causes = [...this.#failed(), ...undecided.filter(propertyOf).map(({ name }) => name)];
+    const retries = this.#retries[isEarly ? "early" : "late"];
+    const causes = [...this.#failed(), ...retries.failed, ...undecided.filter(propertyOf).map(({ name }) => name)];
     const unproved = this.#withDependents(causes);
     const waiting = this.#needed().filter(
-      ({ name, uses }) => unproved.has(name) && !causes.includes(name) && !uses && !retried.has(name),
+      ({ name, uses }) => unproved.has(name) && !causes.includes(name) && !uses && !retries.tried.has(name),
     );
     const [claim] = waiting;
-    if (!claim) return false;
-    retried.add(claim.name);
+    if (!claim) {
+      // A retry may have assumed a claim whose own retry failed later. Undecided claims may yet make another round needless.
+      if (retries.failed.size === retries.failedBefore || (isEarly && !this.#environment.isLate?.())) return false;
+      retries.failedBefore = retries.failed.size;
+      retries.tried.clear();
+      return true;
+    }
+    retries.tried.add(claim.name);
     // What is open only because of a waiting claim stays usable, since the two may need each other.
     const failed = new Set(causes);
     for (const name of failed)
@@ -217,6 +226,7 @@ class Prover {
         if (assumed.has(name) && !waiting.some((one) => one.name === other)) failed.add(other);
     const again = await finish(this.#prove(claim, failed), isEarly ? costs.triggers : costs.long);
     if (again && !again.failure) this.#progress.set(claim.name, again);
+    else retries.failed.add(claim.name);
     return true;
   }
 
