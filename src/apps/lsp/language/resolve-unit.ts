@@ -65,7 +65,8 @@ export class UnitResolver extends SpecificationResolver {
     const bodies = targetsOf(node, siblings).map(({ body }) => body);
     const scopeOf = (body: Block | undefined) => (body && this.scopes.get(body)) ?? scope;
     if (node.kind === "after") {
-      this.block(scopeOf(bodies[0]), node.body);
+      const inner = scopeOf(bodies[0]);
+      this.block(node.sender ? this.bind(inner, node.sender) : inner, node.body);
       return;
     }
     const loops = (nodesIn(bodies) as readonly Statement[]).filter((one) => one.kind === "for");

@@ -85,7 +85,14 @@ export function attachToCode(context: Context, program: Program, unit: Unit, { c
           : didYouMean(near?.slice(name.length - text.length), span),
       );
     } else if (node.kind === "after") {
-      const update = { body: node.body, base: baseOf(program, unit, node) };
+      const { sender } = node;
+      if (sender && (!node.target.isEvent || text === "restart" || text === "round")) {
+        context.report("unknown-name", sender.span, `\`${name}\` has no sender`, {
+          hint: `only the handler of a message has one; remove \`from ${sender.text}\``,
+        });
+        continue;
+      }
+      const update = { body: node.body, sender, base: baseOf(program, unit, node) };
       for (const { body } of found) names.ghostUpdates.set(body, [...(names.ghostUpdates.get(body) ?? []), update]);
     } else {
       const loop = findLoop(context, node, found);

@@ -1,11 +1,11 @@
 /** Lowers `after` declarations, and checks that they only record: they cannot change, cut or block a behaviour. */
-import type { Block, Statement, Unit } from "../../syntax/tree.ts";
+import type { Block, Name, Statement, Unit } from "../../syntax/tree.ts";
 import { withSnapshot } from "../expressions/snapshots.ts";
 import { asGhost } from "../model/builders.ts";
 import type { Stmt, Variable } from "../model/model.ts";
 import { eachStatement } from "../model/traversal.ts";
 import type { Context } from "../names/context.ts";
-import type { Scope } from "../names/scope.ts";
+import { declareLocal, findLocal, type Scope, type Snapshot } from "../names/scope.ts";
 
 /** The statements that the `after` declarations of `target` add to its start and to its end. */
 export function ghostUpdates(
@@ -17,18 +17,26 @@ export function ghostUpdates(
   const updates = scope.names.ghostUpdates.get(target);
   if (!updates) return { atStart: [], atEnd: [] };
   const inner = withSnapshot(scope);
-  const atEnd = updates.flatMap(({ body, base }) => {
+  const atEnd = updates.flatMap(({ body, sender, base }) => {
     const forbidden = forbiddenIn(body);
     for (const { kind, span } of forbidden)
       context.report("ghost-update", span, `\`after\` cannot contain ${kind === "call" ? "a call" : `\`${kind}\``}`, {
         expected: "assignments to ghosts, `insert`, `remove`, `append`, `let`, `var`, `if`, `match` or `for`",
       });
     if (forbidden.length > 0) return [];
-    const statements = lowerBlock(inner, body);
+    const statements = lowerBlock(sender ? withSender(context, inner, sender) : inner, body);
     eachStatement(statements, (statement) => checkAssignment(context, statement, base));
     return statements;
   });
   return { atStart: [...inner.snapshot.lets.values()].map(asGhost), atEnd: atEnd.map(asGhost) };
+}
+
+/** Gives the handler's sender this name, also inside `old`. The handler may have given it the same name, or another. */
+function withSender(context: Context, scope: Scope & { readonly snapshot: Snapshot }, name: Name): Scope {
+  const { sender, snapshot } = scope;
+  if (!sender || findLocal(scope, name.text) === sender) return scope;
+  const named = declareLocal(context, snapshot.scope, name, sender);
+  return { ...named, snapshot: { ...snapshot, scope: named } };
 }
 
 function forbiddenIn({ statements }: Block): readonly Statement[] {

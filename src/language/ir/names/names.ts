@@ -68,6 +68,7 @@ export interface ProcedureEntry {
 /** The statements of an `after`. If a variant declares it, `base` has the ghosts that it must not assign. */
 export interface GhostUpdate {
   readonly body: Block;
+  readonly sender?: Name;
   readonly base?: Unit;
 }
 

@@ -211,8 +211,12 @@ export abstract class CodeGrammar extends StatementGrammar {
     const doc = this.docComment();
     const first = this.CONSUME(keywords.after);
     const target = this.SUBRULE(this.#codeTarget);
+    const sender = this.OPTION(() => {
+      this.CONSUME(keywords.from);
+      return this.SUBRULE(this.name);
+    });
     const body = this.SUBRULE(this.block);
-    return { kind: "after", target, body, doc, span: this.spanFrom(first) };
+    return { kind: "after", target, sender, body, doc, span: this.spanFrom(first) };
   });
 
   readonly #loopInvariant = this.RULE("loopInvariant", (): CodeDeclaration => {

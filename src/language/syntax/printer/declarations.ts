@@ -218,7 +218,7 @@ export class DeclarationPrinter extends StatementPrinter {
         return this.after(["define ", d.name.text, parameters, result, " ="], d.value);
       }
       case "after":
-        return ["after ", targetText(d.target), " ", this.block(d.body)];
+        return ["after ", targetText(d.target), d.sender ? ` from ${d.sender.text} ` : " ", this.block(d.body)];
       case "loop invariant": {
         const head = `loop invariant ${d.name.text} in ${targetText(d.target)} for ${d.variable.text}`;
         return this.after([head, indent(this.#using(d.uses)), ":"], d.formula, !d.uses);

@@ -175,6 +175,8 @@ export interface CodeTarget {
 export interface AfterDeclaration extends Declared {
   readonly kind: "after";
   readonly target: CodeTarget;
+  /** The `p` of `after on Vote from p`. */
+  readonly sender?: Name;
   readonly body: Block;
 }
 

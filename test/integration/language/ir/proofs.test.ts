@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { asSearchable, createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { search } from "../../../../src/checker/search/index.ts";
 import { allCodeIn, eachStatement, type Model, proofsOf, type Stmt } from "../../../../src/language/ir/index.ts";
-import { parse } from "../../../../src/language/syntax/index.ts";
+import { parse, print } from "../../../../src/language/syntax/index.ts";
 import { leanModel } from "../../../../src/traces/logs/model/lean-model.ts";
 import { supervised } from "../../../supervised.ts";
 import { diagnose, modelOf } from "../../../unit/language/ir/program.ts";
@@ -175,6 +175,19 @@ describe("ghost updates", () => {
     expect(await reached("old(x) > x")).toBe(await outcome(base));
   });
 
+  it.each(["s", "t"])("can name the sender %s, whatever the handler calls it", async (sender) => {
+    const update = (value: string) => `after on M from ${sender} { if ${sender} != self { g := ${value} } }`;
+    const no = "lemma No: forall a in P: a.g = 0";
+    expect(await outcome(variant(update(`old(${sender}.x)`), no))).toBe("No");
+    expect(await outcome(variant(update(`${sender}.x - old(${sender}.x)`), no))).toBe(await outcome(base));
+  });
+
+  it("can name a sender that the handler does not name", async () => {
+    const text = variant("after on M from t { if t != self { g := 1 } }", "lemma No: forall a in P: a.g = 0");
+    expect(await outcome(text.replaceAll(" from s ", " "))).toBe("No");
+    expect(print(parse({ path: "model.spec", text }).value!)).toContain("after on M from t {");
+  });
+
   it("run after each step of a task, also after `goto`, and after a restart", async () => {
     const text = `model M ghost n: 0..2 = 0 ghost r: 0..1 = 0 fault restart { total: 1 } terminal when True
       process P as p { task t { step a { goto c } step b { } step c { } } on restart { }
@@ -204,6 +217,8 @@ describe("ghost updates", () => {
 it.each([
   ["after ad { }", "did you mean `add`?"],
   ["after on N { }", "P has no handler `on N`"],
+  ["after add from t { }", "`add` has no sender"],
+  ["after on M from x { }", "`x` is already"],
   ["after add { x := 0 }", "`x`, which is not a ghost"],
   ["after add { if True { seen := True } }", "`seen`, a ghost of B"],
   ["after add { require g = 0 }", "cannot contain `require`"],
