@@ -6,7 +6,7 @@
 import type { Finding, Trace } from "../../checker/counterexample/index.ts";
 import { createMachine, is, type Label, type Machine } from "../../checker/interpreter/index.ts";
 import { createGenerator } from "../../checker/search/index.ts";
-import type { Network } from "../../language/ir/index.ts";
+import { allCodeIn, type Network } from "../../language/ir/index.ts";
 import type { ProofJob } from "./job.ts";
 import { contradicts } from "./other-sizes.ts";
 import { claimedPartOf, claimOf } from "./searches.ts";
@@ -18,10 +18,15 @@ const work = 150_000;
 /** For each of the claims with such a run: the names of the message that is overtaken, and of the one that overtakes it. */
 export function orderedMessagesOf(
   job: ProofJob,
-  claims: readonly string[],
+  open: readonly string[],
   seed: number,
 ): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, readonly string[]>();
+  // `inFlight(A before B)` has no meaning in an unordered network.
+  const aboutOrder = job.model.properties.filter(({ formula }) =>
+    allCodeIn(formula).some((one) => one.kind === "sent" && one.before),
+  );
+  const claims = open.filter((name) => !aboutOrder.some((one) => one.name === name));
   const isOrdered = ({ discipline }: Network) => discipline === "fifo";
   const instance = claims.length > 0 && job.model.networks.some(isOrdered) && job.instantiate(new Map(), true);
   if (!instance) return found;

@@ -163,7 +163,7 @@ invariant Small: ∀ p ∈ Node: p.total < 3`;
 
   it("is searched for at the size of a counterexample to induction", async () => {
     const induce = inducing({ Small: stepFrom(5, new Map([["Step", 5]])) });
-    const { exit, claims, text } = await proveModel(counter, { induce });
+    const { exit, claims, text } = await proveModel(`${counter}assume Step ≥ 2`, { induce });
     expect([exit, claims[0]]).toMatchObject([12, { status: "violated", values: { Step: 5 } }]);
     expect(text).toContain("2 steps, shortest");
   });
@@ -207,7 +207,7 @@ describe("the text", () => {
       Grows: () => ({ status: "depends", on: ["Small"] }),
       NotOne: () => ({ status: "unknown", step: "Node.add", tried: [new Map([["N", 1]])], approximatedLoops: [] }),
     });
-    expect(await textOf(counter, { induce })).toMatchInlineSnapshot(`
+    expect(await textOf(safeCounter, { induce })).toMatchInlineSnapshot(`
       "
       ✗ invariant Small is not inductive    model.spec:8
         state  n1  count = 5
@@ -231,7 +231,7 @@ describe("the text", () => {
                NotOne: unknown for Node.add
         proved no model error in a step or claim
         for    any N, Step
-               where N ≥ 1
+               where N ≥ 1, Step ≥ 2, Step ≤ 4
         with   no faults
         searches found no violation for the default size (all states); N=1 (all
           states)

@@ -42,7 +42,9 @@ export function proofText(
   const remedies = [...new Set(obstacles.flatMap(({ kind }) => obstacleHints[kind] ?? []))];
   const isExplained = obstacles.length > 0 && obstacles.every(({ kind }) => obstacleHints[kind]) && !summary.limit;
   const failed = summary.claims.filter(({ status }) => status === "not inductive" || status === "unknown");
-  const cutShort = undecidedOf(result).filter(({ hasFailedAttempt }) => hasFailedAttempt);
+  const cutShort = undecidedOf(result).filter(
+    (one) => one.hasFailedAttempt && !obstacles.some(({ claim }) => claim === one.name),
+  );
   const failures = (violation ? [violation.claim] : [...failed, ...cutShort])
     .filter(({ name }) => !isMisleading(name))
     .slice(0, maxExplained)
@@ -88,9 +90,7 @@ export function proofText(
     ),
     ...(job.isEmpty ? section("hint", selectionHints(job.model)) : []),
     ...obstacles.flatMap(({ claim, step }) =>
-      step && hasStatus(claim, "undecided") && !cutShort.some(({ name }) => name === claim)
-        ? againAtStep(claim, step, job, options)
-        : [],
+      step && hasStatus(claim, "undecided") ? againAtStep(claim, step, job, options) : [],
     ),
   ].join("\n");
 }
