@@ -11,8 +11,8 @@ export interface FoundLemmas extends Omit<LemmaSearchResult, "end" | "lemmas"> {
   readonly failure?: string;
   /** Set if the lemmas are proved. The result then has the induction of this variant. */
   readonly variant?: Variant;
-  /** Set if the failures in the result were found without these lemmas, which may exclude their states. */
-  readonly hasOutdatedFailures?: boolean;
+  /** The claims whose failures in the result were found without these lemmas, which may exclude their states. */
+  readonly outdatedFailures?: readonly string[];
   /** Set if they complete the proof: the text to save, or why there is none. */
   readonly file?: Phase<string>;
 }

@@ -1,5 +1,6 @@
 /** Runs the inductions that a search for lemmas asks for, and keeps the one that has proved most. */
 import type { Phase } from "../../base/source/index.ts";
+import { Cancelled } from "../../base/support/index.ts";
 import {
   type ClaimResult,
   type Induction,
@@ -12,7 +13,7 @@ import {
   SolverError,
 } from "../induction/index.ts";
 import type { Lemmas, ProofJob } from "./job.ts";
-import type { ProofAttempt } from "./lemma-search.ts";
+import type { ProofAttempt, StuckClaim } from "./lemma-search.ts";
 import { withoutLemmas } from "./lemma-text.ts";
 
 export type Query = Parameters<NonNullable<InductionEnvironment["onQuery"]>>[0];
@@ -130,6 +131,36 @@ export class PartialProof {
         : counts.claims > best.claims;
     if (isBetter && counts.claims + counts.lemmas > 0) this.#best = { lemmas, induction, queries, counts };
   }
+}
+
+/**
+ * By claim: a counterexample to induction for each of the `failed` claims that satisfies the lemmas of the job, if the
+ * induction finds one before a limit. It starts at the steps at which they have last failed.
+ */
+export async function counterexamplesWith(
+  { model, available, uses, instantiate }: ProofJob,
+  failed: readonly ClaimResult[],
+  stuck: readonly StuckClaim[],
+  settings: Pick<InductionRequest, "seed" | "effort">,
+  solve: InductionEnvironment["solve"],
+): Promise<ReadonlyMap<string, ClaimResult>> {
+  const steps = failed.flatMap((one) => (one.status === "not inductive" ? { claim: one.name, step: one.step } : []));
+  const claims = steps.map(({ claim }) => claim);
+  const firstSteps = new Map([...steps, ...stuck].map(({ claim, step }) => [claim, step]));
+  let decided: Induction | undefined;
+  const onStop = (stopped: Induction): void => {
+    decided = stopped;
+  };
+  try {
+    decided = await induce(
+      { model, claims, available, uses, firstSteps, ...settings },
+      { solve, instantiate: (values) => instantiate(values, true), isLate: () => true, onStop },
+    );
+  } catch (error) {
+    if (!(error instanceof Cancelled || error instanceof SolverError)) throw error;
+  }
+  const found = decided?.claims.filter(({ name, status }) => status === "not inductive" && claims.includes(name));
+  return new Map(found?.map((one) => [one.name, one]));
 }
 
 /** Whether `noModelError` is the only claim without a proof. */

@@ -3,6 +3,7 @@
  * an initial state. Then comes the induction. If that fails, the neighbours of the default size are searched, and then
  * lemmas. Short searches at other sizes test what is proved, and longer ones look for a real violation of the rest.
  */
+import { Cancelled } from "../../base/support/index.ts";
 import { type CheckerSupervisor, limitOf } from "../../checker/driver/index.ts";
 import {
   type ClaimResult,
@@ -24,7 +25,7 @@ import type { LemmaSearch, LemmaSearchResult } from "./lemma-search.ts";
 import { orderedMessagesOf } from "./message-order.ts";
 import { violationAtNeighbours } from "./neighbouring-sizes.ts";
 import { contradicts, otherSizesOf, progressSizesOf, searchOtherSize } from "./other-sizes.ts";
-import { isOnlyErrorOpen, PartialProof, type Query } from "./partial-proof.ts";
+import { counterexamplesWith, isOnlyErrorOpen, PartialProof, type Query } from "./partial-proof.ts";
 import {
   briefSearch,
   deepSearch,
@@ -80,6 +81,8 @@ export interface ProofResult {
 /** The most sizes of counterexamples to induction that are searched. */
 const maxSizes = 3;
 const defaultSize: Values = new Map();
+/** The part of the time limit after which a search for lemmas ends, if it has proved some. */
+const searchShare = 0.9;
 
 /** Ends an induction, because a search has violated a claim. */
 class Refuted extends Error {
@@ -184,11 +187,30 @@ export async function proveJob(
     const isComplete =
       !plain.isUnfinished && proved.length === kept.claims.length && job.refused.length === 0 && !job.isEmpty;
     const file = isComplete ? variant.textToSave(proved) : undefined;
-    lemmaSearch = { ...lemmaSearch!, variant, file, hasOutdatedFailures: variant.lemmas.length > 0 };
+    const outdatedFailures =
+      variant.lemmas.length > 0 ? kept.claims.filter((one) => "step" in one).map(({ name }) => name) : [];
+    lemmaSearch = { ...lemmaSearch!, variant, file, outdatedFailures };
     const earlier = queries
       .get(plain)!
       .filter(({ claim, isProved }) => isProved || (!isComplete && !proved.includes(claim)));
     queries.set(induction, [...earlier, ...partial.queries]);
+  };
+  /** Replaces the outdated counterexamples, as far as the time allows. */
+  const renewFailures = async ({ lemmas }: PartialProof): Promise<void> => {
+    const { outdatedFailures = [], stuck = [] } = lemmaSearch!;
+    if (!lemmas || outdatedFailures.length === 0) return;
+    const outdated = induction!.claims.filter(({ name }) => outdatedFailures.includes(name));
+    const renewed = await counterexamplesWith(
+      job.withLemmas(lemmas).value!,
+      outdated,
+      stuck,
+      { seed, effort },
+      supervised.solve,
+    );
+    const own = queries.get(induction)!;
+    induction = { ...induction!, claims: induction!.claims.map((claim) => renewed.get(claim.name) ?? claim) };
+    lemmaSearch = { ...lemmaSearch!, outdatedFailures: outdatedFailures.filter((name) => !renewed.has(name)) };
+    queries.set(induction, own);
   };
   /** Returns the induction without lemmas, with the attempts that `plain` has postponed. */
   const searchLemmas = async (find: LemmaSearch, plain: Induction): Promise<Induction> => {
@@ -232,7 +254,11 @@ export async function proveJob(
         {
           prove: (attempt) => partial.prove(attempt),
           openSession: supervised.openSession,
-          pause: watch.pauseOrThrow,
+          async pause() {
+            await watch.pauseOrThrow();
+            // The rest of the time is for counterexamples that satisfy the lemmas.
+            if (watch.hasUsed(searchShare) && partial.lemmas?.declarations) throw new Cancelled("time");
+          },
           show: (progress) => watch.show(progress),
           onStop,
         },
@@ -258,6 +284,7 @@ export async function proveJob(
       keep(partial);
       const { guess, variant } = lemmaSearch!;
       if (guess && variant) lemmaSearch = { ...lemmaSearch!, guess: unprovedPartOf(guess, variant.declarations) };
+      if (!watch.limit) await renewFailures(partial);
     }
   };
   /** Lemmas are of no use for a model that has a bug, so this reports the `plain` induction without them. */

@@ -53,6 +53,26 @@ invariant NoClash: ¬judge.clash`.replace("durable ticket", "shared ticket");
     expect(text).not.toContain("this state");
   });
 
+  it("by the time limit comes early enough to show a state that satisfies the proved lemmas", async () => {
+    let now = 0;
+    const search: LemmaSearch = async (_, { prove, pause }) => {
+      const lemmas = { declarations: drawn, uses: new Map() };
+      await prove({ lemmas, claims: ["Drawn"], isQuick: true, beforeQuery() {}, afterQuery() {} });
+      now = 95_000;
+      await pause();
+      throw new Error("the search was not stopped");
+    };
+    const model = `${tickets}state x: 0..9 = 0\naction add when x < 6 { x += 2 }\ninvariant NotFive: x ≠ 5`;
+    const watch = supervised({ now: () => now }, { maxTime: 100 });
+    const { limit, result, text } = await proveModel(model, { findLemmas: search, solver, watch });
+    expect([limit, text]).toEqual(["time", expect.stringContaining("x: 3 → 5")]);
+    expect(result.induction!.claims).toContainEqual(
+      expect.objectContaining({
+        counterexample: expect.objectContaining({ assumed: expect.arrayContaining(["Drawn"]) }),
+      }),
+    );
+  });
+
   it("keeps nothing that rests on a false lemma", async () => {
     const { statuses, lemmaSearch } = await stoppedAfter(copying, "lemma Never: Max = 0", ["Never"]);
     expect(statuses).toEqual({ Distinct: "not inductive", NoClash: "depends", noModelError: "proved" });

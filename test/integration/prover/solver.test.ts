@@ -120,6 +120,17 @@ it("never returns the output of a native solver that then fails", async () => {
   await expect(open({ z3 }).solve(unsat)).rejects.toThrow("without an answer (exit code 101): out of memory");
 });
 
+it.each([
+  ["the packaged solver", undefined],
+  ["a native solver", "z3"],
+])("cuts a query short if %s runs out of memory, and answers the next", { tags: "slow" }, async (_, z3) => {
+  const solver = open({ z3 });
+  const bits = (name: string) => `(declare-const ${name} (_ BitVec 4000))`;
+  const huge = `${bits("a")}${bits("b")}(assert (= (bvmul a b) (bvadd a (bvmul b b b) (_ bv77 4000))))(check-sat)`;
+  await expect(solver.solve(huge)).rejects.toMatchObject({ limit: "memory" });
+  expect(await solver.solve(unsat)).toBe("unsat\n");
+});
+
 it("refuses a program that is missing or is not Z3", () => {
   expect(() => openSolver({ z3: join(temporaryFolder(), "z3") })).toThrow("no such program");
   expect(() => openSolver({ z3: process.execPath })).toThrow("is not Z3");

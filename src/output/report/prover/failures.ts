@@ -83,7 +83,9 @@ function violationLines(violation: Violation, { job }: ProofResult, options: Fai
       },
     ),
     ...(enlarged.length > 0 ? labelled("note", note, width, paint.warning) : []),
-    ...(job.model.sizes!.parameters.some(({ name, value }) => (violation.values.get(name) ?? value) !== value)
+    ...(job.model.sizes!.parameters.some(
+      (one) => "value" in one && (violation.values.get(one.name) ?? one.value) !== one.value,
+    )
       ? labelled("hint", "if the design is not meant for these sizes, exclude them with `assume`", width, paint.faint)
       : []),
   ];
@@ -110,7 +112,7 @@ function outcomeLines(
   const heading = (text: string) => headingOf(claim, text, options);
   const again = (step: string) => againAtStep(claim.name, step, job, options);
   if (
-    lemmaSearch?.hasOutdatedFailures &&
+    lemmaSearch?.outdatedFailures?.includes(claim.name) &&
     (claim.status === "not inductive" || (claim.status === "unknown" && claim.gap))
   )
     return [
