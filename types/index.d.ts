@@ -2238,8 +2238,10 @@ export interface ProofClaim {
   readonly status: "proved" | "violated" | "not inductive" | "unknown" | "unsupported" | "depends" | "partial" | "undecided";
   /** Why it is not proved. */
   readonly reason?: string;
-  /** For `not inductive` and `unknown`: the action whose step fails, or `the initial state` or `any state`. */
+  /** The action whose step fails or is open, or `the initial state` or `any state`. */
   readonly step?: string;
+  /** For `undecided`: all steps whose attempts were cut short. `step` is the first. */
+  readonly openSteps?: readonly string[];
   /** For a temporal property or `deadlock` that is `unknown`: what its proof lacks, if the claim is true. */
   readonly missing?: "lemma" | "rank";
   /** The values of arbitrary parameters in the counterexample, unless they are the defaults. */
@@ -2280,8 +2282,8 @@ export interface ProofLemmaSearch {
 export interface ProofObstacle {
   /**
    * `capacity`: all is proved, except that no sequence, set or bag exceeds its capacity. `loop`: the proof only
-   * approximates a loop. `step`: the search for lemmas last failed at a step. `message order`: the same, and the missing
-   * lemma may be about the order of messages, which the search cannot state.
+   * approximates a loop. `step`: the search for lemmas last failed at a step. `message order`: the same, and the claim
+   * is false without the order of some messages, which the search cannot state.
    */
   readonly kind: "capacity" | "loop" | "step" | "message order";
   readonly claim: string;
