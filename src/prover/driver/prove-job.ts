@@ -120,6 +120,8 @@ export async function proveJob(
     watch.clear();
     environment.onOnlyCapacity?.();
   };
+  // If a search for lemmas follows, the proof may still succeed, and should not wait long.
+  const neighbourSearch = findLemmas ? briefSearch : quickSearch;
   let neighbourStates = 0;
   /** Throws `Refuted` if a requested claim is false near the default size, since no lemma helps then. */
   const searchNeighbours = async (budget: SearchBudget): Promise<void> => {
@@ -145,8 +147,8 @@ export async function proveJob(
         instantiate: (values) => proved.instantiate(values, true),
         onProgress: ({ claim, step, done, total }) => watch.show(`${done} of ${total} claims; ${claim}, ${step}`),
         onQuery,
-        // If a search for lemmas follows, the proof may still succeed, and should not wait long for that.
-        onFailure: () => searchNeighbours(findLemmas ? briefSearch : quickSearch),
+        // A limit may come before the end of the induction.
+        onFailure: () => searchNeighbours(neighbourSearch),
         isLate: () => watch.hasUsed(1 / 2),
         onOnlyCapacity: hasNoOtherError ? undefined : onOnlyCapacity,
         onStop(decided) {
@@ -324,7 +326,10 @@ export async function proveJob(
     induction = plain;
     const violation = initialViolationOf(plain, job);
     if (violation) return violated(violation, plain);
-    if (findLemmas && plain.claims.some(mayLackLemma)) plain = await searchLemmas(findLemmas, plain);
+    if (plain.claims.some(mayLackLemma)) {
+      await searchNeighbours(neighbourSearch);
+      if (findLemmas) plain = await searchLemmas(findLemmas, plain);
+    }
     if (job.actions) return result();
     for (const values of provedIn(induction).length > 0 ? otherSizesOf(job.model) : []) {
       await watch.pauseOrThrow();

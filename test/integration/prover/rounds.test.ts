@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { cached } from "../../../src/base/support/index.ts";
 import { type LemmaSearch, QueryCutShort } from "../../../src/prover/index.ts";
+import { induce } from "../../../src/prover/induction/index.ts";
 import { supervised } from "../../supervised.ts";
 import { closeSolverAfterAll, proveModel, solve } from "./support.ts";
 
@@ -154,6 +155,11 @@ invariant InTime: todo > 0 → left > 0 ∨ Grace < 3
         exit: 12,
         claims: [{ status: "violated", values: { Grace: 4 } }, {}],
       });
+  });
+
+  it("are searched at the first failure, before the induction has ended", async () => {
+    const { exit, result } = await proveModel(lease, { induce });
+    expect([exit, result.induction!.isUnfinished]).toEqual([12, true]);
   });
 
   it("stay within the assumptions", async () => {

@@ -73,6 +73,10 @@ export function proofJob(model: string, { set = {}, only = [], action = [], ...c
   throw new Error([...errors, ...lacking].map(({ message }) => message).join("\n"));
 }
 
+/** A search must not stand in for the induction, so here it does not end the induction early. */
+const induceToTheEnd: typeof induce = (request, environment) =>
+  induce(request, { ...environment, onFailure: undefined });
+
 /**
  * Proves the last model of the file, and searches for lemmas only with `findLemmas`. Returns the summary, each claim's
  * status by name, the exit code and the text.
@@ -87,7 +91,7 @@ export async function proveModel(model: string, options: Options = {}) {
     onOnlyCapacity,
     findLemmas,
   };
-  const result = await proveJob(proofJob(model, options), options, environment, options.induce);
+  const result = await proveJob(proofJob(model, options), options, environment, options.induce ?? induceToTheEnd);
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);
   return {

@@ -137,7 +137,6 @@ trap("a full network drops messages", {
     invariant Claim: source.pings = sink.got + copies(Ping from source to sink)`,
   // The solver drops a message although there is room, which the interpreter does not confirm.
   status: "unknown",
-  exit: 3,
 });
 
 describe("a loop that is approximated", () => {
@@ -161,6 +160,7 @@ describe("a loop that is approximated", () => {
       action flip { ${counted}; x := ¬x }
       invariant Claim: enabled(flip)`,
     ...refused,
+    exit: 12,
   });
   trap("under `refines`", {
     model: `param N = 2
