@@ -77,7 +77,7 @@ it("names the sizes, and gives no pass if a limit ends their searches", async ()
 
 it("has nothing to save if a proof with found lemmas is withdrawn", async () => {
   const lemmas = { declarations: "lemma Helper: x ≥ 0", uses: new Map() };
-  const found = await prove(`${counter}invariant Claim: x ≤ 2`, {
+  const found = await prove(`${counter}invariant Claim: x ≤ 9`, {
     findLemmas: async () => ({ end: "found", states: 1, suspects: [], lemmas }),
     induce: async (request: InductionRequest) =>
       request.claims.includes("Helper")
