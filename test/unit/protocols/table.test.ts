@@ -27,6 +27,7 @@ it("the table of protocols is up to date", async () => {
   missing.delete("raft-low-acks.spec"); // Its implementation is in `examples/pysyncobj`.
   // These are the fixed designs behind `models/known-bugs`, and not systems of the source documents.
   for (const model of ["chord", "dns-plans", "kafka-replication"]) missing.delete(`${model}.spec`);
+  missing.delete("logless-reconfiguration.spec"); // It exists for its proof.
   const rows: string[] = [];
   for (const name of names) {
     const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
