@@ -20,7 +20,9 @@ export function withObserverReads(
   const statements = lower({ ...scope, restrictedReads });
   if (restrictedReads.length === 0) return statements;
   const effect = firstEffect(statements, new Set(), false);
-  if (!effect && statements.length > 0) return statements.map((one) => ({ ...one, isObserver: true }));
+  // The processes run a round at once, so none can observe another in the middle of it.
+  const seesRound = scope.inbox !== undefined && restrictedReads.some(({ rule }) => rule === "private-field");
+  if (!effect && !seesRound && statements.length > 0) return statements.map((one) => ({ ...one, isObserver: true }));
   for (const read of restrictedReads) {
     const isExplained = read.rule === "ghost-read" && !read.related && effect && isBranching(node, read);
     const explanation = isExplained && {

@@ -98,6 +98,12 @@ it("refuses a field of another process unless the statement only observes", () =
   expect(rulesOf(withCode("if q.x > x { own := 1; x := 1 }"))).toEqual(["private-field"]);
 });
 
+it("refuses a field of another process in the middle of a round", () => {
+  const text = `model M message H from P to P network synchronous rounds 1
+    process P as p[1..2] { durable x: 0..1 = 0  on round 0 { x := 1; assert forall q in P: q = self or q.x = 0, "peer" } }`;
+  expect(diagnose(text)).toMatchObject([{ rule: "private-field" }]);
+});
+
 it("shows the statement that would depend on the ghost, and how to separate them", () => {
   expect(diagnose(withCode("if x > g { g := x; x := 0 }"))).toMatchObject([
     { hint: expect.stringContaining("an `if` of their own"), related: [{ message: "this would depend on the ghost" }] },
