@@ -43,6 +43,8 @@ import {
 } from "./itf/document.ts";
 import { decodeValue } from "./itf/values.ts";
 import { sameValue } from "./match.ts";
+import { actionText, actor, arrow } from "./text/label.ts";
+import { valueFormatter } from "./text/show.ts";
 import type { Finding } from "./verdict.ts";
 
 type Replay =
@@ -110,12 +112,10 @@ export function replay(document: ItfDocument, origin: TraceOrigin, machine: Mach
   return forged?.kind === "confirmed" ? forged : asSaved;
 }
 
-/** The most paths that `replayChoices` follows at once. */
-const maxPaths = 100;
-
 /**
  * Like `replay`, for settings other than the saved ones. If a fix only changes the numbers of the tokens, the states
- * differ, yet the same steps may still end in the violation. So only the actions and their choices have to match.
+ * differ, yet the same steps may still have the violation, perhaps sooner. So only the actions have to match, and the
+ * choices that both models make.
  */
 export function replayChoices(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
   const asSaved = replay(document, origin, machine);
@@ -123,21 +123,26 @@ export function replayChoices(document: ItfDocument, origin: TraceOrigin, machin
   if (asSaved.kind === "confirmed" || states.length === 0) return asSaved;
   const first = decodeState(machine, document.states[0]!);
   const saved = states.filter((state) => first(state) === undefined);
-  let traces = (saved.length > 0 ? saved : states.slice(0, maxPaths)).map(
+  let traces = (saved.length > 0 ? saved : states).map(
     (initial): Trace => ({ model: machine.model, initial, steps: [] }),
   );
+  const confirm = (trace: Trace): Replay => confirmViolation(machine, trace, origin, document);
   for (const [at, next] of document.states.slice(1).entries()) {
+    const early = document.loop === undefined ? traces.map(confirm).find(isConfirmed) : undefined;
+    if (early) return early;
     const longer = traces.flatMap((trace) =>
-      savedSteps(machine, lastState(trace), next).matching.map((step) => ({ ...trace, steps: [...trace.steps, step] })),
+      savedSteps(machine, lastState(trace), next).similar.map((step) => ({ ...trace, steps: [...trace.steps, step] })),
     );
     const [trace] = traces;
     if (longer.length === 0)
       return { kind: "stale", reason: nextStep(machine, lastState(trace!), next, undefined, at + 1) as string, trace };
-    traces = distinct(longer, (one) => machine.key(lastState(one))).slice(0, maxPaths);
+    traces = distinct(longer, (one) => machine.key(lastState(one)));
   }
-  const results = traces.map((trace) => confirmViolation(machine, trace, origin, document));
-  return results.find(({ kind }) => kind === "confirmed") ?? results[0]!;
+  const results = traces.map(confirm);
+  return results.find(isConfirmed) ?? results[0]!;
 }
+
+const isConfirmed = ({ kind }: Replay): boolean => kind === "confirmed";
 
 type ReplayedSteps =
   | { readonly trace: Trace; readonly reason?: undefined }
@@ -259,16 +264,17 @@ function savedSteps(machine: Machine, state: State, saved: { readonly [name: str
   const wanted = canonical(choices);
   const { steps, cuts, failures } = machine.expand(state);
   const isNamed = (label: Label): boolean => typeof action !== "string" || actionName(label) === action;
-  // The label of a step that ends early lacks its later choices.
+  // The label of a step that ends early lacks its later choices, and other settings may add a choice.
   const startsAlike = (label: Label): boolean =>
     isNamed(label) &&
     Object.entries(nondetPicks(label) as typeof choices).every(
-      ([name, value]) => canonical(value) === canonical(choices[name] ?? null),
+      ([name, value]) => !Object.hasOwn(choices, name) || canonical(value) === canonical(choices[name]!),
     );
   const named = steps.filter(({ label }) => isNamed(label));
   const matching = named.filter((step) => wanted === "{}" || canonical(nondetPicks(step.label)) === wanted);
   const failure = failures.find(({ label }) => startsAlike(label))?.failure;
-  return { action, wanted, named, matching, isCut: cuts.some(startsAlike), failure, startsAlike };
+  const similar = named.filter(({ label }) => startsAlike(label));
+  return { action, named, matching, similar, isCut: cuts.some(startsAlike), failure, startsAlike };
 }
 
 function nextStep(
@@ -278,16 +284,20 @@ function nextStep(
   comparison: Comparison | undefined,
   number: number,
 ): Step | string {
-  const { action, wanted, named, matching, isCut, failure, startsAlike } = savedSteps(machine, state, saved);
+  const { action, named, matching, isCut, failure, startsAlike } = savedSteps(machine, state, saved);
   const found = matching.find((step) => comparison?.(step.target) === undefined);
   if (found) return found;
   const what = `step ${number} (${typeof action === "string" ? action : "unnamed"})`;
   if (matching[0]) return `${what} leads to a different state: ${comparison?.(matching[0].target)}`;
   if (failure) return `${what} now fails: ${failure.message}`;
   if (isCut) return `${what} is not possible: ${cutReason}`;
-  if (named.length > 0) return `${what} is possible, but not with these choices: ${wanted}`;
   const blocked = machine.blocked(state, 500).find((item) => startsAlike({ ...emptyLabel, ...item }));
-  return `${what} is no longer possible${blocked ? `: ${blocked.reason}` : ""}`;
+  if (blocked || !named[0]) return `${what} is no longer possible${blocked ? `: ${blocked.reason}` : ""}`;
+  const { label } = named[0];
+  const example = label.envelope
+    ? arrow(label.envelope, [label.envelope.to], valueFormatter(machine))
+    : `${actor(label)} ${actionText(label, valueFormatter(machine))}`;
+  return `${what} is possible, but not with the saved choices; one possible step is ${example.trim()}`;
 }
 
 const emptyLabel: Omit<Label, "action"> = { parameters: [], picks: [], forged: false };

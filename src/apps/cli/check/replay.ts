@@ -120,10 +120,11 @@ export function replayTrace(request: CheckRequest, file: string, given: CommandC
     ...(changed.length > 0 && { changed }),
     ...outcome,
   };
-  const notes =
-    changed.length === 0
-      ? []
-      : [`with ${changed.map(({ name, saved, now }) => `${name}=${now} (saved with ${saved})`).join(", ")}`];
+  const differences = [
+    ...changed.map(({ name, saved, now }) => `${name}=${now} (saved with ${saved})`),
+    ...request.fault,
+  ];
+  const notes = differences.length === 0 ? [] : [`with ${differences.join(", ")}`];
   const printNotes = (...more: readonly string[]): void => {
     for (const note of [...notes, ...more]) printLine(`  ${note}`);
   };
