@@ -1,6 +1,6 @@
 /**
  * Converts a trace to a scenario, `run NAME { … }`, that can be pasted into the model as a regression test. It lists
- * each step with its parameters, picks and message, and ends with an `expect` for each variable that the trace changed.
+ * the initial values that the model leaves open, each step with its parameters, picks and message, and ends with an `expect` for each variable that the trace changed.
  */
 
 import { distinct, unreachable } from "../../base/support/index.ts";
@@ -17,9 +17,13 @@ import { literalFormatter, type Show } from "./text/show.ts";
 export function asRun(trace: Trace, machine: Machine, heading: string, failing?: Label): string {
   const write = literalFormatter(machine);
   const lines = trace.steps.map((step) => stepText(step.label, write));
-  const wanted = expectations(trace, machine);
+  const { states } = machine.initialStates();
+  const start = valuesOf(trace.initial, states, machine);
+  const starts = states.filter((state) => start.every((one) => is(state.get(one.variable, one.owner), one.value)));
+  const wanted = expectations(trace, starts, machine);
   return [
     `run ${heading} {`,
+    ...start.map(({ name, variable, value }) => `  require ${name} = ${write(value, variable.type)}`),
     ...lines.map((line) => `  ${line}`),
     ...wanted.map((line) => `  expect ${line}`),
     ...(failing ? [`  // the next step fails: ${stepText(failing, write)}`] : []),
@@ -92,45 +96,45 @@ function writable(value: Value, type?: Type): boolean {
   );
 }
 
+/** Returns the fields of `state` that have another value in one of `others`, and whose value can be written. */
+function valuesOf(state: State, others: readonly State[], { model }: Machine) {
+  return model.variables
+    .filter(({ role }) => role === "field")
+    .flatMap((variable) =>
+      (variable.process?.members ?? [undefined]).map((owner) => ({
+        variable,
+        owner,
+        name: `${owner === undefined ? "" : `${owner}.`}${variable.name}`,
+        value: state.get(variable, owner),
+      })),
+    )
+    .filter(({ variable, owner, value }) => others.some((other) => !is(other.get(variable, owner), value)))
+    .filter(({ variable, value }) => writable(value, variable.type));
+}
+
 /**
  * Returns an equation for each variable that the trace changed, provided that it has the same value in every state in
  * which the scenario can end.
  */
-function expectations(trace: Trace, machine: Machine): readonly string[] {
-  const ends = possibleFinalStates(trace, machine);
-  if (!ends) return [];
-  const last = lastState(trace);
-  const lines: string[] = [];
-  for (const variable of trace.model.variables) {
-    if (variable.role !== "field") continue;
-    for (const owner of variable.process?.members ?? [undefined]) {
-      const value = last.get(variable, owner);
-      if (is(value, trace.initial.get(variable, owner))) continue;
-      if (!ends.every((state) => is(state.get(variable, owner), value))) continue;
-      lines.push(
-        ...equations(
-          `${owner === undefined ? "" : `${owner}.`}${variable.name}`,
-          variable.type,
-          value,
-          trace.initial.get(variable, owner),
-          machine,
-        ),
-      );
-    }
-  }
-  return lines;
+function expectations(trace: Trace, starts: readonly State[], machine: Machine): readonly string[] {
+  const ends = possibleFinalStates(trace, starts, machine);
+  return valuesOf(lastState(trace), [trace.initial], machine)
+    .filter(({ variable, owner, value }) => ends?.every((state) => is(state.get(variable, owner), value)))
+    .flatMap(({ name, variable, owner, value }) =>
+      equations(name, variable.type, value, trace.initial.get(variable, owner), machine),
+    );
 }
 
 /** With more possible states than this, the scenario gets no `expect`. */
 const maxPossibleStates = 1000;
 
 /**
- * Returns all states that the lines can lead to, from any initial state, or undefined if there are too many. A line may
+ * Returns all states that the lines can lead to, from `starts`, or undefined if there are too many. A line may
  * match several steps, for example if it omits a pick whose value has no literal.
  */
-function possibleFinalStates(trace: Trace, machine: Machine): readonly State[] | undefined {
+function possibleFinalStates(trace: Trace, starts: readonly State[], machine: Machine): readonly State[] | undefined {
   const write = literalFormatter(machine);
-  let states = machine.initialStates().states;
+  let states = starts;
   for (const { label } of trace.steps) {
     if (states.length > maxPossibleStates) return undefined;
     const line = stepText(label, write);
@@ -161,5 +165,5 @@ function equations(target: string, type: Type, value: Value, before: Value, mach
       return equations(`${target}[${literalFormatter(machine)(key, type.key)}]`, type.value, item, old, machine);
     });
   }
-  return writable(value, type) ? [`${target} = ${literalFormatter(machine)(value, type)}`] : [];
+  return [`${target} = ${literalFormatter(machine)(value, type)}`];
 }

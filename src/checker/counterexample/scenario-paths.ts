@@ -41,6 +41,12 @@ export class ScenarioPaths {
     return this.#add(arrivals.map((arrival) => ({ state: arrival.step.target, arrival })));
   }
 
+  /** Discards the other states of `reached`, and returns the distinct ones. */
+  keep(states: readonly State[]): readonly State[] {
+    const kept = new Set(states);
+    return this.#add(this.#levels.pop()!.visits.filter(({ state }) => kept.has(state)));
+  }
+
   #add(visits: readonly Visit[]): readonly State[] {
     const keys = visits.map(({ state }) => this.machine.key(state));
     const known = new Map(visits.map(({ state }, at) => [keys[at]!, state]));

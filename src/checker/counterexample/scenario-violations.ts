@@ -3,7 +3,7 @@
  * any path that follows all the lines.
  */
 
-import type { Property, TemporalProperty } from "../../language/ir/index.ts";
+import type { Property } from "../../language/ir/index.ts";
 import {
   asSearchable,
   exceedsCapacity,
@@ -69,16 +69,18 @@ export function violationsOf(
     const visit = visits.find((one) => violates(property, one));
     if (visit) add(property.name, { kind: "violated", property, trace: paths.traceTo(visit.state) });
   }
-  // No finite trace refutes `eventually`, and whether a state `canReach` another is unknown here.
-  const refutes = (property: TemporalProperty, trace: Trace): boolean =>
-    property.kind !== "possible" && validateTemporalTrace(trace, property, machine, () => undefined) === undefined;
-  for (const property of machine.model.behaviours.properties) {
-    const traces = ends.slice(0, maxTemporalPaths).map(({ state }) => paths.traceTo(state));
-    const trace = traces
-      .filter((whole) => property.kind === "invariant" || refutes(property, whole))
-      .flatMap(prefixesOf)
-      .find((prefix) => refutes(property, prefix));
-    if (trace) add(property.name, { kind: "liveness", property, trace });
+  // The invariants among these use `canReach`, which only a search can decide.
+  const temporal = machine.model.behaviours.properties.filter(
+    ({ kind }) => kind !== "possible" && kind !== "invariant",
+  );
+  for (const property of temporal) {
+    const refutes = (trace: Trace): boolean =>
+      validateTemporalTrace(trace, property, machine, () => undefined) === undefined;
+    const trace = ends
+      .slice(0, maxTemporalPaths)
+      .map(({ state }) => paths.traceTo(state))
+      .find(refutes);
+    if (trace) add(property.name, { kind: "liveness", property, trace: shortestPrefix(trace, refutes) });
   }
   const isDeadlock = ({ state }: Visit): boolean =>
     is(true, inside(state)) && is(false, terminal(state)) && machine.expand(state).deadlocked;
@@ -91,5 +93,14 @@ export function violationsOf(
   return found.sort((one, other) => one.step - other.step);
 }
 
-const prefixesOf = (trace: Trace): readonly Trace[] =>
-  Array.from({ length: trace.steps.length + 1 }, (_, length) => ({ ...trace, steps: trace.steps.slice(0, length) }));
+/** `test` is true for the trace, and for every extension of a prefix for which it is true. */
+function shortestPrefix(trace: Trace, test: (prefix: Trace) => boolean): Trace {
+  const prefix = (length: number): Trace => ({ ...trace, steps: trace.steps.slice(0, length) });
+  let [low, high] = [0, trace.steps.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (test(prefix(middle))) high = middle;
+    else low = middle + 1;
+  }
+  return prefix(low);
+}

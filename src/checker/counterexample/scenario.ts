@@ -122,6 +122,16 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
   let candidates = paths.start(initial.states);
   const onlyCut = new Set<RunTarget>();
   for (const step of run.steps) {
+    if (step.kind === "expect" && step.isFilter) {
+      const states = paths.reached;
+      const results = states.map((state) => machine.evaluate(step.condition, state, paths.before(state)));
+      const kept = states.filter((_, at) => "value" in results[at]! && results[at].value);
+      const wrong =
+        states[results.findIndex((result) => "failure" in result)] ?? (kept.length === 0 ? states[0] : undefined);
+      if (wrong) return fail(checkExpect(machine, run, step, wrong, paths.before(wrong), 1)!, wrong);
+      candidates = paths.keep(kept);
+      continue;
+    }
     if (step.kind === "expect") {
       for (const state of readsOld(step.condition) ? paths.reached : candidates) {
         const failure = checkExpect(machine, run, step, state, paths.before(state), candidates.length);

@@ -29,6 +29,8 @@ export function printAsRun(
     printed.has(`${model}.${name}`) || declaredScenarios(job).some((one) => one.name === name);
   let name = base;
   for (let number = 2; isTaken(name); number++) name = `${base}${number}`;
+  const { source } = job.program().units.at(-1)!.name.span;
+  if (printed.size === 0 && !source.text.endsWith("\n")) host.output.write("\n");
   printed.add(`${model}.${name}`);
   if (job.program().units.at(-1)?.name.text !== model) host.output.write(`// belongs to the model ${model}\n`);
   // A step that fails has no successor state, so the trace ends just before it.

@@ -2,6 +2,7 @@
 
 import { explainFinding, type RunResult } from "../../../checker/counterexample/index.ts";
 import {
+  givenSettingTexts,
   type Job,
   judgeScenario,
   localRuns,
@@ -45,8 +46,10 @@ export function runNamedScenario(
     print(`${formatCounterexample(explainFinding(finding, machine), options)}\n`);
   }
   const check = report(job, result, request, context);
-  if (finding && !showsTrace && !request.json && !request.quiet)
-    print(paint.faint("  to see the steps and the cause, add `--trace changes`"));
+  const note = finding
+    ? !showsTrace && "to see the steps and the cause, add `--trace changes`"
+    : !result.failure && "its steps violate no checked property";
+  if (note && !request.json && !request.quiet) print(paint.faint(`  ${note}`));
   context.listener?.({ kind: "scenario", ...selected });
   return { check, result };
 }
@@ -62,7 +65,10 @@ function report(
   const check = checkOfScenario(job, result);
   if (json || (quiet && !failure)) return check;
   if (failure) print(diagnosticText(failure, paint, width));
-  print(`${verdictMark([check], paint)} ${job.name}: run ${run.name} ${failure ? "failed" : "passed"}`);
+  const given = givenSettingTexts(job);
+  print(
+    `${verdictMark([check], paint)} ${job.name}${given.length > 0 ? ` with ${given.join(", ")}` : ""}: run ${run.name} ${failure ? "failed" : "passed"}`,
+  );
   for (const line of footnoteLines(violationNotes(result), paint, width)) print(line);
   return check;
 }

@@ -281,7 +281,7 @@ export interface Run {
 
 export type RunStep =
   | { readonly kind: "step" | "disabled"; readonly target: RunTarget; readonly span: Span }
-  | { readonly kind: "expect"; readonly condition: Expr; readonly span: Span };
+  | { readonly kind: "expect"; readonly condition: Expr; readonly isFilter?: true | undefined; readonly span: Span };
 
 /** Selects steps from a state. Every part that is given must match the step's label. */
 export interface RunTarget {

@@ -13,8 +13,7 @@ import { lowerPicks } from "./scenario-picks.ts";
 export function lowerRun(context: Context, names: Names, node: RunDeclaration): Run {
   const scope: Scope = { ...propertyScope(names, "step"), literalMembers: true };
   const steps = node.steps.map((step): RunStep => {
-    if (step.kind === "expect")
-      return { kind: "expect", condition: condition(context, scope, step.condition), span: step.span };
+    if (step.kind === "expect") return { ...step, condition: condition(context, scope, step.condition) };
     return {
       kind: step.kind === "step" ? "step" : "disabled",
       target: target(context, scope, step.target),

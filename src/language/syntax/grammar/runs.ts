@@ -321,6 +321,18 @@ export abstract class RunGrammar extends CodeGrammar {
           },
         },
         {
+          // An action or a process may be named `require`.
+          GATE: () =>
+            !this.startsLine(2) &&
+            ![LeftParen, Dot, Semicolon, RightBrace, keywords.with].some((type) => this.sees(2, type)),
+          IGNORE_AMBIGUITIES: true,
+          ALT: () => {
+            this.CONSUME(keywords.require);
+            const condition = this.SUBRULE2(this.expression);
+            return { kind: "expect", condition, isFilter: true, span: this.spanFrom(first) };
+          },
+        },
+        {
           ALT: () => {
             const target = this.SUBRULE2(this.#runTarget);
             return { kind: "step", target, span: this.spanFrom(first) };

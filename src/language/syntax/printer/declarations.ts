@@ -318,7 +318,8 @@ export class DeclarationPrinter extends StatementPrinter {
   }
 
   #runStep(step: RunStep): Doc {
-    if (step.kind === "expect") return ["expect ", indent(this.expression(step.condition))];
+    if (step.kind === "expect")
+      return [step.isFilter ? "require " : "expect ", indent(this.expression(step.condition))];
     return [step.kind === "expectDisabled" ? "expect disabled " : "", this.runTarget(step.target)];
   }
 

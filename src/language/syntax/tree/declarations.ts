@@ -353,5 +353,6 @@ export type RunTarget =
 
 export type RunStep =
   | { readonly kind: "step"; readonly target: RunTarget; readonly span: Span }
-  | { readonly kind: "expect"; readonly condition: Expression; readonly span: Span }
+  /** With `isFilter`, it is written `require P`, and discards the states in which P is false. */
+  | { readonly kind: "expect"; readonly condition: Expression; readonly isFilter?: true; readonly span: Span }
   | { readonly kind: "expectDisabled"; readonly target: RunTarget; readonly span: Span };

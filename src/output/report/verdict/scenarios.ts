@@ -7,7 +7,10 @@ const violationsOf = ({ violations = [] }: RunResult): readonly ScenarioViolatio
 
 /** Returns `violates Agreement at step 7, and deadlocks at step 9`, or the empty string. */
 export function violationsText(result: RunResult): string {
-  const at = ({ step }: ScenarioViolation): string => (step === 0 ? "in the initial state" : `at step ${step}`);
+  const at = ({ step, isWithinConstraints }: ScenarioViolation): string =>
+    step === 0
+      ? "in the initial state"
+      : `at step ${step}${isWithinConstraints ? "" : " (beyond the `constraint` of the search)"}`;
   const all = violationsOf(result);
   const properties = all.filter(({ kind }) => kind !== "deadlock").map((one) => `${one.name} ${at(one)}`);
   const deadlocks = all.filter(({ kind }) => kind === "deadlock").map((one) => `deadlocks ${at(one)}`);

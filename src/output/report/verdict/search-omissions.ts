@@ -36,10 +36,11 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
     ...atLargerSizes,
     ...omissions(suite, [
       ...(simulation && !isViolated ? temporalOmissions(job.model, verdict, simulation) : []),
-      job.skippedRuns > 0 && [
-        plural(job.skippedRuns, "scenario"),
-        "with other settings, a scenario runs only with `--scenario`",
-      ],
+      job.skippedRuns > 0 &&
+        !verdict.fromScenario && [
+          plural(job.skippedRuns, "scenario"),
+          "with other settings, a scenario runs only with `--scenario`",
+        ],
       // A search of a model that has a `proof` must not be mistaken for that proof.
       proofs === 1 && ["the model's proof", "it needs the command `prove`"],
       proofs > 1 && [`the model's ${proofs} proofs`, "they need the command `prove --all`"],

@@ -61,7 +61,7 @@ describe("a scenario that violates a property", () => {
   it("is no counterexample if it leaves the constraints first", async () => {
     const files = counter("constraint x < 2\ninvariant Low: x < 4\nrun far { up; up; up; up }");
     const { exit, output } = await run("--max-depth 1", files);
-    expect(output).toContain("run far violates Low at step 4");
+    expect(output).toContain("run far violates Low at step 4 (beyond the `constraint` of the search)");
     expect(exit).toBe(3);
   });
 
@@ -90,6 +90,16 @@ describe("a scenario that violates a property", () => {
     expect((await json("--scenario r", counter(text))).scenarios).toEqual([
       { model: "Counter", config: "default", name: "r", passed: true },
     ]);
+  });
+
+  it("is not blamed for the states that `require` discards", async () => {
+    const text =
+      "action jump { pick n in 6..7; x := n }\naction require {}\ninvariant P: x != 7\nrun r { jump; require x = 6\nrequire\nexpect x = 6 }";
+    const files = counter(`${text}\nrun none { jump; require x = 8 }`);
+    expect((await run("--scenario r", files)).output).toContain(
+      "run r passed\n  its steps violate no checked property",
+    );
+    expect((await run("--scenario none", files)).exit).toBe(1);
   });
 
   it("gives a deadlock or a failed assertion too", async () => {
@@ -184,6 +194,14 @@ run r { a.ping(1); a.ping(2); deliver Ping; deliver Ping { n: 2 } }`;
 describe("the output of --as-run", () => {
   const family = `${design}check sizes for Items in 1..2 { Checks = False } expect violates NoOversell\n`;
   const hidden = design.replace("not Checks", "not Checks or Items = 3");
+  const open = `model Open
+state mode: 0..1 in 0..1
+state x: 0..1 = 0
+action go when x = 0 { assert mode = 0, "mode"; x := 1 }
+terminal when True
+invariant Zero: x = 0
+check default {} expect violates Zero
+`;
   const bags = `model Bags
 state x: 0..3 in 0..1
 state chosen: 0..2 = 0
@@ -206,6 +224,8 @@ check default {} expect violates Low
       `${design}check worse { Checks = False, Items = 1 } expect violates NoOversell\n`,
       "run violatesNoOversell2 in worse {",
     ],
+    ["--strict", open, "run violatesZero {\n  require mode = 0\n"],
+    ["--quiet", open.trimEnd(), "\nrun violatesZero {"],
     ["--strict", bags, "run violatesLow {"],
   ])("of `%s` passes when it is appended to the model", async (flags, text, heading) => {
     const { output } = await run(`${flags} --as-run --trace-out t.itf.json`, { "m.spec": text });
@@ -268,10 +288,33 @@ describe("--replay with other settings", async () => {
 
   it("still finds the violation if only the states on the way differ", async () => {
     const files = counter(
-      "param Step = 1\nstate y: 0..9 = 0\naction other when x < 2 { x += 1; y += Step }\ninvariant Low: y < 2",
+      "param Step = 1\nstate y: 0..9 = 0\naction other when x < 2 { x += 1; y += Step }\ninvariant Low: x < 2 or y = 0",
     );
     const { exit, output } = await replay("--only Low", "--set Step=2", files);
     expect(output).toContain("y: 2 → 4");
+    expect(exit).toBe(0);
+  });
+
+  it.each([
+    ["comes sooner", "param Limit = 2\ninvariant Ok: x != Limit", "Limit=1"],
+    [
+      "is an assertion that fails sooner",
+      'param Limit = 2\naction add { assert x < Limit, "over"; x += 2 }\ninvariant Ok: True',
+      "Limit=0",
+    ],
+    [
+      "needs a late one of many initial states",
+      "param Start = 0\nstate tag: 0..1 = Start\nstate id: 1..200 in 1..200\naction go when id = 150 { x := 9 }\ninvariant Ok: x < 9",
+      "Start=1",
+    ],
+    [
+      "has a further pick",
+      "param Jitter = False\naction add(n in 8..9) { if Jitter { pick d in 0..1; x := n - d } else { x := n } }\ninvariant Ok: x < 9",
+      "Jitter=True",
+    ],
+  ])("still finds a violation that %s", async (_, text, setting) => {
+    const { exit, output } = await replay("--only Ok", `--set ${setting}`, counter(text));
+    expect(output).toContain("is still a counterexample");
     expect(exit).toBe(0);
   });
 

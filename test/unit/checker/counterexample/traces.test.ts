@@ -184,6 +184,7 @@ test("a trace becomes a scenario that passes", () => {
   const text = asRun(trace, machine, "again");
   expect(text).toMatchInlineSnapshot(`
     "run again {
+      require level = 1
       p1.paint(Mixed(p2, 3)) with { q: p2 }
       p2.meet
       deliver Paint { colour: Mixed(p2, 3), row: {at: (2, False), to: None} } from p1 to p2
