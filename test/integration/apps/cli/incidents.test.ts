@@ -291,7 +291,7 @@ describe("--replay with other settings", async () => {
       "param Step = 1\nstate y: 0..9 = 0\naction other when x < 2 { x += 1; y += Step }\ninvariant Low: x < 2 or y = 0",
     );
     const { exit, output } = await replay("--only Low", "--set Step=2", files);
-    expect(output).toContain("y: 2 → 4");
+    expect(output).toContain("x: 1 → 2 · y: 0 → 2");
     expect(exit).toBe(0);
   });
 
