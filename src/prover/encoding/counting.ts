@@ -47,6 +47,7 @@ import {
   itemsOf,
   lookUp,
   some,
+  someOf,
   someValue,
   type Test,
   unbox,
@@ -183,12 +184,19 @@ export const lengthOf = (collection: Collection): Term =>
       : sizeOf(itemsOf(collection));
 
 /** `len(collection) ≥ count`. Small counts need no arithmetic. */
-export function hasLengthAtLeast(count: number, collection: Collection): Term {
+function hasLengthAtLeast(count: number, collection: Collection): Term {
   const items = itemsOf(collection);
   if (count > 2 || collection.kind === "seq" || isListed(items.item))
     return atMost(literal(count), lengthOf(collection));
   const isRepeated = collection.kind === "bag" && some(items, (item) => atMost(literal(count), collection.count(item)));
   return or(count === 2 && isRepeated ? isRepeated : False, hasAtLeast(count, items));
+}
+
+/** Whether the collections together have at least `count` items. */
+export function haveAtLeast(count: number, [first, ...others]: readonly Collection[]): Term {
+  if (others.length === 0 || count <= 0) return hasLengthAtLeast(count, first!);
+  const shares = Array.from({ length: count + 1 }, (_, share) => share);
+  return someOf(shares, (share) => and(hasLengthAtLeast(share, first!), haveAtLeast(count - share, others)));
 }
 
 // Sums

@@ -16,6 +16,7 @@ import {
   andThen,
   any,
   False,
+  ite,
   literal,
   not,
   numberOf,
@@ -41,7 +42,7 @@ import {
   sorted,
   updated,
 } from "./collections.ts";
-import { hasLengthAtLeast, isOfShape, lengthOf, totalOf } from "./counting.ts";
+import { haveAtLeast, isOfShape, lengthOf, totalOf } from "./counting.ts";
 import { refuse, within } from "./limits.ts";
 import { Networks, type Pattern } from "./networks.ts";
 import {
@@ -380,12 +381,23 @@ export class Evaluator {
     return { kind: "map", keys, at: memoized((wanted: Value) => valueAt(chosenFrom(withKey(wanted)))) };
   }
 
-  /** Compares the number of items with 0, 1 or 2, as in `len(leaders) ≤ 1`. Undefined for any other comparison. */
-  #compareLength({ operator, left, right }: Node<"compare">, frame: Frame): Term | undefined {
+  /**
+   * Compares the number of items with 0, 1 or 2, as in `len(leaders) ≤ 1`. A bound on messages may also be like
+   * `copies(A) + copies(B) ≤ (if busy then 1 else 0)`. Undefined for any other comparison.
+   */
+  #compareLength(expr: Node<"compare">, frame: Frame): Term | undefined {
+    const { operator, left, right } = expr;
+    const summands = summandsOf(left);
+    const boundsMessages = ["<", "<=", ">", ">="].includes(operator) && summands.every(({ kind }) => kind === "sent");
+    if (boundsMessages && right.kind === "if") {
+      const [a, b] = [right.then, right.otherwise].map((one) => this.#compareLength({ ...expr, right: one }, frame));
+      return a && b && ite(this.term(right.condition, frame), a, b);
+    }
     const limit = right.kind === "literal" ? numberOf(this.types.literal(right)) : undefined;
-    const counted = limit !== undefined && limit <= 2 && this.#counted(left, frame);
-    if (!counted) return undefined;
-    const [reaches, exceeds] = [() => hasLengthAtLeast(limit, counted), () => hasLengthAtLeast(limit + 1, counted)];
+    if (limit === undefined || limit > 2) return undefined;
+    const counted = (boundsMessages ? summands : [left]).map((one) => this.#counted(one, frame));
+    if (!counted.every((one) => one !== undefined)) return undefined;
+    const [reaches, exceeds] = [() => haveAtLeast(limit, counted), () => haveAtLeast(limit + 1, counted)];
     if (operator === "<" || operator === ">=") return same(reaches(), literal(operator === ">="));
     if (operator === ">" || operator === "<=") return same(exceeds(), literal(operator === ">"));
     return same(and(reaches(), not(exceeds())), literal(operator === "="));
@@ -398,6 +410,9 @@ export class Evaluator {
     return expr.kind === "builtin" && expr.name === "len" ? this.collection(expr.arguments[0]!, frame) : undefined;
   }
 }
+
+const summandsOf = (expr: Expr): readonly Expr[] =>
+  expr.kind === "arithmetic" && expr.operator === "+" ? [expr.left, expr.right].flatMap(summandsOf) : [expr];
 
 /** Whether `choose` takes the first of several items. Otherwise there must be exactly one. */
 export const isOrderedChoice = ({ binder }: Node<"choose">, { sizes }: Model): boolean =>

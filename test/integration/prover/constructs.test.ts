@@ -126,6 +126,15 @@ describe.each(loops)("a loop that sends, with %s", (_, body, claim, network = "u
   tellsApart(sending(network, body, claim)),
 );
 
+describe("a bound on a sum of copies", () =>
+  tellsApart(
+    sending(
+      "unordered capacity 4",
+      `${note("0")}; if x = «20|-1» { ${note("1")} }`,
+      "copies(Note { n: 0 }) + copies(Note { n: 1 }) ≤ (if server.done then 1 else 0)",
+    ),
+  ));
+
 const quorums: readonly (readonly [name: string, claim: string])[] = [
   ["two added members", "meet(m, m ∪ {p«, q|»})"],
   ["two removed members", "meet(m, m ∖ {p«, q|»})"],

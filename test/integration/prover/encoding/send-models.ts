@@ -50,6 +50,7 @@ function writeInvariant(dice: Dice): string {
     `isQuorum(${set()}, ${set()})`,
     `isQuorum(${set()}, ${set()}) → isQuorum(${one("Node", set())}, ${set()})`,
     `∀ n ∈ Item: inFlight(Note { n }) ∧ n = ${field()} → ${one("p = q", "n > 0")}`,
+    `copies(Note to p) + copies(${one("Ping", "Note { n: x }")}) ${one("≤", "<", "≥", ">")} ${one("1", "2", "(if p = q then 1 else 0)")}`,
     `¬inFlight(View { view: { group: ${set()}, n: ${field()} } })`,
     `∀ v ∈ Views: inFlight(View { view: v } from p) → ${one("q ∈ v.group", "isQuorum({q}, v.group)")}`,
   )}`;
