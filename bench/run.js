@@ -27,7 +27,7 @@ const usage = `usage: npm run bench -- [--write] [--against FOLDER] [--rows PATT
   TABLE             one of ${Object.keys(tables).join(", ")}; the default is all
   --write           replace the tables in docs/reference/performance.md; needs an idle machine
   --against FOLDER  measure each row also with the built checkout in FOLDER, and print the ratio
-  --rows PATTERN    measure only the rows of etcdBugs, explore, growth, lemmas, mutation, proofs, progress or simulation whose names match this regular expression`;
+  --rows PATTERN    measure only the rows of etcdBugs, explore, growth, lemmas, mutation, proofs, progress, simulation or writtenLemmas whose names match this regular expression`;
 
 function stop(message) {
   console.error(message);

@@ -1,4 +1,4 @@
-/** The table about the search for lemmas. */
+/** The tables about the search for lemmas, and about designs whose lemmas are written. */
 import { basename } from "node:path";
 import { count, lockstep, rounded } from "../measure.js";
 
@@ -18,5 +18,19 @@ export const lemmas = {
     });
     const found = status === 0 ? count(JSON.parse(stdout).results[0].lemmaSearch?.lemmas.length ?? 0) : "not proved";
     return { cpu, cells: [`\`${basename(path)}\``, claim ? `\`${claim}\`` : "all", found, rounded(cpu)] };
+  }),
+};
+
+const written = "backfill hints isr lease readindex slot window".split(" ").map((name) => `${name}-proof.spec`);
+
+export const writtenLemmas = {
+  columns: ["proof", "obligations", "CPU seconds"],
+  names: written,
+  rows: written.map((file) => (build) => {
+    const { cpu, stdout } = lockstep(build, ["prove", `bench/proofs/${file}`, "--no-search", "--json"], {
+      env: { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" },
+    });
+    const { obligations } = JSON.parse(stdout).results[0];
+    return { cpu, cells: [`\`${file}\``, count(obligations), rounded(cpu)] };
   }),
 };
