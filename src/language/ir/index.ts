@@ -118,6 +118,7 @@ export {
   childrenOf,
   codeOf,
   eachStatement,
+  enumerates,
   isExpr,
   observingAssertionsOf,
   readsOld,

@@ -17,6 +17,7 @@ export class Choices {
   /** Locals: the number of answers consumed in this run, and the number on the stack. */
   readonly #position: number;
   readonly #known: number;
+  readonly #localsOfBranch: number[] = [];
 
   constructor(routine: Routine) {
     this.#routine = routine;
@@ -34,6 +35,18 @@ export class Choices {
   /** Whether the next answer is already on the stack from the previous run. */
   get isKnown(): Code {
     return i32.ltS(local.get(this.#position), local.get(this.#known));
+  }
+
+  /** The number of alternatives of the choice point that this run has passed last. */
+  get lastAlternatives(): Code {
+    const { base, offset } = this.#entry(i32.sub(local.get(this.#position), i32.const(1)));
+    return i32.load(base, offset + 4);
+  }
+
+  /** Returns a new local, which is 0 at the start of each run. */
+  localOfBranch(): number {
+    this.#localsOfBranch.push(this.#routine.local());
+    return this.#localsOfBranch.at(-1)!;
   }
 
   /**
@@ -68,7 +81,7 @@ export class Choices {
       block(
         done,
         loop(again, [
-          local.set(this.#position, i32.const(0)),
+          [this.#position, ...this.#localsOfBranch].map((index) => local.set(index, i32.const(0))),
           body,
           loop(back, [
             jumpIf(i32.eqz(local.get(this.#known)), done),

@@ -13,6 +13,8 @@ export interface Flow {
   readonly choices?: Choices;
   /** By network id: the local that is 1 once the branch has had a message dropped. The first such send adds it. */
   readonly dropped: Map<number, number>;
+  /** Set if a branch executes each of the statements at most once, because no loop encloses them. */
+  readonly runsOnce?: boolean;
   /** Set for a trial execution, whose effects are discarded. */
   readonly trial?: boolean;
 }

@@ -17,9 +17,21 @@ interface Rows {
   readonly count: Code;
   /** Runs the body for each row, with the binders bound. */
   readonly each: (body: () => Code, rowAt?: RowAt) => Code;
+  /** Runs the body for the row with this index. */
+  readonly one: (index: Code, body: () => Code) => Code;
 }
 
-export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scope: Scope): Rows {
+/** Makes `collect` append to the table. `count` then includes the earlier rows. */
+interface Appending {
+  /** The local with the number of rows to keep. */
+  readonly first: number;
+  /** The most times that rows are appended. */
+  readonly maxLists: number;
+  /** The size up to which the table may exceed the capacity `rows`. */
+  readonly minCells: number;
+}
+
+export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scope: Scope, appending?: Appending): Rows {
   const { routine } = scope;
   const { shapes } = routine.unit;
   const [next, total] = [routine.local(), routine.local()];
@@ -31,8 +43,12 @@ export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scop
       return value;
     });
     const cells = values.reduce((sum, value) => sum + shapes.cells(value.type), 0);
-    const possible = maxAssignments(binders, scope);
-    const maxRows = Math.min(routine.unit.plan.capacities.rows, possible);
+    const possible = maxAssignments(binders, scope) * (appending?.maxLists ?? 1);
+    const room = Math.max(
+      routine.unit.plan.capacities.rows,
+      Math.floor((appending?.minCells ?? 0) / Math.max(1, cells)),
+    );
+    const maxRows = Math.min(room, possible);
     const memory = routine.temporary(Math.max(1, cells * maxRows));
     made = { values, cells, memory, maxRows };
     let offset = memory.offset;
@@ -49,31 +65,35 @@ export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scop
     ];
   });
   const start = made?.memory.base ?? i32.const(0);
+  const addressOf = (index: Code): Code => i32.add(start, i32.mul(index, i32.const(4 * (made?.cells ?? 0))));
+  /** `row` is the local for the row's address. */
+  const visit = (row: number, index: () => Code, body: () => Code): Code => {
+    const { values, memory } = made!;
+    let offset = memory.offset;
+    const bind = values.map((value, at) => {
+      const address = { base: local.get(row), offset };
+      offset += 4 * shapes.cells(value.type);
+      const id = binders[at]?.local.id ?? 0;
+      if (!shapes.isScalar(value.type)) {
+        scope.names.set(id, stored(value.type, address));
+        return [];
+      }
+      const held = hold(routine, scalar(value.type, i32.load(address.base, address.offset)));
+      scope.names.set(id, held.value);
+      return held.before;
+    });
+    return [local.set(row, addressOf(index())), bind, body()];
+  };
   const each = (body: () => Code, rowAt = identityOrder): Code => {
     if (!made) return [];
-    const { values, cells, memory } = made;
     const row = routine.local();
-    return countedLoop(routine, i32.const(0), local.get(total), (position) => {
-      let offset = memory.offset;
-      const bind = values.map((value, at) => {
-        const address = { base: local.get(row), offset };
-        offset += 4 * shapes.cells(value.type);
-        const id = binders[at]?.local.id ?? 0;
-        if (!shapes.isScalar(value.type)) {
-          scope.names.set(id, stored(value.type, address));
-          return [];
-        }
-        const held = hold(routine, scalar(value.type, i32.load(address.base, address.offset)));
-        scope.names.set(id, held.value);
-        return held.before;
-      });
-      const start = i32.add(memory.base, i32.mul(rowAt(position), i32.const(4 * cells)));
-      return [local.set(row, start), bind, body()];
-    });
+    return countedLoop(routine, i32.const(0), local.get(total), (position) => visit(row, () => rowAt(position), body));
   };
+  const kept = appending && local.get(appending.first);
   return {
-    collect: [local.set(next, start), local.set(total, i32.const(0)), collecting],
+    collect: [local.set(next, kept ? addressOf(kept) : start), local.set(total, kept ?? i32.const(0)), collecting],
     count: local.get(total),
     each,
+    one: (index, body) => (made ? visit(routine.local(), () => index, body) : []),
   };
 }

@@ -40,7 +40,7 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, ma
       block(leave, [
         instance.origin ? useEnvelope(action, instance.origin, scope, flow) : [],
         action.rounds ? runRound(action, scope, flow) : [],
-        execute(action.body, scope, flow),
+        execute(action.body, scope, { ...flow, runsOnce: true }),
       ]),
       completeHandshake(action, scope, flow),
     ],

@@ -7,6 +7,7 @@
 import { assert, unreachable } from "../../../base/support/index.ts";
 import {
   type Expr,
+  enumerates,
   type Local,
   outerLocalsSetBy,
   type Place,
@@ -14,23 +15,23 @@ import {
   type Stmt,
 } from "../../../language/ir/index.ts";
 import { evaluate, holds } from "../code/evaluate.ts";
-import { type Address, offsetBy, type Stored, type Value } from "../code/representation.ts";
-import type { Routine, Scope } from "../code/routine.ts";
+import type { Stored, Value } from "../code/representation.ts";
+import type { Scope } from "../code/routine.ts";
 import { touch } from "../code/touched.ts";
-import { cellOf, fromLocal, hold, keep, stored, write } from "../code/values.ts";
+import { hold, keep, stored, write } from "../code/values.ts";
 import { addressOfPath, variableAt, writePath } from "../expressions/access.ts";
 import { bindArm, selectArm } from "../expressions/branching.ts";
 import { eachAssignment } from "../expressions/comprehensions.ts";
 import { asParameter, convertInto } from "../values/conversion.ts";
 import { forStorage, storageType } from "../values/locals.ts";
-import { type Code, i32, local } from "../wasm/instructions.ts";
+import { type Code, i32 } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { statementsChoose } from "./choices.ts";
 import { compareOrders } from "./commute.ts";
-import { setMark } from "./coverage-marks.ts";
 import { cutUnless } from "./cut-counters.ts";
 import type { Flow } from "./flow.ts";
 import type { RowAt } from "./orders.ts";
+import { pick } from "./pick.ts";
 import { rowsOf } from "./rows.ts";
 import { discardAll, sendAll } from "./sending.ts";
 
@@ -45,7 +46,7 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
     case "setLocal":
       return setLocal(statement, scope);
     case "let":
-      return declare(statement, scope);
+      return declare(statement, scope, flow);
     case "if":
       return when(
         holds(statement.condition, scope),
@@ -61,9 +62,9 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
       return [subject.before, selectArm(statement.arms, subject.value, bodies)];
     }
     case "for":
-      return repeat(statement, scope, flow);
+      return repeat(statement, scope, { ...flow, runsOnce: false });
     case "pick":
-      return pick(statement, scope, flow);
+      return pick(statement, scope, flow, () => execute(statement.body, scope, flow));
     case "send":
       return sendAll(statement, scope, flow);
     case "discard":
@@ -96,10 +97,12 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
   }
 }
 
-function declare({ local: name, value }: Extract<Stmt, { kind: "let" }>, scope: Scope): Code {
+function declare({ local: name, value }: Extract<Stmt, { kind: "let" }>, scope: Scope, flow: Flow): Code {
   const kept = keep(scope.routine, evaluate(value, scope));
   scope.names.set(name.id, kept.value);
-  return kept.before;
+  // In `let quorums = {…}; pick q in quorums`, the later branches still have the set of the first.
+  const isReused = scope.routine.unit.features.listedPicks && flow.runsOnce && enumerates(value);
+  return isReused && flow.choices ? when(i32.eqz(flow.choices.isKnown), kept.before) : kept.before;
 }
 
 function setLocal({ local: name, declares, path, value }: Extract<Stmt, { kind: "setLocal" }>, scope: Scope): Code {
@@ -160,61 +163,4 @@ function isSnapshot(domain: Expr, at: number): boolean {
   if (domain.kind === "domain") return true;
   if (domain.kind === "setOf") return false;
   return at === 0;
-}
-
-function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Flow): Code {
-  const { routine } = scope;
-  const { shapes } = routine.unit;
-  const { binders, where } = statement;
-  assert(flow.choices, "a pick needs a choice stack");
-  const [candidates, chosen, at] = [routine.local(), routine.local(), routine.local()];
-  const found = new Label("picked");
-  const counting = eachAssignment(binders, where, scope, () =>
-    local.set(candidates, i32.add(local.get(candidates), i32.const(1))),
-  );
-  let picked: { value: Value; address?: Address; index?: number; name: number }[] = [];
-  const searching = eachAssignment(binders, where, scope, () => {
-    picked = binders.map(({ local: name }) => {
-      const value = scope.names.get(name.id);
-      assert(value, "a binder has a value");
-      if (shapes.isScalar(value.type)) return { value, index: routine.local(), name: name.id };
-      return { value, address: routine.temporary(shapes.cells(value.type)), name: name.id };
-    });
-    const take = picked.map(({ value, address, index }) =>
-      index !== undefined
-        ? local.set(index, cellOf(value))
-        : convertInto(routine, address ?? routine.at(0), value, value.type),
-    );
-    return [
-      when(i32.eq(local.get(at), local.get(chosen)), [take, jump(found)]),
-      local.set(at, i32.add(local.get(at), i32.const(1))),
-    ];
-  });
-  const none = jump(flow.blocked);
-  if (picked.length === 0) return [searching, none];
-  for (const { value, address, index, name } of picked) {
-    scope.names.set(
-      name,
-      index !== undefined ? fromLocal(value.type, index) : stored(value.type, address ?? offsetBy(routine.at(0), 0)),
-    );
-  }
-  return [
-    when(i32.eqz(flow.choices.isKnown), [
-      local.set(candidates, i32.const(0)),
-      counting,
-      jumpIf(i32.eqz(local.get(candidates)), flow.blocked),
-      scope.trial || flow.trial ? [] : markPick(statement, candidates, routine),
-    ]),
-    flow.choices.choose(chosen, local.get(candidates)),
-    local.set(at, i32.const(0)),
-    block(found, searching),
-    execute(statement.body, scope, flow),
-  ];
-}
-
-/** Sets the coverage marks for a `pick`: that it had a candidate, and that it had several. */
-function markPick(statement: Extract<Stmt, { kind: "pick" }>, candidates: number, { unit }: Routine): Code {
-  const several = setMark(unit, ({ picks }) => picks.get(statement)?.several);
-  const reached = setMark(unit, ({ picks }) => picks.get(statement)?.reached);
-  return reached.length === 0 ? [] : [reached, when(i32.gtS(local.get(candidates), i32.const(1)), several)];
 }

@@ -31,6 +31,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   monitorLoops: version >= 5,
   /** Coverage marks show which networks have dropped or blocked a send. */
   networkMarks: version >= 6,
+  /** The branches of a `pick` share one list of its candidates. */
+  listedPicks: version >= 6,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A send may replace an envelope in the slack of unlimited duplication. This is a correction too. */

@@ -129,14 +129,31 @@ export function eachInteger(routine: Routine, low: Value, high: Value, body: (it
       body(scalar(type, number, true)),
     );
   }
+  const { check, count, itemAt } = indexedRange(routine, low, high);
+  const visit = (index: Code): Code => {
+    const item = itemAt(index);
+    return [item.before, body(item.value)];
+  };
+  return [check, countedLoop(routine, i32.const(0), count, visit)];
+}
+
+interface IndexedRange {
+  /** Fails if the range is too large to enumerate. */
+  readonly check: Code;
+  /** Valid after `check`. */
+  readonly count: Code;
+  readonly itemAt: (index: Code) => ReturnType<typeof hold>;
+}
+
+/** Numbers the integers between two held integers, inclusive, from 0. */
+export function indexedRange(routine: Routine, low: Value, high: Value): IndexedRange {
   const size = routine.local("i64");
-  const none = i64.ltS(local.get(size), i64.const(0));
-  return [
-    local.set(size, i64.add(i64.sub(wideOf(high), wideOf(low)), i64.const(1))),
-    when(i64.gtS(local.get(size), i64.const(maxRangeSize)), routine.fail()),
-    countedLoop(routine, i32.const(0), select(i32.const(0), i32.wrap(local.get(size)), none), (index) => {
-      const item = hold(routine, fromWide(routine, type, i64.add(wideOf(low), i64.extendU(index))));
-      return [item.before, body(item.value)];
-    }),
-  ];
+  return {
+    check: [
+      local.set(size, i64.add(i64.sub(wideOf(high), wideOf(low)), i64.const(1))),
+      when(i64.gtS(local.get(size), i64.const(maxRangeSize)), routine.fail()),
+    ],
+    count: select(i32.const(0), i32.wrap(local.get(size)), i64.ltS(local.get(size), i64.const(0))),
+    itemAt: (index) => hold(routine, fromWide(routine, rangeType(low, high), i64.add(wideOf(low), i64.extendU(index)))),
+  };
 }

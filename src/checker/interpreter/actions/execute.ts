@@ -6,7 +6,14 @@
 import { type Set as ImmutableSet, List } from "immutable";
 import { spanText } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
-import { describeLoop, outerLocalsSetBy, type Place, proofOfLoop, type Stmt } from "../../../language/ir/index.ts";
+import {
+  describeLoop,
+  enumerates,
+  outerLocalsSetBy,
+  type Place,
+  proofOfLoop,
+  type Stmt,
+} from "../../../language/ir/index.ts";
 import { assignments, bind } from "../expressions/bind.ts";
 import { storedValue } from "../expressions/checked.ts";
 import { contributingValues } from "../expressions/contributing-values.ts";
@@ -36,7 +43,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
       assign(statement.place, storedValue(statement.value, spanText(statement.place.span), scope), scope, branch);
       return "next";
     case "let":
-      scope.locals.set(statement.local.id, storedValue(statement.value, statement.local.name, scope));
+      scope.locals.set(statement.local.id, letValue(statement, scope, branch));
       return "next";
     case "setLocal": {
       const { local, path } = statement;
@@ -112,6 +119,13 @@ function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch:
     checkCommutes({ rows, run, proof, locals, what: describeLoop(statement), span }, scope, branch);
   }
   return run(rows, branch, scope);
+}
+
+/** In `let quorums = {…}; pick q in quorums`, the later branches reuse the set of the first. */
+function letValue({ local, value }: Extract<Stmt, { kind: "let" }>, scope: Scope, branch: Branch): Value {
+  const { onExecute, symbolic } = scope.evaluator;
+  if (onExecute || symbolic || !enumerates(value)) return storedValue(value, local.name, scope);
+  return branch.choices.among(() => [storedValue(value, local.name, scope)])!;
 }
 
 function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, branch: Branch): Flow {

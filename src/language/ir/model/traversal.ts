@@ -2,6 +2,7 @@
  * The traversal of the typed model's code: from an action or formula to every expression and statement that it may
  * evaluate. It is built on `parts.ts`, so a new kind of node is added there and nowhere else.
  */
+import { cached } from "../../../base/support/index.ts";
 import type { Action, Binder, Define, Expr, Procedure, RoundHandler, Stmt } from "./model.ts";
 import { blocksOf, expressionsOf, partsOf } from "./parts.ts";
 
@@ -59,6 +60,20 @@ export function allCodeIn(holder: CodeHolder): readonly Code[] {
 
 /** Whether `holder`, or what it calls, reads the previous state. */
 export const readsOld = (holder: CodeHolder): boolean => allCodeIn(holder).some(({ kind }) => kind === "old");
+
+const enumerating = new WeakMap<Expr, boolean>();
+
+/** Whether evaluating `expr` may visit the items of a domain, and so take much longer than its text suggests. */
+export const enumerates = (expr: Expr): boolean =>
+  cached(enumerating, expr, () =>
+    allCodeIn(expr).some(
+      (code) =>
+        "binders" in code ||
+        code.kind === "range" ||
+        code.kind === "domain" ||
+        (code.kind === "builtin" && code.name === "subsets"),
+    ),
+  );
 
 /** Visits every statement in a list, including nested statements and the bodies of called procedures at each call. */
 export function eachStatement(statements: readonly Stmt[], visit: (statement: Stmt) => void): void {
