@@ -18,9 +18,21 @@ import * as lemmas from "./tables/lemmas.js";
 import * as logs from "./tables/logs.js";
 import * as models from "./tables/models.js";
 import * as mutation from "./tables/mutation.js";
+import * as picks from "./tables/picks.js";
 import * as walks from "./tables/walks.js";
 
-const tables = { ...models, ...lemmas, ...mutation, ...growth, ...cores, ...checkers, ...code, ...walks, ...logs };
+const tables = {
+  ...models,
+  ...lemmas,
+  ...mutation,
+  ...picks,
+  ...growth,
+  ...cores,
+  ...checkers,
+  ...code,
+  ...walks,
+  ...logs,
+};
 const page = join(root, "docs/reference/performance.md");
 const usage = `usage: npm run bench -- [--write] [--against FOLDER] [--rows PATTERN] [TABLE …]
 
