@@ -21,6 +21,7 @@ const orders = (size) => (build, folder) => {
   return row("conform", `${count(input.lines)} lines about ${count(size)} orders`, run);
 };
 
+/** The target: ten times the writes take at most 12 times the CPU time, and at most 1 GB. */
 const raft = (writes) => (build, folder) => {
   const traces = join(folder, "traces");
   rmSync(traces, { recursive: true, force: true });
@@ -43,6 +44,7 @@ export const logs = {
     orders(10_000),
     orders(280_000),
     raft(1000),
+    raft(10_000),
     transactions("lists", "strict-serializable"),
     transactions("registers", "serializable"),
   ],

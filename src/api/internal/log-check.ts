@@ -3,6 +3,8 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Supervisor } from "../../base/support/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
+import { freeMemory } from "../../host/free-memory.ts";
+import { MemoryGuard } from "../../host/memory-guard.ts";
 import { type InputHost, openInput } from "../../host/open-input.ts";
 import { link, lower } from "../../language/ir/index.ts";
 import type { Setting } from "../../language/syntax/index.ts";
@@ -85,10 +87,14 @@ export async function checkLogs(
     // A pending interrupt would be lost once the cancellable work starts.
     if (await watch.pause()) return stopped();
     const places = maxStates ?? (mapping.read ? defaultStepsPerKey : defaultLimits.places);
+    const memory = new MemoryGuard(freeMemory());
     const request = {
       ...model,
-      limits: { ...defaultLimits, places, work, gap },
-      checkpoint: maxTime === undefined ? undefined : watch.throwIfStopped,
+      limits: { ...defaultLimits, places, work, gap, memory: memory.heapBytes },
+      checkpoint() {
+        if (maxTime !== undefined) watch.throwIfStopped();
+        memory.throwIfExceeded();
+      },
       cancellable: watch.cancellable,
     };
     const { path, open } = files[0]!;

@@ -25,6 +25,15 @@ export class Cancelled extends Error {
   }
 }
 
+/** Unwinds work that would soon exhaust the memory. */
+export class OutOfMemory extends Error {
+  readonly limit = "memory";
+}
+
+/** Whether an error only ends the work early, so that its results so far are valid. */
+export const isStopping = (error: unknown): error is Cancelled | OutOfMemory =>
+  error instanceof Cancelled || error instanceof OutOfMemory;
+
 /** Runs synchronous work, and throws `Cancelled` if the host ends it. Its `finally` blocks do not run then. */
 export type Cancellable = <T>(work: () => T) => T;
 

@@ -8,7 +8,7 @@ import type { Model, Property } from "../../language/ir/index.ts";
 import { evaluatorOf } from "./evaluate.ts";
 import type { Evaluator } from "./expressions/scope.ts";
 import { Compiler } from "./incremental/compiler.ts";
-import { type CacheSettings, Graph } from "./incremental/graph.ts";
+import { bytesPerUnit, type CacheSettings, Graph } from "./incremental/graph.ts";
 import { Meter, WorkExceeded } from "./incremental/meter.ts";
 import type { Evaluation } from "./machine.ts";
 import { attempt } from "./states/failure.ts";
@@ -16,7 +16,13 @@ import { keyOf, StoredState } from "./states/state.ts";
 import type { State } from "./states/steps.ts";
 import { Universe } from "./states/universe.ts";
 
-const defaultCache: CacheSettings = { maxSize: 12_000_000, smallSize: 500_000, minWork: 24, blockSize: 16 };
+/** The cache may take a third of the memory, which is assumed to be 1 GiB if it is unknown. */
+const cacheFor = (memory = 2 ** 30): CacheSettings => ({
+  maxSize: memory / 3 / bytesPerUnit,
+  smallSize: 500_000,
+  minWork: 24,
+  blockSize: 16,
+});
 
 /** The cache is rebuilt when it has grown by this factor, because much of it may be stale. */
 const maxGrowth = 4;
@@ -26,6 +32,8 @@ const maxUpkeep = 200;
 interface Options {
   /** Called regularly during an evaluation. It may throw to abort the evaluation. */
   readonly checkpoint?: (() => void) | undefined;
+  /** The memory that is available to the whole check, in bytes. */
+  readonly memory?: number | undefined;
   readonly cache?: CacheSettings;
 }
 
@@ -48,7 +56,7 @@ export class IncrementalEvaluator {
   #state: StoredState | undefined;
   #before: StoredState | undefined;
 
-  constructor(model: Model, { checkpoint, cache = defaultCache }: Options = {}) {
+  constructor(model: Model, { checkpoint, memory, cache = cacheFor(memory) }: Options = {}) {
     this.#interpreter = evaluatorOf(new Universe(model));
     this.#cache = cache;
     this.#meter = new Meter(checkpoint);
@@ -57,6 +65,11 @@ export class IncrementalEvaluator {
   /** The number of expressions evaluated and items visited so far. */
   get work(): number {
     return this.#meter.work;
+  }
+
+  /** Whether the cache stores no more results, so that evaluations repeat work. */
+  get isCacheFull(): boolean {
+    return this.#generation?.compiler.graph.isFull === true;
   }
 
   /** Moves from the current state to `state`. The first call sets the initial state. */

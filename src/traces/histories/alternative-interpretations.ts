@@ -46,7 +46,7 @@ export function findAlternatives(
     const { clock, line, earlierLine } = timeConflict;
     const [noun, plural] = clock === "time" ? ["timestamp", "timestamps"] : ["`index`", "indexes"];
     const cause = `this line has an earlier ${noun} than line ${earlierLine}`;
-    const ordered = inTimeOrder(operations, clock);
+    const ordered = inTimeOrder(operations, clock, options.checkpoint);
     if ("problem" in ordered) {
       const message = `${cause}, and the ${plural} cannot order the history`;
       const related = [{ span: spanAt(ordered.operation.firstLine), message: ordered.problem }];

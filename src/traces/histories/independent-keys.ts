@@ -42,10 +42,14 @@ export function detectKeys(operations: readonly Operation[]): "certain" | "possi
 }
 
 /** Takes the key out of each value. An operation that was invoked without a value has its key in the result. */
-export function splitKeys(operations: readonly Operation[]): { operations: Operation[]; misfits: InvalidOperation[] } {
+export function splitKeys(
+  operations: readonly Operation[],
+  checkpoint?: () => void,
+): { operations: Operation[]; misfits: InvalidOperation[] } {
   const split: Operation[] = [];
   const misfits: InvalidOperation[] = [];
   for (const operation of operations) {
+    checkpoint?.();
     const { call, outcome, result } = operation;
     const { name } = call;
     const [invoked, completed] = [pairIn(name, call.value), pairIn(name, result)];

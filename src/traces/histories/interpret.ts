@@ -61,7 +61,7 @@ export function interpret(
 ): Outcome {
   let operations = logged;
   if (choices.clock) {
-    const ordered = inTimeOrder(operations, choices.clock);
+    const ordered = inTimeOrder(operations, choices.clock, options.checkpoint);
     const hint = logged.some(({ isInterval }) => isInterval)
       ? "give each operation its times; if it never returned, omit `Return`"
       : "`--order lines` ignores timestamps";
@@ -69,12 +69,12 @@ export function interpret(
     operations = ordered;
   }
   if (choices.keys === "pairs") {
-    const split = splitKeys(operations);
+    const split = splitKeys(operations, options.checkpoint);
     if (split.misfits.length > 0) return split;
     operations = split.operations;
   } else if (choices.keys === "values")
     operations = operations.map((one) => ({ ...one, call: { ...one.call, key: one.call.value, value: undefined } }));
-  operations = normalizeTransactions(operations);
+  operations = normalizeTransactions(operations, options.checkpoint);
 
   const { value: specification, diagnostics } = options.specify(operations);
   if (!specification) return { diagnostics };

@@ -49,6 +49,8 @@ export interface Conventions {
   readonly resultField?: string;
   /** The names of operations whose results are ignored. */
   readonly ignoredResults?: readonly string[];
+  /** Called wherever each operation takes more memory. It may throw to end the check. */
+  readonly checkpoint?: (() => void) | undefined;
 }
 
 /** The objects defined in a `.spec` file. */

@@ -81,11 +81,16 @@ export const reversesSession = (operations: readonly Operation[], clock: Clock):
  * Renumbers the positions of the operations by a clock. An operation that completes at the time when another is invoked
  * overlaps it, unless both belong to one client and the lines show that it completed first.
  */
-export function inTimeOrder(operations: readonly Operation[], clock: Clock): readonly Operation[] | InvalidOperation {
+export function inTimeOrder(
+  operations: readonly Operation[],
+  clock: Clock,
+  checkpoint?: () => void,
+): readonly Operation[] | InvalidOperation {
   const moments: { readonly time: Time; readonly at: number; readonly isEnd: boolean }[] = [];
   const beginOf = (operation: Operation) => (clock === "time" ? operation.beginTime : operation.beginIndex);
   const endOf = (operation: Operation) => (clock === "time" ? operation.endTime : operation.endIndex);
   for (const [at, operation] of operations.entries()) {
+    checkpoint?.();
     const begin = beginOf(operation);
     const end = operation.outcome === "pending" ? Number.POSITIVE_INFINITY : endOf(operation);
     if (begin === undefined || end === undefined)
@@ -96,7 +101,10 @@ export function inTimeOrder(operations: readonly Operation[], clock: Clock): rea
     if (operation.outcome !== "pending") moments.push({ time: end, at, isEnd: true });
   }
   moments.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : Number(a.isEnd) - Number(b.isEnd)));
-  const ordered = operations.map((operation) => ({ ...operation }));
+  const ordered = operations.map((operation) => {
+    checkpoint?.();
+    return { ...operation };
+  });
   for (const [position, { at, isEnd }] of moments.entries()) ordered[at]![isEnd ? "end" : "begin"] = position;
 
   const lastOfClient = new Map<string, number>();

@@ -33,10 +33,11 @@ const shortened = (micro: MicroOperation): MicroOperation =>
   /^(?:read|write)$/.test(wordOf(micro[0])) ? [`:${modeOf(micro)}`, micro[1], micro[2]] : micro;
 
 /** Gives Jepsen's transactions the name `txn` and the modes `r` and `w`. Some workloads call them `read` and `write`. */
-export function normalizeTransactions(operations: readonly Operation[]): readonly Operation[] {
+export function normalizeTransactions(operations: readonly Operation[], checkpoint?: () => void): readonly Operation[] {
   const areAll = operations.every(({ call }) => isTransaction(call.value));
   const isRenamed = areAll && operations.some(({ call }) => call.name === "read");
   return operations.map((operation) => {
+    checkpoint?.();
     const { call, result, isJepsen } = operation;
     if (!isJepsen || !isTransaction(call.value) || !(isRenamed || call.name === "txn")) return operation;
     return {

@@ -2,6 +2,7 @@
  * The input layer for logs and histories (docs/reference/formats.md): bytes to lines, lines to JSON records, and a
  * ledger of both.
  */
+export { withCheckpoints } from "./checkpoints.ts";
 export { decodeText } from "./decode.ts";
 export { containerOf, decorationOf, stripColours, stripDecoration } from "./decoration.ts";
 export { braceBalance, isEndOfObject, isTailOfRecord } from "./fragments.ts";

@@ -5,11 +5,10 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { type Cancellable, Cancelled } from "../../base/support/index.ts";
+import { type Cancellable, isStopping } from "../../base/support/index.ts";
 import { declaredSizeOf } from "../../language/ir/index.ts";
-import { InputError, showJson } from "../input/index.ts";
+import { InputError, showJson, withCheckpoints } from "../input/index.ts";
 import { Advisor } from "./advisor.ts";
-import { withCheckpoints } from "./checkpoints.ts";
 import { isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { fixedLimitOf } from "./fixed-limit.ts";
 import { LogTooWide } from "./log/items.ts";
@@ -54,7 +53,7 @@ export function conform(request: ConformanceRequest): ConformanceOutcome {
     );
   } catch (problem) {
     if (problem instanceof InputError) return { kind: "refused", diagnostics: [problem.diagnostic(request.path)] };
-    if (!(problem instanceof Cancelled)) throw problem;
+    if (!isStopping(problem)) throw problem;
     return progress.stoppedBy(problem.limit);
   } finally {
     isRunning = false;

@@ -18,7 +18,7 @@ export type ConformancePhase = "loading" | "reading" | "fitting" | "search" | "i
 
 /** What ended a check early, and in which phase. */
 export interface Stop {
-  readonly limit: "time" | "interrupted";
+  readonly limit: "time" | "interrupted" | "memory";
   readonly phase: ConformancePhase;
 }
 

@@ -79,6 +79,8 @@ export interface PathReport extends ReplayFindings {
   readonly failsWithEveryGuess: boolean;
   /** The total work spent on all properties, in evaluations. */
   readonly cost: number;
+  /** The number of states after which the cache for invariants first had no more room. */
+  readonly cacheFullAfter: number | undefined;
   /** How often each action was taken, by action id. Handlers of one message with different guards count separately. */
   readonly taken: ReadonlyMap<number, number>;
   /** The `actionName` of each action that explains a line, as opposed to silent steps and guesses. */
@@ -137,6 +139,7 @@ export class PathCheck {
   #step = 0;
   #isComplete = false;
   #gaps = 0;
+  #cacheFullAfter: number | undefined;
   readonly #faults = new AssumedFaults<Item>();
   #broken: PathReport["broken"];
   #failed: PathReport["failed"];
@@ -160,7 +163,7 @@ export class PathCheck {
     this.#limits = limits;
     this.#expected = Math.max(1, expected);
     this.#genuineErrors = genuineErrors;
-    this.#evaluator = new IncrementalEvaluator(model, { checkpoint });
+    this.#evaluator = new IncrementalEvaluator(model, { checkpoint, memory: limits.memory });
     this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
     this.#tracked = whole.properties.map((property, at) => ({
       property,
@@ -237,6 +240,7 @@ export class PathCheck {
       guessLimits: [...this.guessLimits],
       failsWithEveryGuess: this.#confirmed.length > 0 && this.hasViolation,
       cost: this.#evaluator.work,
+      cacheFullAfter: this.#cacheFullAfter,
       taken,
       logged: this.#logged,
       ...(broken ? { broken } : {}),
@@ -298,6 +302,7 @@ export class PathCheck {
       if (work === undefined) this.#evaluateOrGiveUp(one, workPerState);
       else this.#evaluate(one, this.#allowance(one, work));
     }
+    if (this.#evaluator.isCacheFull) this.#cacheFullAfter ??= this.states;
   }
 
   /**

@@ -47,7 +47,7 @@ export interface ConformanceRequest {
   readonly clock?: (() => number) | undefined;
   /** The number of recent moves to keep for a diagram. */
   readonly movesToKeep?: number;
-  /** Called regularly in every phase. Throws when the time limit has been reached. */
+  /** Called regularly in every phase. Throws at the time limit, or if memory runs out. */
   readonly checkpoint?: (() => void) | undefined;
   /** Runs the whole check and can cancel it at any point: on an interrupt, or if no checkpoint is reached in time. */
   readonly cancellable?: Cancellable;
@@ -67,6 +67,8 @@ export interface Limits {
   readonly instances: number;
   /** The maximum number of missing events in an open-ended gap. */
   readonly gap: number;
+  /** The available memory in bytes, from which the limit of the cache for invariants follows. */
+  readonly memory?: number;
 }
 
 export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, instances: 3_000_000, gap: 8 };

@@ -30,7 +30,7 @@ export class ViolationFilter implements PathFilter {
   ) {
     this.#claims = new Set(claims);
     this.#replay = new FullReplay(fitted, checkpoint, genuineErrors);
-    this.#evaluator = new IncrementalEvaluator(fitted.whole, { checkpoint });
+    this.#evaluator = new IncrementalEvaluator(fitted.whole, { checkpoint, memory: limits.memory });
     this.#maxWork = limits.workPerState;
     this.#genuineErrors = genuineErrors;
   }

@@ -5,10 +5,12 @@
 
 import { guessObject, loadObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { assert, Cancelled, Supervisor } from "../../../base/support/index.ts";
+import { assert, Cancelled, isStopping, Supervisor } from "../../../base/support/index.ts";
+import { freeMemory } from "../../../host/free-memory.ts";
 import type { Host } from "../../../host/host.ts";
+import { MemoryGuard } from "../../../host/memory-guard.ts";
 import { openInput } from "../../../host/open-input.ts";
-import type { HistoryReport } from "../../../output/report/traces/index.ts";
+import { type HistoryReport, moreMemoryAdvice } from "../../../output/report/traces/index.ts";
 import {
   type Datum,
   datumOf,
@@ -32,7 +34,7 @@ import {
   withSessionChains,
 } from "../../../traces/histories/index.ts";
 import { graphCheckOf } from "../../../traces/histories/isolation/index.ts";
-import { type ByteSource, InputError, parseJson } from "../../../traces/input/index.ts";
+import { type ByteSource, InputError, parseJson, withCheckpoints } from "../../../traces/input/index.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 
 export interface HistorySettings
@@ -68,10 +70,19 @@ const reasons = {
   time: "the time limit was reached",
   configurations: "the configuration limit was reached",
   bytes: "the memory limit was reached",
+  memory: "memory ran out",
 } as const;
+
+function reasonOf(limit: keyof typeof reasons, phase?: string): string {
+  const reason = phase ? `${reasons[limit]} while ${phase}` : reasons[limit];
+  if (limit === "bytes") return `${reason}; check a shorter history`;
+  return limit === "memory" ? `${reason}; check a shorter history, or ${moreMemoryAdvice()}` : reason;
+}
 
 /** The number of search steps between yields to the event loop. */
 const stepsPerSlice = 16_384;
+/** The number of operations between two measurements of the memory. */
+const operationsPerMeasurement = 256;
 /** The least budget of a search whose only result is a warning. */
 const minConfigurationsToWarn = 200_000;
 
@@ -82,8 +93,8 @@ export async function decideHistory(path: string, settings: HistorySettings, hos
     return await phases.run();
   } catch (error) {
     if (error instanceof InputError) return { diagnostics: [error.diagnostic(path)] };
-    if (!(error instanceof Cancelled)) throw error;
-    const reason = `${reasons[error.limit]} while ${phases.current}`;
+    if (!isStopping(error)) throw error;
+    const reason = reasonOf(error.limit, phases.current);
     return { diagnostics: [], stopped: { reason, isInterrupt: error.limit === "interrupted" } };
   } finally {
     watch.end();
@@ -96,6 +107,10 @@ class Phases {
   readonly #settings: HistorySettings;
   readonly #host: Host;
   readonly #watch: Supervisor;
+  readonly #freeBytes = freeMemory();
+  readonly #memory = new MemoryGuard(this.#freeBytes);
+  /** What has ended a search from outside. */
+  #stoppedBy: keyof typeof reasons | undefined;
 
   constructor(path: string, settings: HistorySettings, host: Host, watch: Supervisor) {
     this.#path = path;
@@ -113,7 +128,7 @@ class Phases {
     }
     if ("stopped" in opened) throw new Cancelled(watch.limit ?? "time");
     try {
-      return await this.#decide(opened.open);
+      return await this.#decide(withCheckpoints(opened.open, this.#memory.throwIfExceeded));
     } finally {
       opened.close();
     }
@@ -124,10 +139,14 @@ class Phases {
     const settings = this.#settings;
     const host = this.#host;
     const { object, initial } = settings;
+    let operations = 0;
     const options: HistoryOptions = {
       ...settings,
+      checkpoint: () => {
+        if (++operations % operationsPerMeasurement === 0) this.#memory.throwIfExceeded();
+      },
       graphCheckOf,
-      specify: (operations) => (object === undefined ? guessObject(operations, host) : loadObject(object, host)),
+      specify: (all) => (object === undefined ? guessObject(all, host) : loadObject(object, host)),
       initial: initial === undefined ? undefined : parseValue(initial),
       ignoredFields: settings.ignoreField,
       ignoredResults: settings.ignoreResult,
@@ -190,7 +209,7 @@ class Phases {
       const limit =
         deciding.check.verdict === "violated"
           ? "no serial order was found, and only the dependency graph can check a weaker level"
-          : reasons[watch.limit ?? deciding.check.limit ?? "time"];
+          : reasonOf(watch.limit ?? deciding.check.limit ?? this.#stoppedBy ?? "time");
       return { diagnostics, explanation: reportOf({ limit }) };
     }
 
@@ -214,8 +233,8 @@ class Phases {
         settings.initial === undefined ? inferInitialValue(about.operations, about.specification, options) : undefined;
       explained = { ...explained, firstValue: await this.#phase("explaining", hint) };
     } catch (error) {
-      if (!(error instanceof Cancelled)) throw error;
-      explained = { ...explained, limit: reasons[error.limit] };
+      if (!isStopping(error)) throw error;
+      explained = { ...explained, limit: reasonOf(error.limit) };
     }
     return { diagnostics, explanation: reportOf(explained) };
   }
@@ -257,16 +276,20 @@ class Phases {
   /** Searches until there is a verdict or a limit is reached. */
   async #search(operations: readonly Operation[], against: HistoryCheckOptions): Promise<HistoryCheck> {
     const watch = this.#watch;
-    const check = await this.#phase("preparing", () => new HistoryCheck(operations, against));
+    // A table of configurations needs twice its size while it grows.
+    const options = { ...against, maxBytes: this.#freeBytes / 3 };
+    const check = await this.#phase("preparing", () => new HistoryCheck(operations, options));
     watch.enter("searching");
     try {
       while (!check.finished && !(await watch.pause())) {
+        this.#memory.throwIfExceeded();
         watch.cancellable(() => check.advance(stepsPerSlice));
         const { reached, ends } = check.progress;
         watch.show(`${reached} of ${ends} responses linearized, ${check.configurations} configurations`);
       }
     } catch (error) {
-      if (!(error instanceof Cancelled)) throw error;
+      if (!isStopping(error)) throw error;
+      this.#stoppedBy = error.limit;
     }
     return check;
   }

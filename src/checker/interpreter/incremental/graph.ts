@@ -27,8 +27,11 @@ export abstract class Computation extends Source {
   abstract rerun(): boolean;
 }
 
+/** The approximate memory for which one unit of a graph's size stands. */
+export const bytesPerUnit = 16;
+
 export interface CacheSettings {
-  /** The graph stops growing at this size, which is counted in units of about 16 bytes. */
+  /** The graph stops growing at this size. */
   readonly maxSize: number;
   /** A graph below this size is never discarded. */
   readonly smallSize: number;

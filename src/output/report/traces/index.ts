@@ -1,5 +1,6 @@
 /** Reports about logs and histories. This is a separate entry point so that checking a model does not load them. */
 
+export { moreMemoryAdvice } from "../verdict/memory-advice.ts";
 export { anomalyContent, historyContent, historyText } from "./histories/history.ts";
 export { historyChecks } from "./histories/history-checks.ts";
 export { historyJson } from "./histories/history-json.ts";

@@ -30,7 +30,7 @@ export class Dependencies {
     { reads, order }: IsolationLevel,
     lag?: number,
   ) {
-    this.graph = new Graph(transactions, reads === "snapshot");
+    this.graph = new Graph(transactions, reads === "snapshot", versions.workload.checkpoint);
     this.#versions = versions;
     this.#hasAntiDependencies = reads !== "committed";
     for (const key of versions.keys.values()) this.#addKey(key);

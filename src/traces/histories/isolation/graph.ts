@@ -28,8 +28,10 @@ export class Graph {
   readonly incoming: Edge[][] = [];
   readonly #transactions: readonly Transaction[];
   readonly #nodesEach: number;
+  readonly #checkpoint: (() => void) | undefined;
 
-  constructor(transactions: readonly Transaction[], hasSnapshots: boolean) {
+  constructor(transactions: readonly Transaction[], hasSnapshots: boolean, checkpoint?: () => void) {
+    this.#checkpoint = checkpoint;
     this.#transactions = transactions;
     this.#nodesEach = hasSnapshots ? 2 : 1;
     for (const _ of transactions) {
@@ -69,11 +71,13 @@ export class Graph {
   }
 
   addNode(): number {
+    this.#checkpoint?.();
     this.incoming.push([]);
     return this.outgoing.push([]) - 1;
   }
 
   add(edge: Edge): void {
+    this.#checkpoint?.();
     this.outgoing[edge.from]!.push(edge);
     this.incoming[edge.to]!.push(edge);
   }

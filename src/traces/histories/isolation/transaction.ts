@@ -5,7 +5,7 @@ import { isNegativeStatus } from "../result-words.ts";
 import type { Conventions } from "../sequential-object.ts";
 import { isTransaction, type MicroOperation, modeOf, repeatsInvocation } from "../transactions.ts";
 
-export interface Workload {
+export interface Workload extends Pick<Conventions, "checkpoint"> {
   readonly kind: "lists" | "registers";
   /** The initial value of every register. Lists start empty. */
   readonly initial: Datum;
@@ -43,7 +43,7 @@ export function workloadOf(
   kind: Workload["kind"],
   operations: readonly Operation[],
   initial: Datum,
-  { ignoredFields = [], ignoredResults = [] }: Conventions,
+  { ignoredFields = [], ignoredResults = [], checkpoint }: Conventions,
 ): Workload | string {
   const isUniform = kind === "lists" ? initial === null : !isList(initial) && !isFields(initial);
   if (!isUniform) return "the initial value is a collection";
@@ -52,6 +52,7 @@ export function workloadOf(
   const ambiguousKeys = new Map<Identity, string>();
   const written = new Set<string>();
   for (const operation of operations) {
+    checkpoint?.();
     const { call, firstLine, outcome } = operation;
     if (!isPlain(operation, kind, ignoredFields) || hasKeys !== (call.key !== undefined))
       return `line ${firstLine} is not a plain list of reads and writes`;
@@ -68,7 +69,7 @@ export function workloadOf(
       written.add(write);
     }
   }
-  return { kind, initial, ambiguousKeys };
+  return { kind, initial, ambiguousKeys, checkpoint };
 }
 
 function isPlain(operation: Operation, kind: Workload["kind"], ignoredFields: readonly string[]): boolean {
@@ -89,16 +90,22 @@ function isPlain(operation: Operation, kind: Workload["kind"], ignoredFields: re
   });
 }
 
-export function transactionsOf(operations: readonly Operation[], { ambiguousKeys }: Workload): readonly Transaction[] {
-  return operations.map((operation, id) => ({
-    id,
-    operation,
-    accesses: microOperationsOf(operation)
-      .filter(
-        (micro) => (operation.outcome === "ok" || modeOf(micro) !== "r") && !ambiguousKeys.has(identityOf(micro[1])),
-      )
-      .map((micro) => ({ isWrite: modeOf(micro) !== "r", key: micro[1], value: micro[2] })),
-  }));
+export function transactionsOf(
+  operations: readonly Operation[],
+  { ambiguousKeys, checkpoint }: Workload,
+): readonly Transaction[] {
+  return operations.map((operation, id) => {
+    checkpoint?.();
+    return {
+      id,
+      operation,
+      accesses: microOperationsOf(operation)
+        .filter(
+          (micro) => (operation.outcome === "ok" || modeOf(micro) !== "r") && !ambiguousKeys.has(identityOf(micro[1])),
+        )
+        .map((micro) => ({ isWrite: modeOf(micro) !== "r", key: micro[1], value: micro[2] })),
+    };
+  });
 }
 
 const maxItemsShown = 5;

@@ -63,6 +63,7 @@ export class Versions {
   }
 
   #versionsOf(key: Datum): KeyVersions {
+    this.workload.checkpoint?.();
     return cached(this.keys, identityOf(key), () => {
       const initial = { value: this.workload.initial, readers: [] };
       return { key, initial, writes: new Map(), finalWrites: new Map(), observed: [] };

@@ -107,6 +107,7 @@ function objectFor(
   // Deduplicate equal calls so that each is processed once.
   const alike = new Map<string, LoggedCall>();
   for (const operation of operations) {
+    conventions.checkpoint?.();
     const reading = loggedCall(operation, context);
     if ("problem" in reading) {
       problems.set(operation, reading);
@@ -136,7 +137,10 @@ function objectFor(
     isOnePerKey: !takesKey,
     uncheckedFields: [...uncheckedFields],
     unclearResults: [...unclearResults.values()],
-    meaning: (operation) => problems.get(operation) ?? behaviour.meaning(operation),
+    meaning(operation) {
+      conventions.checkpoint?.();
+      return problems.get(operation) ?? behaviour.meaning(operation);
+    },
     ambiguity: (operation) => ambiguities.get(operation),
     takesValueAsClient: (operation) => withValueAsClient.has(operation),
   };

@@ -4,7 +4,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { assert, type Cancellable, Cancelled, cached } from "../../../base/support/index.ts";
+import { assert, type Cancellable, cached, isStopping } from "../../../base/support/index.ts";
 import { placeKey } from "../../../language/ir/index.ts";
 import { InputError } from "../../input/index.ts";
 import type { GuessWarning } from "../legacy/guess-test.ts";
@@ -69,7 +69,7 @@ export function conformKeys(request: KeysRequest): KeysOutcome {
     cancellable(() => check.run());
   } catch (problem) {
     if (problem instanceof Refused) return { kind: "refused", diagnostics: problem.diagnostics };
-    if (!(problem instanceof Cancelled)) throw problem;
+    if (!isStopping(problem)) throw problem;
     limit = problem.limit;
   }
   active = undefined;
@@ -134,6 +134,7 @@ class KeysCheck {
     this.#results = new KeyResults(mapping.lost ?? 0, this.#log.damaged);
     this.#phase = "search";
     for (const [key, events] of this.#log.keys) {
+      checkpoint?.();
       // Larger sizes also remove behaviours, such as a quorum of two, so no key inherits those of another.
       this.#fitter.bounds.sizes = sizes;
       this.#refitter = new Refitter(this.#fitter);

@@ -14,8 +14,8 @@ import {
   isTailOfRecord,
   type JsonEntry,
   Ledger,
+  withCheckpoints,
 } from "../../input/index.ts";
-import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
 import type { LogEvent, Mapping } from "../model/mapping.ts";

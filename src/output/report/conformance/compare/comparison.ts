@@ -3,7 +3,7 @@
  * compared, the bounds, and what was not compared.
  */
 
-import { localShell, type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
+import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { Stop } from "../../../../base/row-search/index.ts";
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
@@ -18,6 +18,7 @@ import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { guessNotes } from "../../verdict/guessed-sizes.ts";
 import { quorumFields } from "../../verdict/inferred-quorums.ts";
+import { heapSetting } from "../../verdict/memory-advice.ts";
 import { compactBoundsText } from "../../verdict/verdict-line.ts";
 import { assumptionFields } from "../code/assumptions.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
@@ -177,7 +178,7 @@ function readingNotes(readings: readonly ReadingDomain[]): readonly string[] {
 
 const memoryAdvice = ({ isHeapFull }: Stop, syntax: OptionSyntax): string =>
   isHeapFull
-    ? `the JavaScript heap is full; enlarge it with \`${localShell() === "cmd" ? "set " : ""}NODE_OPTIONS=--max-old-space-size=MEGABYTES\``
+    ? `the JavaScript heap is full; enlarge it with ${heapSetting()}`
     : `use ${optionNamer("compare", syntax)("maxMemory")} to raise the memory limit of the search`;
 
 /** With several searches, what the code never does is judged across all of them, and reported with the total. */

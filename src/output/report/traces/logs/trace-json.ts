@@ -42,6 +42,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     ...warningsJson(logWarnings(report)),
     places: result.places,
     choices: result.choices,
+    ...(conformance.path.cacheFullAfter !== undefined && { cacheFullAfter: conformance.path.cacheFullAfter }),
     ...sizesJson(fitted, conformance.path),
     oneOrderIsEnough: notLocal === undefined,
     taken: Object.fromEntries(takenByName(conformance)),

@@ -15,6 +15,7 @@ import {
   untakenActionNames,
 } from "../../../../traces/logs/index.ts";
 import type { Omission } from "../../checks/checked.ts";
+import { moreMemoryAdvice } from "../../verdict/memory-advice.ts";
 
 export interface ConformanceReport {
   readonly path: string;
@@ -37,8 +38,12 @@ const phaseTexts: Readonly<Record<ConformancePhase, string>> = {
 };
 
 /** Says why and when a check stopped: `the time limit of 5 s was reached during the search`. */
-export const stopText = ({ limit, phase }: Stop, maxTime: number | undefined): string =>
-  `${limit === "time" ? `the time limit${maxTime === undefined ? "" : ` of ${maxTime} s`} was reached` : "interrupted"} ${phaseTexts[phase]}`;
+export function stopText({ limit, phase }: Stop, maxTime: number | undefined): string {
+  const when = phaseTexts[phase];
+  if (limit === "memory") return `memory ran out ${when}; check a shorter log, or ${moreMemoryAdvice()}`;
+  if (limit === "interrupted") return `interrupted ${when}`;
+  return `the time limit${maxTime === undefined ? "" : ` of ${maxTime} s`} was reached ${when}`;
+}
 
 /** Describes a violation: `does not hold after line 40`. */
 export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>

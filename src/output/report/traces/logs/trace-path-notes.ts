@@ -5,6 +5,7 @@
 
 import { sequenceNotes } from "../../conformance/code/assumptions.ts";
 import { count, plural } from "../../text/numbers.ts";
+import { moreMemoryAdvice } from "../../verdict/memory-advice.ts";
 import { requiredName } from "./required-actions.ts";
 import { omittedArgumentNotes, openValueNotes } from "./sizes.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
@@ -23,7 +24,11 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
     notes.push(
       `${plural(whole, "property", "properties")} ${whole === 1 ? "holds" : "hold"} in all ${plural(path.states, "state")} of the path`,
     );
-  if (whole === running.length && path.cost > expensiveEvaluationCount)
+  if (path.cacheFullAfter !== undefined)
+    notes.push(
+      `the cache for invariants was full after ${plural(path.cacheFullAfter, "state")}, which slows down the rest; use --work N to check only a sample of the states, or ${moreMemoryAdvice()}`,
+    );
+  else if (whole === running.length && path.cost > expensiveEvaluationCount)
     notes.push(
       `the invariants took ${count(path.cost)} evaluations; use --work N to check only a sample of the states`,
     );
