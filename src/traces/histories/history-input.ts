@@ -20,6 +20,7 @@ import { mixedTypes, nullKey } from "./mixed-types.ts";
 import { prefixOf } from "./pairing.ts";
 import type { Specification } from "./sequential-object.ts";
 import { strayFieldDoubt } from "./stray-fields.ts";
+import { countTies } from "./ties.ts";
 
 export interface HistoryInput extends HistoryFile {
   /** The primary interpretation. Undefined if errors leave nothing to check. */
@@ -28,6 +29,8 @@ export interface HistoryInput extends HistoryFile {
   readonly stricter?: StricterInterpretation;
   /** The history was cut at an unsupported operation, so the object or the interpretation may be wrong. */
   readonly hasInvalidOperations: boolean;
+  /** The number of pairs of operations whose order equal timestamps leave open. */
+  readonly ties?: number;
   /** Notes on the assumptions made while reading. */
   readonly notes: readonly string[];
   /** What is not checked, although it may matter. */
@@ -130,7 +133,9 @@ export function prepareHistory(
   const others = findAlternatives(primary, options);
   if (!Array.isArray(others)) return refused(others);
   const stricter = findStricter(primary, { ...options, specify: specifyOnce });
-  return { ...input, about: interpretation, alternatives: others, stricter };
+  const usesTimes = choices.clock === "time" && !isWeakIsolation(options.isolation);
+  const ties = usesTimes ? countTies(interpretation.operations, interpretation.object?.isOnePerKey ?? true) : 0;
+  return { ...input, about: interpretation, alternatives: others, stricter, ties };
 }
 
 /**

@@ -190,6 +190,7 @@ class Phases {
       cutAt: input.cutAt,
       input: input.input,
       warnings: input.warnings,
+      ties: input.ties,
       notes: [
         ...input.notes,
         ...(about.searchReason && deciding.method === "search"

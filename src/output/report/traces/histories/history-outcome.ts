@@ -9,6 +9,7 @@ import {
 } from "../../../../traces/histories/index.ts";
 import type { InputSummary } from "../../../../traces/input/index.ts";
 import { type Checked, type CheckOutcome, omissions } from "../../checks/checked.ts";
+import { plural } from "../../text/numbers.ts";
 import { skippedLines } from "../logs/skipped-lines.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
 
@@ -32,6 +33,8 @@ export interface HistoryReport {
   /** Set if the file has errors: only the part before this line was checked. */
   readonly cutAt?: number;
   readonly input?: InputSummary;
+  /** The number of pairs of operations whose order equal timestamps leave open. */
+  readonly ties?: number | undefined;
   /** Assumptions made while reading the file. */
   readonly notes?: readonly string[];
   /** What was not checked, although it may matter. */
@@ -68,5 +71,12 @@ export function historyVerdict(report: HistoryReport): HistoryResult["verdict"] 
 export const verdictName = (verdict: HistoryResult["verdict"], { isolation }: HistoryReport) =>
   verdict === "linearizable" && isWeakIsolation(isolation) ? "holds" : verdict;
 
-export const historyOmissions = ({ path, input }: HistoryReport): readonly Checked[] =>
-  omissions({ suite: path, file: path }, [input && skippedLines(input)]);
+export const historyOmissions = ({ path, input, result, ties = 0 }: HistoryReport): readonly Checked[] =>
+  omissions({ suite: path, file: path }, [
+    input && skippedLines(input),
+    ties > 0 &&
+      result.verdict === "linearizable" && [
+        `the order of ${plural(ties, "pair")} of operations`,
+        "one completes at the very time at which the other is invoked, which can hide a violation; record a shared counter or a finer clock",
+      ],
+  ]);

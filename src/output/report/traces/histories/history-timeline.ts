@@ -11,9 +11,11 @@ import {
   type Operation,
   type PartitionResult,
 } from "../../../../traces/histories/index.ts";
+import { omissionNotes } from "../../checks/conclusion.ts";
 import { escapeXml } from "../../text/escape.ts";
+import { wrap } from "../../text/width.ts";
 import { historyContent, linesText, objectTitle, shownPlaces } from "./history.ts";
-import { type HistoryReport, historyVerdict } from "./history-outcome.ts";
+import { type HistoryReport, historyOmissions, historyVerdict } from "./history-outcome.ts";
 import { anomalyReasons, anomalyTitle } from "./isolation-anomaly.ts";
 
 /** The maximum number of operations drawn per object: the last ones before a violation, or otherwise the first ones. */
@@ -58,7 +60,8 @@ export function historyTimeline(report: HistoryReport): string {
     top += drawn.height;
     width = Math.max(width, drawn.width);
   }
-  for (const reason of violated?.anomaly ? anomalyReasons(violated.anomaly) : []) {
+  const remarks = omissionNotes(historyOmissions(report)).flatMap((note) => wrap(note, 80));
+  for (const reason of [...(violated?.anomaly ? anomalyReasons(violated.anomaly) : []), ...remarks]) {
     parts.push(`<text x="${margin}" y="${top}">${escapeXml(reason)}</text>`);
     top += 1.5 * fontSize;
     width = Math.max(width, Math.ceil(2 * margin + reason.length * fontSize * 0.58));
