@@ -2374,6 +2374,8 @@ export interface Mapping {
   readonly window?: number;
   /** The number of lines that crashes may have lost, in all logs together (default 0). */
   readonly lost?: number;
+  /** Matches the lines that hold no event, although they look like damaged records, such as a shortened request body. */
+  readonly noise?: RegExp;
   /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
   readonly repeats?: boolean;
   /**

@@ -115,11 +115,13 @@ export class KeyedLog {
         // An unclosed array has no text, and is reported after the lines that follow its bracket.
         const lines = text === "" ? 1 : ledger.lines - line + 1;
         const value = "value" in found ? found.value : undefined;
-        if (!("value" in found)) this.#addDamaged({ file: path, line, problem: found.problem }, lines, found.truncated);
+        if (!("value" in found))
+          this.#addDamaged({ file: path, line, problem: found.problem }, text, lines, found.truncated);
         else if (this.#addEvents(found, file, entry)) this.used += lines;
         else if (typeof value === "string" && openBraces === 0 && isTailOfRecord(value))
           this.#addDamaged(
             { file: path, line, problem: "this line is only the end of a JSON object" },
+            value,
             lines,
             entry === 1,
           );
@@ -200,9 +202,11 @@ export class KeyedLog {
     return new Map(events.map((event) => [event, textsIn(event.file).get(event.entry) ?? ""]));
   }
 
-  /** An excerpt may be cut in the middle of its first or last record. */
-  #addDamaged(damaged: DamagedLine, lines: number, isCutOff = false): void {
-    if (isCutOff && this.#mapping.window !== undefined && !this.#mapping.complete) {
+  /** An excerpt may be cut in the middle of its first or last record. Damage that spans lines could hide an event. */
+  #addDamaged(damaged: DamagedLine, text: string, lines: number, isCutOff = false): void {
+    const { noise } = this.#mapping;
+    if (noise && lines === 1 && text.search(noise) >= 0) this.#skip("(noise)", damaged.file, damaged.line);
+    else if (isCutOff && this.#mapping.window !== undefined && !this.#mapping.complete) {
       this.cutOff += lines;
       this.#skip("(cut off)", damaged.file, damaged.line, lines);
     } else {

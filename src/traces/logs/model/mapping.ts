@@ -5,7 +5,7 @@
  */
 
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import { isRecord } from "../../../base/support/index.ts";
+import { isRecord, tagOf } from "../../../base/support/index.ts";
 import type { Expr, Model } from "../../../language/ir/index.ts";
 import { readsBeyondVariables, sequencesProblem, variablesOf, withoutLabels } from "../../matching/index.ts";
 import { growProblem } from "../sizes/grow.ts";
@@ -61,6 +61,8 @@ export interface Mapping {
   readonly window?: number;
   /** The number of lines that crashes may have lost, in all logs together (default 0). */
   readonly lost?: number;
+  /** Matches the lines that hold no event, although they look like damaged records, such as a shortened request body. */
+  readonly noise?: RegExp;
   /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
   readonly repeats?: boolean;
   /**
@@ -111,7 +113,17 @@ export interface Mapping {
 }
 
 /** The parts that apply only together with `read`. */
-const readingParts = ["lag", "window", "lost", "repeats", "ordered", "loggedFaults", "deadline", "complete"] as const;
+const readingParts = [
+  "lag",
+  "window",
+  "lost",
+  "noise",
+  "repeats",
+  "ordered",
+  "loggedFaults",
+  "deadline",
+  "complete",
+] as const;
 const loggableFaults = ["crash", "restart", "loss", "duplication", "disconnect"];
 const parts = [
   "read",
@@ -223,6 +235,8 @@ function checkReadingParts(mapping: Mapping, model: Model, report: (message: str
       report(`\`${name}\` must be a number of milliseconds, 0 or more`);
   }
   if (!(Number.isSafeInteger(lost) && lost >= 0)) report("`lost` must be a number of lines, 0 or more");
+  if (mapping.noise !== undefined && tagOf(mapping.noise) !== "RegExp")
+    report("`noise` must be a regular expression", "write `noise: /^body=/` for lines that begin with `body=`");
   for (const name of ["repeats", "complete"] as const)
     if (mapping[name] !== undefined && typeof mapping[name] !== "boolean") report(`\`${name}\` must be true or false`);
   if (![undefined, "file", "node"].includes(ordered)) report('`ordered` must be "file" or "node"');

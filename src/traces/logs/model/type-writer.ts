@@ -63,6 +63,8 @@ export interface Mapping {
   readonly window?: number;
   /** The number of lines that crashes may have lost. */
   readonly lost?: number;
+  /** Matches the lines that hold no event, although they look like damaged records. */
+  readonly noise?: RegExp;
   /** Whether a line that is identical to an earlier one may be a copy of it. */
   readonly repeats?: boolean;
   /** The lines of each file, or of each node within a file, are in order, whatever their times say. */

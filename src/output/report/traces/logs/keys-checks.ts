@@ -126,7 +126,9 @@ export function coverageChecks(report: KeysReport): readonly (Checked & { readon
   if (log.firstDamaged) {
     const { file, line, problem } = log.firstDamaged;
     const isDeclared = log.damaged <= (mapping.lost ?? 0);
-    const advice = isDeclared ? "" : `; if a crash caused this, add \`lost: ${log.damaged}\` to the mapping`;
+    const advice = isDeclared
+      ? ""
+      : `; if a crash caused this, add \`lost: ${log.damaged}\` to the mapping; if the line is no event, match it with \`noise: /…/\` instead`;
     const verdict = isDeclared ? "not requested" : "undecided";
     add(plural(log.damaged, "damaged line"), verdict, `${file}:${line}: ${problem}${advice}`);
   }

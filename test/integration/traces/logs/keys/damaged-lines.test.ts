@@ -106,6 +106,18 @@ describe("a record without its beginning", () => {
     expect((await check(lines, { window: 10 })).verdict).toBe("accepted");
   });
 
+  it.each(['body=...4999,"currency":"eur"}', '{"body":[1, 2 ... (shortened)'])("may be noise: %s", async (line) => {
+    const lines = [create, line, line, pay];
+    expect((await check(lines)).report).toContain("`noise:");
+    expect((await check(lines, { noise: /body/g })).report).toBe("");
+    expect((await check([...lines, last.slice(9)], { noise: /body/ })).verdict).toBe("unknown");
+  });
+
+  it("keeps the events that `noise` matches, and refuses a string", async () => {
+    expect((await check([create, pay], { noise: /./ })).events).toBe(2);
+    await expect(check([create], { noise: "body" as never })).rejects.toThrow("must be a regular expression");
+  });
+
   it("is damaged after a line of text too", async () => {
     expect((await check([create, pay, "Listening on 3000", last.slice(9)])).verdict).toBe("unknown");
   });
