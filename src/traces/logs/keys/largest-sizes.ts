@@ -17,5 +17,6 @@ export function withLargestSizes(summary: FittedModel, other: FittedModel): Fitt
     lifted: parameters.flatMap(({ name }) => ascending.findLast((one) => one.name === name) ?? []),
     weakened: [...new Map([...summary.weakened, ...other.weakened].map((one) => [one.reason, one])).values()],
     widened: [...new Set([...summary.widened, ...other.widened])],
+    largeKeys: [...new Set([...summary.largeKeys, ...other.largeKeys])],
   };
 }

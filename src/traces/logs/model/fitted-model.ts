@@ -23,6 +23,7 @@ import { refutableProperties, shortenedProperties, withHugeTypes } from "../lega
 import { allLoggedVariables, isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
 import { growProblem } from "../sizes/grow.ts";
+import { grownKeyTypes } from "../sizes/large-keys.ts";
 import type { ModelSource, RaisedBound } from "../witness/instance.ts";
 import { type WeakenedProperty, weakenedProperties } from "./chosen-ghosts.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
@@ -51,6 +52,8 @@ export interface FittedModel {
   readonly lifted: readonly RaisedBound[];
   /** The types that were resized because no parameter raises them, by source text and line. */
   readonly widened: readonly string[];
+  /** The key types of maps that have grown large, by source text and line. */
+  readonly largeKeys: readonly string[];
   /** Returns the same model with other sizes, unless it is invalid with them. */
   withBounds(bounds: RaisedBounds): FittedModel | undefined;
   /** Returns the properties to evaluate in another lowering of the model. */
@@ -227,6 +230,7 @@ export class ModelFitter {
           .filter((name) => value.parameters.some((one) => one.name === name)),
         lifted,
         widened,
+        largeKeys: grownKeyTypes(value, this.#original),
         withBounds: (other) => this.build(other).value,
         propertiesOf: (model) => refutableProperties(logProperties(model, ignored).evaluated),
       },

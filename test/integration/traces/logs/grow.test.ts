@@ -62,6 +62,17 @@ describe("with `grow`", () => {
     expect(report).toContain("A 2 → 256, B 2 → 256");
   });
 
+  it.each([
+    [400, false],
+    [5000, true],
+    [3_000_000, true],
+  ])("suggests a symmetric type for the key %i of a map: %s", async (id, isSuggested) => {
+    const text = `param N = 3 | type Id = 1..N | state on: Map<Id, Bool> = { i: False for i in Id }
+      action go(v in Id) { on[v] := True } | action no when False { } | invariant I: count(i in Id where on[i]) <= 4`;
+    const { report } = await check(text, `go ${id}, no`, { grow: ["N"] });
+    expect(/key type `1..N`.*`symmetric`/s.test(report)).toBe(isSuggested);
+  });
+
   it("does not start below the written value", async () => {
     const options = { grow: ["N"], mapping: { bounds: { N: 1 } } };
     expect((await check(tasks, "go 1, end", options)).verdict).toBe("rejected");

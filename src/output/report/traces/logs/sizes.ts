@@ -22,6 +22,8 @@ export function fittingNotes(fitted: FittedModel): readonly string[] {
       `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
   if (widened.length > 0) notes.push(`types widened to fit this log: ${widened.join(", ")}`);
+  for (const key of fitted.largeKeys)
+    notes.push(`the key type ${key} has grown large; if its values are only ids, a \`symmetric\` type is much faster`);
   const guessed = guessOf(fitted);
   return guessed ? [...notes, guessNote(guessed, widened)] : notes;
 }
