@@ -6,9 +6,11 @@ import { withWidenedChoices } from "./model/open-choices.ts";
 import { breaksDeclaredRule, breaksRule } from "./model/out-of-bounds.ts";
 import { doubtAboutSizes, progressOf, type RejectedSearch, repeatWith } from "./other-sizes.ts";
 import type { LogSearch } from "./prepare-search.ts";
+import { BetterSizes } from "./refitter.ts";
 import type { BlockedEvent, Rejection } from "./rejection.ts";
 import { typesOfVariables } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
+import { dropsWhenFull } from "./witness/instance.ts";
 
 type Limit = Type | Expr | Doubt;
 
@@ -29,7 +31,18 @@ export function fixedLimitOf(
     (machine as ObservingMachine).choices.reconsider([...stuck.map(({ state }) => state), ...result.sampled]) ??
     (isDetermined ? undefined : exhaustedChoice(search));
   const reason = limit ? undefined : doubtAboutSizes(search, blocked);
+  if (!limit && reason === undefined) tryDrops(search);
   return reason === undefined ? limit : { kind: "unknown", reason };
+}
+
+/** Without its capacity, a network with `overflow drop` loses nothing. Throws `BetterSizes` if the log needs that loss. */
+function tryDrops(search: RejectedSearch): void {
+  const { bounds } = search.fitted;
+  const network = bounds.source.written.networks.find(dropsWhenFull);
+  if (!network || bounds.sizes.hasDrops) return;
+  const dropping = bounds.fork({ hasDrops: true });
+  if (progressOf(repeatWith(search, dropping)) > progressOf(search.result))
+    throw new BetterSizes(dropping.sizes, network.span);
 }
 
 function exceededBy({ refusals, mismatches }: BlockedEvent, model: Model): Limit | undefined {

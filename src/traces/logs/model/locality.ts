@@ -5,6 +5,7 @@
  */
 import { type Action, eachStatement, type Model, type Stmt, type Variable } from "../../../language/ir/index.ts";
 import { eachRead } from "../../matching/index.ts";
+import { dropsWhenFull } from "../witness/instance.ts";
 
 /** Returns the first reason why some action is not local, or undefined if all are. */
 export function whyNotLocal(model: Model): string | undefined {
@@ -12,6 +13,7 @@ export function whyNotLocal(model: Model): string | undefined {
   if (model.attacker) return "the attacker may forge messages from what any process has sent";
   const network = model.networks.find(({ discipline }) => discipline === "synchronous");
   if (network) return "the processes run in rounds";
+  if (model.networks.some(dropsWhenFull)) return "a full network drops messages";
   const written = new Set<Variable>();
   for (const { body } of model.actions)
     eachStatement(body, (statement) => {

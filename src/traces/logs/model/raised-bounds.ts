@@ -92,8 +92,8 @@ export class RaisedBounds {
 
   /** A text that is equal for equal sizes. */
   get key(): string {
-    const { raised, resized, frozen = "", isWide = "" } = this.sizes;
-    return `${raised.map(({ to }) => to)} ${resized.map((one) => `${limitKey(one)} ${one.to} ${one.isStorageOnly}`)} ${frozen} ${isWide}`;
+    const { raised, resized, frozen = "", isWide = "", hasDrops = "" } = this.sizes;
+    return `${raised.map(({ to }) => to)} ${resized.map((one) => `${limitKey(one)} ${one.to} ${one.isStorageOnly}`)} ${frozen} ${isWide} ${hasDrops}`;
   }
 
   get all(): readonly RaisedBound[] {
@@ -170,7 +170,11 @@ export class RaisedBounds {
 
   /** Removes the search limits from a result of `lower`, and lets a choice beyond its domain raise a bound. */
   applyTo(raised: OpenModel): Model {
-    const model = withOpenChoices(withoutBounds(raised), new Set([...this.names, ...this.#limiting]), this.hints);
+    const model = withOpenChoices(
+      withoutBounds(raised, this.sizes.hasDrops),
+      new Set([...this.names, ...this.#limiting]),
+      this.hints,
+    );
     recordBoundedEnds({ ...model, actions: raised.actions });
     return model;
   }

@@ -1,6 +1,14 @@
 /** Says which instance of a model a run is checked against, and lowers that instance for a replay. */
 import type { Phase, Span } from "../../../base/source/index.ts";
-import { type Action, type End, type Expr, type Model, placeKey, type Resizing } from "../../../language/ir/index.ts";
+import {
+  type Action,
+  type End,
+  type Expr,
+  type Model,
+  type Network,
+  placeKey,
+  type Resizing,
+} from "../../../language/ir/index.ts";
 import type { Setting, Unit } from "../../../language/syntax/index.ts";
 
 /** A model with the user's settings, which can be lowered again at other sizes. */
@@ -33,6 +41,8 @@ export interface Sizes {
   readonly raised: readonly RaisedBound[];
   /** Empty if the user has said what may grow. */
   readonly resized: readonly ResizedLimit[];
+  /** Whether the networks with `overflow drop` keep their capacity, because the run has lost a message there. */
+  readonly hasDrops?: boolean;
 }
 
 export const limitKey = ({ declaration, end }: Pick<ResizedLimit, "declaration" | "end">): string =>
@@ -44,18 +54,27 @@ export function resizingOf(resized: readonly ResizedLimit[]): Resizing {
 }
 
 /** Lowers the model afresh, without its search limits. Undefined if it is invalid, or if `grow` forbids these sizes. */
-export function instanceOf(source: ModelSource, { raised, resized }: Sizes, more?: Resizing): Model | undefined {
+export function instanceOf(
+  source: ModelSource,
+  { raised, resized, hasDrops }: Sizes,
+  more?: Resizing,
+): Model | undefined {
   const { grow } = source;
   if (grow && (resized.length > 0 || raised.some(({ name }) => !grow.includes(name)))) return undefined;
   const { value } = source.lower(raised, { ...resizingOf(resized), ...more });
-  return value && withoutBounds(value);
+  return value && withoutBounds(value, hasDrops);
 }
 
+export const dropsWhenFull = ({ capacity, overflow }: Network): boolean =>
+  capacity !== undefined && overflow === "drop";
+
 /** Removes the search limits: `bound` clauses, constraints, the capacities of networks and the budgets of faults. */
-export function withoutBounds(model: Model): Model {
+export function withoutBounds(model: Model, hasDrops = false): Model {
   return {
     ...model,
-    networks: model.networks.map((network) => ({ ...network, capacity: undefined })),
+    networks: model.networks.map((network) =>
+      hasDrops && dropsWhenFull(network) ? network : { ...network, capacity: undefined },
+    ),
     actions: model.actions.map((action) => ({
       ...action,
       bound: undefined,
