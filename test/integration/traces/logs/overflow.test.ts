@@ -48,3 +48,9 @@ it.each([
   const text = logOf("Channel", ["p", "c"], lines, { variables: ["got"] }).replace('"order":["lines"]', '"order":[]');
   expect((await runConform(channel("drop"), text)).code).toBe(code);
 });
+
+it("says that a strict pass does not cover `overflow block`", async () => {
+  const note = expect.objectContaining({ name: "the capacity of `overflow block`" });
+  expect(await check("block", "put put put")).toMatchObject({ report: "", notChecked: expect.arrayContaining([note]) });
+  expect((await check("drop", "put put put")).notChecked ?? []).not.toContainEqual(note);
+});

@@ -48,9 +48,14 @@ export const omittedArgumentNotes = (omitted: readonly string[], events = "event
 /** What a pass leaves out because of the model, in a log of either format. */
 export function fittedOmissions(fitted: FittedModel, suite: Suite): readonly Checked[] {
   const limits = setSearchLimits(fitted).join(", ");
+  const { networks } = fitted.bounds.source.written;
   return [
     ...omissions(suite, [
       limits !== "" && [`${limits} as a \`bound\`, constraint or capacity`, "search limits are off"],
+      networks.some(({ overflow, capacity }) => overflow === "block" && capacity !== undefined) && [
+        "the capacity of `overflow block`",
+        "it is off for a log",
+      ],
     ]),
     ...modelOmissions(fitted.whole, suite),
   ];
