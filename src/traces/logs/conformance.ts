@@ -30,6 +30,7 @@ import { type FinishedPass, type Pass, Progress } from "./progress.ts";
 import { describeOrRaise, Refitter } from "./refitter.ts";
 import { explainRejection, type Rejection } from "./rejection.ts";
 import { findRemedies } from "./remedies.ts";
+import { withLargeKeyAdvice } from "./sizes/large-keys.ts";
 import { fixedLimitText } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
 import { ViolationFilter } from "./violation-filter.ts";
@@ -100,7 +101,10 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
         if (limited) return limited;
         return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
       }
-      const tooLarge = problem instanceof NoInitialState && problem.limit && progress.limitedBy(problem.limit);
+      const tooLarge =
+        problem instanceof NoInitialState &&
+        problem.limit &&
+        progress.limitedBy(withLargeKeyAdvice(problem.limit, fitted.largeKeys));
       if (tooLarge) return tooLarge;
       if (problem instanceof NoInitialState)
         return { kind: "refused", diagnostics: [noInitialStateError(survey, fitted, problem, refitter.firstErrors)] };

@@ -41,6 +41,7 @@ export { missingActions } from "./required-actions.ts";
 export type { SearchNode } from "./search-node.ts";
 export { choiceDomainsOf, countedDimensions, namesOf, variesWith } from "./sizes/dimensions.ts";
 export { growProblem } from "./sizes/grow.ts";
+export { largeKeyAdvice } from "./sizes/large-keys.ts";
 export { fixedLimitText, typesIn, typesOfVariables } from "./sizes/sized-types.ts";
 export { type ModelSource, withoutBounds } from "./witness/instance.ts";
 export { factsAfter, witnessStart, witnessStep } from "./witness/witness.ts";

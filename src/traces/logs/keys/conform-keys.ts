@@ -16,6 +16,7 @@ import type { ConformanceOutcome, Stop } from "../outcome.ts";
 import type { ReplayFindings } from "../path-check.ts";
 import type { ConformanceRequest } from "../prepare-search.ts";
 import { Refitter } from "../refitter.ts";
+import { withLargeKeyAdvice } from "../sizes/large-keys.ts";
 import { fixedLimitText } from "../sizes/sized-types.ts";
 import { TooFewMembers } from "../values.ts";
 import { growInAdvance } from "./anticipated-sizes.ts";
@@ -261,7 +262,8 @@ class KeysCheck {
     } catch (failure) {
       if (failure instanceof Refused) return `the key needs larger sizes, but then ${failure.diagnostics[0]!.message}`;
       if (!(failure instanceof NoInitialState)) throw failure;
-      return failure.limit ?? `the key needs larger sizes, but then ${failure.message}`;
+      const limit = failure.limit ?? `the key needs larger sizes, but then ${failure.message}`;
+      return withLargeKeyAdvice(limit, this.#fitter.build().value?.largeKeys);
     }
   }
 

@@ -19,3 +19,10 @@ export function grownKeyTypes(fitted: Model, written: Model): readonly string[] 
   const asWritten = largeKeysOf(written);
   return [...largeKeysOf(fitted)].flatMap(([place, key]) => (asWritten.has(place) ? [] : limitText(key)));
 }
+
+export const largeKeyAdvice = (key: string): string =>
+  `the key type ${key} has grown large; if its values are only ids, use a \`symmetric\` type, which is much faster`;
+
+/** Adds that advice to the reason why a model is too large to start. */
+export const withLargeKeyAdvice = (limit: string, keys: readonly string[] = []): string =>
+  [limit, ...keys.map(largeKeyAdvice)].join("; ");

@@ -1,7 +1,7 @@
 /** Reports the sizes with which a log of either format was checked, and the arguments that it leaves open. */
 
 import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
-import type { Conformance, ReplayFindings } from "../../../../traces/logs/index.ts";
+import { type Conformance, largeKeyAdvice, type ReplayFindings } from "../../../../traces/logs/index.ts";
 import { type Checked, omissions, type Suite } from "../../checks/checked.ts";
 import { guessNote } from "../../verdict/guessed-sizes.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
@@ -22,8 +22,7 @@ export function fittingNotes(fitted: FittedModel): readonly string[] {
       `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
   if (widened.length > 0) notes.push(`types widened to fit this log: ${widened.join(", ")}`);
-  for (const key of fitted.largeKeys)
-    notes.push(`the key type ${key} has grown large; if its values are only ids, a \`symmetric\` type is much faster`);
+  notes.push(...fitted.largeKeys.map(largeKeyAdvice));
   const guessed = guessOf(fitted);
   return guessed ? [...notes, guessNote(guessed, widened)] : notes;
 }
