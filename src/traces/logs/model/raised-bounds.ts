@@ -11,7 +11,8 @@ import { recordBoundedEnds } from "../legacy/range-rules.ts";
 import { wideReading } from "../legacy/readings.ts";
 import { withUnlistedKeys, withValue, withWrittenDomains } from "../legacy/resized-types.ts";
 import { type Dimension, dimensionKey, isDeclaredAt, namesOf } from "../sizes/dimensions.ts";
-import { isSizedBy, limitOf, quoted } from "../sizes/sized-types.ts";
+import { extentOf, largestExtent } from "../sizes/largest-limit.ts";
+import { endText, isSizedBy, limitOf, quoted } from "../sizes/sized-types.ts";
 import {
   limitKey,
   type ModelSource,
@@ -140,13 +141,18 @@ export class RaisedBounds {
     this.sizes = withValue(this.source, this.sizes, dimension, to);
   }
 
-  /** The bounds that occur in a type's size, or in one end of its range. */
+  /** The bounds that occur in a type's size, or in one end of its range. With `grow`, they must also be able to move it. */
   sizing(type: Type, end: End = "high"): readonly RaisedBound[] {
-    const names = cached(this.#sizing[end], type, () =>
-      this.source.written.parameters.flatMap(({ name }) =>
+    const names = cached(this.#sizing[end], type, () => {
+      const named = this.source.written.parameters.flatMap(({ name }) =>
         isSizedBy(type, namesOf(this.source, name), end) ? name : [],
-      ),
-    );
+      );
+      const listed = this.all.filter(({ name }) => named.includes(name));
+      if (!this.source.grow || listed.length === 0 || listed.some(({ name }) => name === endText(type, end)))
+        return named;
+      const now = extentOf(type, end);
+      return largestExtent(this, listed, type, end, now + 1) > now ? named : [];
+    });
     return this.all.filter(({ name }) => names.includes(name));
   }
 
@@ -181,7 +187,7 @@ export class RaisedBounds {
 
   /**
    * Moves the limit of the exceeded type itself, by `margin` or else by doubling, and returns whether it could. With
-   * `grow`, only the storage of a type that it enlarges anyway is resized.
+   * `grow`, only the storage of a type is resized, and only as far as larger parameters would enlarge it.
    */
   resize({ type, end = "high", needed }: Excess, margin?: number): boolean {
     const { resized, isStorageOnly } = this.sizes;
@@ -197,6 +203,10 @@ export class RaisedBounds {
     while (size < (needed ?? 0)) size *= 2;
     if (size > largestBound && (needed === undefined || type.kind !== "int")) return false;
     size = Math.min(size, Number.MAX_SAFE_INTEGER);
+    if (this.source.grow) {
+      size = largestExtent(this, this.sizing(type, end), type, end, size);
+      if (size <= extentOf(type, end)) return false;
+    }
     if (end === "high" && type.kind === "int") size = withUnlistedKeys(this.source, { ...limit, to: size });
     this.change(limit, end === "low" ? -size : size);
     return size > Math.abs(now);

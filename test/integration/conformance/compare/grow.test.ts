@@ -1,6 +1,6 @@
 /** Tests that `compare`, `simulate` and `explore` apply the same rule to code that exceeds the sizes of its model. */
 
-import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { explore, lockstep, simulate } from "lockstep";
@@ -17,16 +17,17 @@ const home = mkdtempSync(path.join(tmpdir(), "lockstep-grow-"));
 afterAll(() => rmSync(home, { recursive: true }));
 
 let models = 0;
-function modelWith(limit: string): string {
+function modelWith(limit: string, size = "Size", more = ""): string {
   const file = path.join(home, `${++models}.spec`);
   const text = `model Desk
 param Size = 2
 type Seat = 1..Size
 process Clerk as clerk {
-  volatile n: 0..Size = 0
+  volatile n: 0..${size} = 0
   action add ${limit} { n += 1 }
 }
-terminal when True`;
+terminal when True
+${more}`;
   writeFileSync(file, text);
   return file;
 }
@@ -68,11 +69,32 @@ describe.each(Object.entries(commands))("%s", (name, run) => {
     await expect(run(model, 3, ["Sise"])).rejects.toThrow("did you mean");
   });
 
+  it("lets a type grow only as far as a larger parameter moves its limit", async () => {
+    await expect(run(modelWith("", "min(Size, 2)"), 3, ["Size"])).rejects.toThrow(/✗.*is\s+a\s+rule/s);
+    await expect(run(modelWith("", "Size", "assume Size <= 2"), 3, ["Size"])).rejects.toThrow();
+    await run(modelWith("", "min(Size, 3)"), 3, ["Size"]);
+  });
+
   it("does not pass code that ignores a guard on the size of a type", async () => {
     const model = modelWith("when n < len(Seat)");
     await run(model, 2);
     await expect(run(model, 3)).rejects.toThrow(name === "compare" ? "✗" : "passes only because Size grew");
   });
+});
+
+it.each([
+  [3, true],
+  [4, false],
+])("cuts a step to %i only if the largest type has room for it: %s", async (value, isCut) => {
+  const model = modelWith("", "min(Size, 3)");
+  writeFileSync(model, readFileSync(model, "utf8").replace("n += 1", `n := if n = 0 then 1 else n * ${value}`));
+  const step = ({ n }, { type }) => (type === "add" ? { state: { n: n === 0 ? 1 : n * value } } : undefined);
+  const result = lockstep({ model, grow: ["Size"], processes: { Clerk: { recover: () => ({ n: 0 }), step } } });
+  await (isCut ? expect(result).resolves.toMatchObject({ cut: 1 }) : expect(result).rejects.toThrow("✗"));
+});
+
+it("cuts a step that only a much larger parameter allows", async () => {
+  expect((await lockstep(protocolOf(modelWith("", "2 + Size div 100"), 3, ["Size"]))).cut).toBe(1);
 });
 
 it("applies a bundled `grow` only to the bundled model", async () => {
