@@ -1,0 +1,25 @@
+/** Tests that the cache for invariants follows the available memory, and that the verdict says when it is full. */
+import { expect, it } from "vitest";
+import { createPaint } from "../../../../src/output/report/index.ts";
+import { logSummary } from "../../../../src/output/report/traces/index.ts";
+import { logOf } from "./command-run.ts";
+import { checkLog } from "./logs.ts";
+
+const model = `model Journal
+process Node as p {
+  durable log: Seq<1..60, 60> = []
+  action add { append len(log) + 1 to log }
+}
+invariant Sorted: forall i in 1..len(p.log), j in 1..i: p.log[j] <= p.log[i]`;
+const log = logOf("Journal", ["p"], Array(60).fill({ node: "p", action: "add" }));
+
+it.each([
+  [2 ** 12, true],
+  [2 ** 30, false],
+])("with %i bytes, the cache is full: %s", (memory, isFull) => {
+  const outcome = checkLog(model, log, { limits: { memory } });
+  if (outcome.kind !== "held") throw new Error("the log was refused");
+  const { text, json } = logSummary({ ...outcome, kind: "log", path: "run.jsonl", mapping: {} });
+  expect(/cache for invariants was full after .*--work/s.test(text(createPaint(false), 100))).toBe(isFull);
+  expect([json().verdict, "cacheFullAfter" in json()]).toEqual(["accepted", isFull]);
+});
