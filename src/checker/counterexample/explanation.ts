@@ -201,7 +201,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         advice: finding.label ? undefined : movingDomainAdvice(failure, machine.model),
         ...(failure.kind === "error" &&
           failure.rule === "order" && {
-            advice: "`pick` one member, collect the values and assign once, or declare the members `ordered`",
+            advice: `\`pick\` one member, collect the values and assign once, or declare the members \`ordered\`${machine.model.networks.some(({ overflow }) => overflow === "drop") ? "; a full network drops the later sends of a loop, so use `broadcast … to S` instead" : ""}`,
           }),
       };
     }
