@@ -34,7 +34,9 @@ export function applyBuiltin(expr: Extract<Expr, { kind: "builtin" }>, values: r
     case "isQuorum": {
       const [set, whole] = [expect("set", first), expect("set", second)];
       const members = expr.isSubset ? set : combineSets("intersect", set, whole);
-      return (types.countsQuorums ? hasMoreThanHalf : containsMajority)(members, whole);
+      types.hasMajorityOfPart ||= !whole.isDomain;
+      const isCounted = types.countsQuorums === "of parts" ? !whole.isDomain : types.countsQuorums;
+      return (isCounted ? hasMoreThanHalf : containsMajority)(members, whole);
     }
     case "sum":
       return totalOf(expect("set", first), termOf);

@@ -75,10 +75,15 @@ export class Types {
   readonly #members = new Map<Members, ScalarShape>();
   readonly #memberSorts = new Map<Sort, ScalarShape>();
 
-  /** Whether `isQuorum` compares sizes, which is exact but slower (see `containsMajority`). */
-  readonly countsQuorums: boolean;
+  /**
+   * Whether `isQuorum` compares sizes, which is exact but slower (see `containsMajority`). With `of parts`, it does so
+   * only for the majorities of a set that is not a whole type.
+   */
+  readonly countsQuorums: boolean | "of parts";
+  /** Set once a formula has such a majority. */
+  hasMajorityOfPart = false;
 
-  constructor(model: Model, countsQuorums: boolean) {
+  constructor(model: Model, countsQuorums: Types["countsQuorums"]) {
     this.model = model;
     this.countsQuorums = countsQuorums;
   }

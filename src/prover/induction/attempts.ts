@@ -80,6 +80,7 @@ export class Attempts {
   readonly #environment: InductionEnvironment;
   readonly #misses = new Map<Obligation, Map<string, Miss>>();
   #counting: Obligations | undefined;
+  #countingParts: Obligations | undefined;
 
   constructor(model: Model, solver: Solver, environment: InductionEnvironment) {
     this.obligations = new Obligations(model);
@@ -87,6 +88,16 @@ export class Attempts {
     this.solver = solver;
     this.#environment = environment;
     this.counterexamples = new Counterexamples(model, environment.instantiate, solver);
+  }
+
+  /**
+   * The encoding in which the majorities of a variable set are counted, if the formulas so far have any. It cannot show
+   * that two of them intersect, but it knows, for example, that all of a set is a majority of it.
+   */
+  get countingParts(): Obligations | undefined {
+    if (!this.obligations.system.evaluator.types.hasMajorityOfPart) return undefined;
+    this.#countingParts ??= new Obligations(this.#model, "of parts");
+    return this.#countingParts;
   }
 
   /** The short attempts alone. */
@@ -109,7 +120,7 @@ export class Attempts {
         yield costs[effort.instances];
         onResume();
         const cuts = this.solver.cuts.length;
-        if (await this.#proves(obligation, tier, effort)) return tier;
+        if (await this.#provesEitherWay(obligation, tier, effort)) return tier;
         if (this.solver.cuts.length > cuts || tier === tiers.at(-1)) onFailure();
       }
     return undefined;
@@ -238,15 +249,12 @@ export class Attempts {
     const needed = sample && !obligation.claim.uses && (await this.counterexamples.needed(obligation, whole, sample));
     const likely = needed ? [needed, ...tiers] : tiers;
     for (const effort of [long("models", 1), long("triggers", 2)])
-      for (const tier of likely) if (await this.#proves(obligation, tier, effort)) return tier;
+      for (const tier of likely) if (await this.#provesEitherWay(obligation, tier, effort)) return tier;
     // Some proofs need the exact meaning of `isQuorum`, such as that one vote is no majority of three.
     this.#counting ??= new Obligations(this.#model, true);
-    const counted = unlessUnsupported(() => this.#counting!.at(obligation.claim, obligation.place));
     let answer: Answer = "unknown";
-    for (const tier of counted ? new Set([likely[0]!, whole]) : []) {
-      answer = "unsat";
-      for (const one of counted!)
-        if (answer === "unsat") answer = await this.#ask(one, tier, long("models", 3), this.#counting);
+    for (const tier of new Set([likely[0]!, whole])) {
+      answer = await this.#askIn(this.#counting, obligation, tier, long("models", 3));
       if (answer === "unsat") return tier;
     }
     return answer;
@@ -285,6 +293,25 @@ export class Attempts {
 
   async #proves(obligation: Obligation, hypotheses: Proof, effort: Effort): Promise<boolean> {
     return (await this.#ask(obligation, hypotheses, effort, this.obligations)) === "unsat";
+  }
+
+  /** Tries the hypotheses in both encodings of majorities. */
+  async #provesEitherWay(obligation: Obligation, hypotheses: Proof, effort: Effort): Promise<boolean> {
+    if (await this.#proves(obligation, hypotheses, effort)) return true;
+    const { countingParts } = this;
+    return !!countingParts && (await this.#askIn(countingParts, obligation, hypotheses, effort)) === "unsat";
+  }
+
+  /** Asks for all obligations of the same claim and place in another encoding. */
+  async #askIn(source: Obligations, { claim, place }: Obligation, hypotheses: Proof, effort: Effort): Promise<Answer> {
+    const all = unlessUnsupported(() => {
+      const obligations = source.at(claim, place);
+      for (const one of obligations) source.query(one, hypotheses);
+      return obligations;
+    });
+    let answer: Answer = all ? "unsat" : "unknown";
+    for (const one of all ?? []) if (answer === "unsat") answer = await this.#ask(one, hypotheses, effort, source);
+    return answer;
   }
 
   async #ask(obligation: Obligation, hypotheses: Proof, effort: Effort, source: Obligations): Promise<Answer> {

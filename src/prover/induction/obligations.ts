@@ -52,7 +52,7 @@ export class Obligations {
   readonly #transitions = new Map<ErrorMode | "other", Map<Place, Transition>>();
   readonly #formulas = new Map<State, Map<Property, Term | Unsupported>>();
 
-  constructor(model: Model, countsQuorums = false) {
+  constructor(model: Model, countsQuorums: Types["countsQuorums"] = false) {
     this.system = new System(model, new Types(model, countsQuorums));
     this.before = this.system.anyState();
     this.#given = withWorkLimit(maxWork, () => this.system.wellTyped(this.before));

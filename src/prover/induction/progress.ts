@@ -4,7 +4,7 @@ import { all, False, not, type Term, True } from "../logic/index.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Claim } from "./claims.ts";
 import { unlessUnsupported } from "./counterexamples.ts";
-import { maxWork, type Obligation } from "./obligations.ts";
+import { maxWork, type Obligation, type Obligations } from "./obligations.ts";
 import { ProgressEncoding } from "./progress-encoding.ts";
 import { ProgressGaps } from "./progress-gaps.ts";
 import { type FirstUnproved, type Implication, TailRefutation } from "./progress-rule.ts";
@@ -16,7 +16,20 @@ export async function proveProgress(
   hypotheses: readonly Claim[],
   attempts: Attempts,
 ): Promise<ClaimOutcome | undefined> {
-  const encoding = withWorkLimit(maxWork, () => new ProgressEncoding(attempts.obligations, claim, hypotheses));
+  const explain = await attempt(claim, hypotheses, attempts, attempts.obligations);
+  const { countingParts } = attempts;
+  if (!explain || (countingParts && !(await attempt(claim, hypotheses, attempts, countingParts)))) return undefined;
+  return explain();
+}
+
+/** Tries one encoding. If there is no proof, it returns a function that looks for the reason. */
+async function attempt(
+  claim: Claim,
+  hypotheses: readonly Claim[],
+  attempts: Attempts,
+  obligations: Obligations,
+): Promise<(() => Promise<ClaimOutcome>) | undefined> {
+  const encoding = withWorkLimit(maxWork, () => new ProgressEncoding(obligations, claim, hypotheses));
   const { system, before, reachable, fairness, property, tails } = encoding;
   // A proof always fails at an obligation about states. Those about steps only add knowledge.
   let latest: Obligation;
@@ -42,16 +55,17 @@ export async function proveProgress(
   };
   const follows = async (given: () => readonly Term[], goal: () => Term) =>
     !(await firstUnproved([{ place: "any state", given, goal }], false));
-  const failure = async (explain: (gaps: ProgressGaps) => Promise<ProgressGap | undefined>): Promise<ClaimOutcome> => {
-    attempts.record(latest, false);
-    const suspects = await attempts.suggestedValues(latest, []);
-    const gap = await explain(new ProgressGaps(claim, hypotheses, attempts, suspects));
-    // An action that was not encoded is the likely cause, unless the interpreter has confirmed another.
-    const [refusal] = fairness.refusals.values();
-    if (refusal && gap?.kind !== "stuck") throw refusal;
-    const step = property ? "fair behaviours" : "any state";
-    return { status: "unknown", step, tried: [], approximatedLoops: [], gap, suspects };
-  };
+  const failure =
+    (explain: (gaps: ProgressGaps) => Promise<ProgressGap | undefined>) => async (): Promise<ClaimOutcome> => {
+      attempts.record(latest, false);
+      const suspects = await attempts.suggestedValues(latest, []);
+      const gap = await explain(new ProgressGaps(claim, hypotheses, attempts, suspects));
+      // An action that was not encoded is the likely cause, unless the interpreter has confirmed another.
+      const [refusal] = fairness.refusals.values();
+      if (refusal && gap?.kind !== "stuck") throw refusal;
+      const step = property ? "fair behaviours" : "any state";
+      return { status: "unknown", step, tried: [], approximatedLoops: [], gap, suspects };
+    };
 
   const typed = () => [...reachable, ...system.withinMaxima(before)];
   if (!property) {

@@ -203,3 +203,28 @@ invariant Claim: ${lemma}`;
   // With several marks as its trigger, the solver would try a lemma for all tuples of known values.
   expect(assumed).not.toMatch(/\(\$seen\S* \w+\) \(\$seen/);
 });
+
+describe("a proof of progress knows that all of a set is a majority of it", () => {
+  const text = `model Votes
+param N = 3
+process Node as n[1..N] { durable x: Bool = False }
+state config: Set<Node> in subsets(Node)
+initially config ≠ {}
+state votes: Set<Node> = {}
+state won: Bool = False
+action vote(p in config) when p ∉ votes «∧ (∃ q ∈ config: q ≠ p)|» { insert p into votes }
+action win when ¬won ∧ isQuorum(votes, config) { won := True }
+fair weak vote, win
+terminal when won
+lemma HasMembers: config ≠ {}
+property Wins: ◇ won
+proof default { } proves deadlock, Wins`;
+
+  it.each([
+    [true, "proved"],
+    [false, "unknown"],
+  ])("if it is %s", async (side, status) => {
+    const { deadlock, Wins } = await induceAlone(proofJob(sideOf(text, side)), {}, side ? 1 : effort);
+    expect([deadlock, Wins]).toEqual([status, status]);
+  });
+});
