@@ -196,6 +196,8 @@ export interface Verdict {
   readonly outOfMemoryAt?: number;
   /** True if the limit is `memory` because the system refused an allocation, which a larger budget would not change. */
   readonly isAllocationRefused?: boolean;
+  /** Present if the limit is `memory` because the state graph is too large for any budget: the most states that it can have. */
+  readonly graphCeiling?: number;
   /** Present if the interpreter replaced the compiled engine: the reason. */
   readonly fallback?: "no-webassembly" | "address-space" | "allocation";
   /** The violations that were detected, if a limit was reached before their traces were built. */

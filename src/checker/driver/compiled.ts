@@ -46,7 +46,7 @@ import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
 import type { DeadDataSample } from "./dead-data/sample.ts";
-import { type ImagedGraph, recordingOf, withImages } from "./graph.ts";
+import { canRecord, type ImagedGraph, recordingOf, withImages } from "./graph.ts";
 import { fromPlain, toPlain } from "./plain-states.ts";
 import { threadsWithin, type WorkerDemand } from "./worker-count.ts";
 
@@ -88,10 +88,7 @@ const maxTableBytes = 4 * 2 ** 30;
 const maxTables = 4;
 
 export async function compileAndSearch(machine: Machine, request: CompiledRequest): Promise<CompiledResult> {
-  // The search does not compute which steps are enabled in states just outside the constraints, so such models need a
-  // second pass to build the graph. So does a disk-backed search.
-  const isRecorded = !request.exact && !request.sorts && !request.disk && machine.model.constraints.length === 0;
-  const classes = isRecorded ? request.classes : undefined;
+  const classes = canRecord(machine.model, request) ? request.classes : undefined;
   const search = async (layout: Layout): Promise<Found | CapacityOverflow> => {
     const first = await attempt(machine, layout, request, classes);
     if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")

@@ -67,14 +67,23 @@ const orbitSizeEstimate = { first: 32, growth: 4 };
  */
 const workerSettings = { from: 20_000, successors: 2 ** 16, bytes: 2 ** 26 };
 
-/** Builds the graph. Returns "memory" if it would exceed the memory limit, and undefined if the caller stopped it. */
+/** A search that records the graph keeps its steps in one WebAssembly memory, as words. */
+const maxRecordedSteps = 2 ** 30;
+
+/** The graph does not fit in memory. `ceiling` is present if no amount would do: the most states that it can have. */
+export interface OversizedGraph {
+  readonly kind: "memory";
+  readonly ceiling?: number;
+}
+
+/** Builds the graph. Returns undefined if the caller stopped it. */
 export async function writeGraph(
   machine: Machine,
   classes: StepClasses,
   { statistics, symmetry }: Verdict,
   request: SearchRequest,
   watch: CheckerSupervisor,
-): Promise<ImagedGraph | "memory" | undefined> {
+): Promise<ImagedGraph | OversizedGraph | undefined> {
   const { model } = machine;
   const known = graphSize(model, statistics);
   const sorts = symmetry?.types.length ? (request.renaming?.sorts ?? []) : [];
@@ -92,7 +101,16 @@ export async function writeGraph(
   let states = known.states * statesPerOrbit;
   /** The graph has at least this many states. */
   let least = statistics.states;
-  let isLargestFit = false;
+  /** Present once `states` is the largest size that fits in memory: the largest that fits in any table. */
+  let tableCeiling: number | undefined;
+  const oversized = (ofTable: number): OversizedGraph => {
+    // With more memory, the search itself may record the graph, which needs no such table.
+    const isRecorded =
+      canRecord(model, { exact: request.exact, sorts: sorts.length > 0 ? sorts : undefined, disk: request.storage }) &&
+      known.steps <= maxRecordedSteps;
+    const ceiling = Math.max(ofTable, isRecorded ? 2 ** (32 - recordingOf(model, classes).shift) - 1 : 0);
+    return { kind: "memory", ...(least > ceiling && { ceiling }) };
+  };
   for (;;) {
     const result = await attempt(machine, classes, sizeFor(states), followed, request, watch);
     if (!("kind" in result)) return result;
@@ -100,12 +118,12 @@ export async function writeGraph(
     if (result.kind === "memory") {
       // The estimate may be far too high, so try the largest size that fits. Nothing has been expanded yet.
       states = largestBelow(states, (fewer) => result.fits(sizeFor(fewer)));
-      isLargestFit = true;
-      if (states < Math.max(1, least)) return "memory";
+      tableCeiling = result.ceiling;
+      if (states < Math.max(1, least)) return oversized(tableCeiling);
     } else if (result.kind === "larger") {
-      if (isLargestFit) return "memory";
-      assert(sorts.length > 0, "the graph has more states than the safety search found");
       least = states + 1;
+      if (tableCeiling !== undefined) return oversized(tableCeiling);
+      assert(sorts.length > 0, "the graph has more states than the safety search found");
       states *= orbitSizeEstimate.growth;
     } else followed = undefined;
   }
@@ -146,10 +164,10 @@ function largestBelow(end: number, isSmall: (value: number) => boolean): number 
   return low;
 }
 
-/** Why there is no graph. `fits` tells which other sizes the memory allows. */
+/** Why there is no graph. `fits` tells which other sizes the memory allows, and `ceiling` how many states any memory does. */
 type NoGraph =
   | { readonly kind: "stopped" | "larger" | "names matter" }
-  | { readonly kind: "memory"; readonly fits: (size: GraphSize) => boolean };
+  | { readonly kind: "memory"; readonly fits: (size: GraphSize) => boolean; readonly ceiling: number };
 
 async function attempt(
   machine: Machine,
@@ -181,17 +199,19 @@ async function attempt(
         shift,
         exact: request.exact,
       });
-    const assembled = tableBytes(states) > maxTableBytes ? 0 : states;
+    const ceiling = largestBelow(2 ** 32, (count) => tableBytes(count) <= maxTableBytes);
+    const assembled = states > ceiling ? 0 : states;
     const assembly = watch.cancellable(() => assemble(assembled));
     const memory = memoryFor(request, watch.environment);
     const bytesLeftBy = (other: GraphSize): number => {
-      if (tableBytes(other.states) > maxTableBytes) return -1;
+      if (other.states > ceiling) return -1;
       const isWide = shiftFor(other.states, labels.length) === undefined;
       return memory - graphBuildBytes(assembly, other, isWide) - tableBytes(other.states) + tableBytes(assembled);
     };
     const bytesLeft = bytesLeftBy(size);
     // Another assembly may round its memory up to one more page.
-    if (bytesLeft < 0) return { kind: "memory", fits: (other: GraphSize) => bytesLeftBy(other) >= pageBytes } as const;
+    if (bytesLeft < 0)
+      return { kind: "memory", fits: (other: GraphSize) => bytesLeftBy(other) >= pageBytes, ceiling } as const;
     const { computer } = watch.environment;
     const workers = workerCount({ ...request, cores: computer?.cores }, bytesLeft, workerSettings.bytes);
     const from = request.spreadFrom ?? workerSettings.from;
@@ -271,6 +291,15 @@ export function graphSize({ constraints }: Model, { states, transitions, cut }: 
   const hasMore = constraints.length > 0;
   return { states: hasMore ? states + cut : states, steps: transitions + cut, hasMore };
 }
+
+/**
+ * Whether a search can record the graph as it goes; otherwise a second pass builds it. The search does not compute which steps
+ * are enabled in states just outside the constraints.
+ */
+export const canRecord = (
+  { constraints }: Model,
+  { exact, sorts, disk }: { readonly exact?: boolean; readonly sorts?: readonly Sort[]; readonly disk?: object },
+): boolean => !exact && !sorts && !disk && constraints.length === 0;
 
 /** The options that make the safety search record the graph as it goes. */
 export function recordingOf(model: Model, classes: StepClasses): RecordingOptions {

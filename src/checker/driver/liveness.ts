@@ -105,7 +105,7 @@ class LivenessChecker {
           )
         : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#watch));
     if (built === undefined) return this.#ended();
-    if (built === "memory") return this.#ended("memory");
+    if ("kind" in built) return { ...this.#ended("memory"), ...(built.ceiling && { graphCeiling: built.ceiling }) };
     const numbering = numberingOf(built, labelOf);
     if (built.failed) {
       this.#findings.push(this.#watch.cancellable(() => failingAtom(this.#machine, built, numbering)));

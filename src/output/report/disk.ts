@@ -2,7 +2,7 @@
 
 import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { DiskUse, JobResult } from "../../checker/driver/index.ts";
-import { byteSize } from "./text/numbers.ts";
+import { byteSize, plural } from "./text/numbers.ts";
 import { statesText } from "./text/statistics.ts";
 
 /** The field `disk` of a JSON result. */
@@ -78,6 +78,8 @@ export function memoryAdvice(
   }
   if (verdict.isAllocationRefused)
     return `the system refused to allocate memory: raise \`ulimit -v\` if it is set, use ${option("workers", 1)}, or use ${option("disk")} with a lower ${option("maxMemory")}`;
+  if (verdict.graphCeiling !== undefined)
+    return `the graph for temporal properties can have at most ${plural(verdict.graphCeiling, "state")}, with any amount of memory: check them with smaller parameters, and use ${option("only", "NAME")} for the invariants at this size`;
   const raise = `use ${option("maxMemory")} to raise the memory limit of the search`;
   const advice = disk ? `${raise}, together with ${option("resume", true)}` : raise;
   // Marks are present once the search for safety violations is complete.

@@ -53,7 +53,7 @@ async function bothGraphs(machine: Machine, asked: SearchRequest) {
   const { verdict, graph } = await checkSafety(machine, asked, new Supervisor(host), classes);
   if (verdict.limit !== undefined) return { verdict, recorded: graph };
   const written = await writeGraph(machine, classes, verdict, asked, new Supervisor(host));
-  return { verdict, recorded: graph, written: typeof written === "object" ? written : undefined };
+  return { verdict, recorded: graph, written: written && !("kind" in written) ? written : undefined };
 }
 
 describe("a graph recorded during the search", () => {
@@ -196,7 +196,7 @@ property Back: always eventually x = 0`;
       const { verdict } = await checkSafety(machine, asked, new Supervisor(environment));
       const by = async (workers: number) => {
         const written = await writeGraph(machine, classes, verdict, { ...asked, workers }, new Supervisor(environment));
-        return typeof written === "object" ? [contentOf(written.graph), written.failed] : expect.unreachable();
+        return written && !("kind" in written) ? [contentOf(written.graph), written.failed] : expect.unreachable();
       };
       expect(await by(2)).toEqual(await by(1));
       expect(start).toHaveBeenCalled();
