@@ -153,14 +153,16 @@ const require = __createRequire(import.meta.url);`,
 }
 
 /**
- * Bundles a plain check a second time, as one script whose bytecode can be cached (decision 0056). Whatever is imported on demand is
- * left out, so it must be needed only by subcommands, or by options that `src/apps/cli/fast-start.ts` does not list.
+ * Bundles `src/apps/cli/NAME.ts` as one script whose bytecode can be cached (decision 0056). Whatever is imported on demand is left
+ * out, except for the files in `included`. So it must be needed only by subcommands, or by options that
+ * `src/apps/cli/fast-start.ts` does not list.
  */
-async function buildPlainCheck() {
-  const leaveOut = ({ kind }) => (kind === "dynamic-import" ? { external: true } : undefined);
+async function buildScript(name, included = []) {
+  const leaveOut = ({ kind, path }) =>
+    kind === "dynamic-import" && !included.includes(basename(path)) ? { external: true } : undefined;
   const { outputFiles } = await bundle({
     ...common,
-    entryPoints: ["src/apps/cli/plain-check.ts"],
+    entryPoints: [`src/apps/cli/${name}.ts`],
     format: "cjs",
     platform: "node",
     target: "node20.19",
@@ -171,7 +173,7 @@ async function buildPlainCheck() {
   });
   // ASCII needs no decoding, and half the memory. esbuild escapes everything but comments and regular expressions.
   const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  files.set("plain-check.js", outputFiles[0].text.replace(/[\u0080-\uffff]/g, escaped));
+  files.set(`${name}.js`, outputFiles[0].text.replace(/[\u0080-\uffff]/g, escaped));
 }
 
 /** Bundles the worker thread by itself. It starts sooner that way, because the shared chunks are many times larger. */
@@ -317,8 +319,9 @@ const stampOf = (inputHash, output) => join(cache, `built-${inputHash}-${hashOf(
 async function buildUnlessCurrent() {
   const inputHash = hashOfInputs();
   if (existsSync(stampOf(inputHash, currentOutput()))) return;
-  const [, , , ...inputs] = await Promise.all([
-    buildPlainCheck(),
+  const [, , , , ...inputs] = await Promise.all([
+    buildScript("plain-check"),
+    buildScript("child-check", ["result-renderer.ts", "scenario.ts", "run-call.ts"]),
     buildSetupGuard(),
     buildWorker(),
     buildForNode(),

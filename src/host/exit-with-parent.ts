@@ -15,3 +15,25 @@ export function exitWithParent(parent: number, { withGroup = false } = {}): void
   const target = withGroup && process.platform !== "win32" ? -process.pid : process.pid;
   new Worker(parentWatchdog(parent, String(target)), { eval: true }).unref();
 }
+
+/**
+ * Like `exitWithParent`, for a child that waits for a message: it uses no CPU until `beforeWork` is called. Until then, the closing
+ * of the IPC channel ends the process. `started` resolves once the watchdog's thread has loaded.
+ */
+export function exitWithParentWhileIdle(parent: number): { readonly started: Promise<void>; beforeWork(): void } {
+  // `process.exit` would reset the terminal's modes, which by then belong to the shell.
+  const kill = () => process.kill(process.pid, "SIGKILL");
+  process.on("disconnect", kill);
+  if (!process.connected) kill();
+  const program = `require("node:worker_threads").parentPort.once("message", () => ${parentWatchdog(parent, "process.pid")})`;
+  const thread = new Worker(program, { eval: true });
+  thread.unref();
+  return {
+    started: new Promise((resolve) => thread.once("online", resolve)),
+    beforeWork() {
+      // This listener would keep the process alive.
+      process.off("disconnect", kill);
+      thread.postMessage(undefined);
+    },
+  };
+}

@@ -132,7 +132,11 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | 
 };
 
 /** Creates the real host. `entry` is the URL of `dist/cli.js`. */
-export function createHost(entry: string): Host {
+export function createHost(
+  entry: string,
+  output = standardStream(process.stdout),
+  errors = standardStream(process.stderr),
+): Host {
   const packageFolder = dirname(dirname(fileURLToPath(entry)));
   const isClone = existsSync(join(packageFolder, "src/cli.ts"));
   const script = process.argv[1] ?? fileURLToPath(entry);
@@ -146,8 +150,8 @@ export function createHost(entry: string): Host {
     }),
     version: packageVersion(packageFolder),
     environment: process.env,
-    output: standardStream(process.stdout),
-    errors: standardStream(process.stderr),
+    output,
+    errors,
     packageFolder,
     ...disk,
     // Monotonic like `performance.now()`, whose module takes milliseconds to load.

@@ -1,57 +1,70 @@
 /**
- * Entry point of the child process that `runInSubprocess` starts. It receives its arguments in an IPC message, and reports the
- * files it reads and its progress to the parent.
+ * Entry point of the child process that `Subprocesses` starts; its argument is the parent's process id. It prepares while it waits,
+ * and then serves one request. A plain check runs from `dist/child-check.js`, and any other command from the modules. This module
+ * must import nothing of the checker.
  */
-import { once } from "node:events";
-import { resolve, sep } from "node:path";
-import { exitWithParent } from "../../host/exit-with-parent.ts";
-import { stampOf } from "../../host/file-watcher.ts";
-import { withTexts } from "../../host/files.ts";
-import { createHost, type Host } from "../../host/host.ts";
-import type { ChildMessage, ChildRequest } from "../../host/subprocess.ts";
-import { guardedEraseLine } from "../../output/report/index.ts";
-import type { ToolCall } from "../mcp/call.ts";
-import { main, mainOfProcess } from "./main.ts";
+import { exitWithParentWhileIdle } from "../../host/exit-with-parent.ts";
+import type { CachedScript } from "../../host/startup/cached-script.ts";
+import { enableModuleCache } from "../../host/startup/module-cache.ts";
+import { setTuned, tuneForShortRun, withShortRunFlags } from "../../host/startup/v8-flags.ts";
+import type { ChildRequest, ParentMessage } from "../../host/subprocess.ts";
+import type * as ChildCheck from "./child-check.ts";
+import { childOptions, loadScript, looksPlain } from "./fast-start.ts";
 
-const sendToParent = (update: ChildMessage) => new Promise<void>((sent) => process.send?.(update, () => sent()));
+const entry = import.meta.url;
+const watchdog = exitWithParentWhileIdle(Number(process.argv[2]));
+const requested = new AbortController();
+let script: CachedScript<typeof ChildCheck> | undefined;
 
-function withInputReporting(host: Host): Host {
-  const folders: string[] = [];
-  const note = (input: string) => sendToParent({ input, stamp: stampOf(input) });
-  return {
-    ...host,
-    kind(path) {
-      // A folder's stamp covers the names of the entries below it.
-      if (folders.some((folder) => resolve(path).startsWith(folder))) return host.kind(path);
-      note(path);
-      const kind = host.kind(path);
-      if (kind === "folder") folders.push(resolve(path) + sep);
-      return kind;
-    },
-    read(path) {
-      note(path);
-      return host.read(path);
-    },
-  };
+/** Returns the script, if it can run `args`. */
+function scriptFor(args: readonly string[]): typeof script {
+  if (!looksPlain(args, childOptions)) return undefined;
+  script ??= loadScript("child-check.js", entry, () => setTuned(true));
+  return script?.exports.isPlainCheck(args) ? script : undefined;
 }
 
-/** Wraps `host` so that progress lines (the lines that a terminal would overwrite) are sent to the parent. */
-function withProgressReporting(host: Host): Host {
-  const write = (text: string) => {
-    if (!text.startsWith(guardedEraseLine)) host.errors.write(text);
-    else if (text !== guardedEraseLine) sendToParent({ progress: text.slice(guardedEraseLine.length) });
-  };
-  return { ...host, errors: { write, isTerminal: true, columns: 120 } };
+/**
+ * Loads the code for a command line like `args`, and returns whether the checker is warm. It must not print, or read the
+ * user's files.
+ */
+async function prepare(args: readonly string[]): Promise<boolean> {
+  // A thread loads more slowly once the flags have changed.
+  await Promise.race([watchdog.started, arrival]);
+  if (requested.signal.aborted) return false;
+  const loaded = scriptFor(args);
+  setTuned(false);
+  await (loaded ? loaded.exports.warmUp(entry, requested.signal) : import("./child-request.ts"));
+  if (!loaded || requested.signal.aborted) return false;
+  withShortRunFlags(() => loaded.updateCache("warm-up"));
+  return true;
 }
 
-exitWithParent(process.ppid);
+let prepared: Promise<boolean> | undefined;
+const arrival = new Promise<ChildRequest>((resolve) => {
+  process.on("message", function receive(message: ParentMessage) {
+    if ("expected" in message) {
+      prepared = prepare(message.expected);
+      return;
+    }
+    process.off("message", receive);
+    requested.abort();
+    resolve(message);
+  });
+});
+const request = await arrival;
+watchdog.beforeWork();
+const isWarm = await prepared;
+// Node caches the working folder's path and the terminal's size. A suspended process gets no signal when the size changes.
+process.chdir(".");
+process.emit("SIGWINCH");
 
-const [order] = (await once(process, "message")) as [ChildRequest];
-let host: Host = { ...createHost(import.meta.url), command: order.command };
-if (order.texts) host = withTexts(host, order.texts);
-if (order.reportsInputs) host = withInputReporting(host);
-if (order.reportsProgress) host = withProgressReporting(host);
-if (order.toolCall) {
-  const { answerCall } = await import("../mcp/run-call.ts");
-  await answerCall(order.toolCall as ToolCall, main, host, (draft) => sendToParent({ draft }));
-} else await mainOfProcess(order.args, host);
+const loaded = scriptFor(request.args);
+if (loaded) {
+  // Once the checker is warm, delaying the optimizer costs more than it saves.
+  if (!isWarm) tuneForShortRun(process.cpuUsage().user);
+  await loaded.exports.serveRequest(request, entry);
+} else {
+  setTuned(false);
+  enableModuleCache(request.args);
+  await (await import("./child-request.ts")).serveRequest(request, entry);
+}

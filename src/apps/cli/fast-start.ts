@@ -15,18 +15,24 @@ const plainOptions = new Set(
    --audit --guided --reduce --sample-above --symmetry --trace --trace-out --verbose --walks --workers`.split(/\s+/),
 );
 
-/** Whether `args` look like a plain check. The script decides; this only avoids loading it in vain. */
-const looksPlain = (args: readonly string[]): boolean =>
+/** The further options that `dist/child-check.js` supports, for the language server and MCP. */
+export const childOptions: readonly string[] = ["--", "--html", "--mermaid", "--scenario"];
+
+/** Whether `args` look like a plain check, with any of the options in `more`. The script decides about the rest. */
+export const looksPlain = (args: readonly string[], more: readonly string[] = []): boolean =>
+  // Node applies source maps only to modules.
+  !process.sourceMapsEnabled &&
   !/^[a-z]*$/.test(args[0] ?? "") &&
-  args.every((arg) => !arg.startsWith("-") || plainOptions.has(arg.replace(/=.*/s, "")));
+  args
+    .map((arg) => arg.replace(/=.*/s, ""))
+    .every((arg) => !arg.startsWith("-") || plainOptions.has(arg) || more.includes(arg));
 
 let script: CachedScript<typeof PlainCheck> | undefined;
 
 /** Runs `args` as the whole process if they are a plain check, and returns whether they were. `entry` is the URL of `dist/cli.js`. */
 export async function tryPlainCheck(args: readonly string[], entry: string): Promise<boolean> {
-  // Node applies source maps only to modules.
-  if (!looksPlain(args) || process.sourceMapsEnabled) return false;
-  script ??= load(entry);
+  if (!looksPlain(args)) return false;
+  script ??= loadScript("plain-check.js", entry, tuneForShortRun);
   if (!script?.exports.isPlainCheck(args)) return false;
   const { exports, updateCache } = script;
   await exports.runPlainCheck(args, entry);
@@ -34,12 +40,13 @@ export async function tryPlainCheck(args: readonly string[], entry: string): Pro
   return true;
 }
 
-function load(entry: string): typeof script {
+/** Loads a script in the folder of `entry`, if it is there. `tune` must set the flags of a short run. */
+export function loadScript<Exports>(name: string, entry: string, tune: () => void): CachedScript<Exports> | undefined {
   const { dirname } = process.getBuiltinModule("node:path");
-  const file = process.getBuiltinModule("node:url").fileURLToPath(new URL("./plain-check.js", entry));
+  const file = process.getBuiltinModule("node:url").fileURLToPath(new URL(name, entry));
   if (!process.getBuiltinModule("node:fs").existsSync(file)) return undefined;
   // The script needs these, and Node's own cached bytecode is valid only for the default flags.
   for (const name of ["node:os", "node:tty", "node:vm"]) process.getBuiltinModule(name);
-  tuneForShortRun();
+  tune();
   return loadCachedScript(file, cacheFolders(dirname(dirname(file)), process.env));
 }

@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 import { CodeLensRefreshRequest, MessageType, Range, ShowMessageNotification } from "vscode-languageserver";
 import { displayPath } from "../../host/display-paths.ts";
 import { dataOfPage } from "../../host/page-files.ts";
-import { runInSubprocess, type SubprocessResult } from "../../host/subprocess.ts";
+import { Subprocesses, type SubprocessResult } from "../../host/subprocess.ts";
 import { exitCodes } from "../../output/report/index.ts";
 import type { ResultData } from "../../output/view/run/index.ts";
 import { findingsIn } from "./findings.ts";
@@ -43,6 +43,7 @@ const verdictSymbols = { good: "✓", bad: "✗", open: "?" };
 
 export class Checks {
   readonly #session: EditorSession;
+  readonly #children: Subprocesses;
   #running: Running | undefined;
   #process: Promise<SubprocessResult> | undefined;
   /**
@@ -54,6 +55,8 @@ export class Checks {
 
   constructor(session: EditorSession) {
     this.#session = session;
+    this.#children = new Subprocesses(session.host);
+    this.#children.prepare();
   }
 
   isRunning({ path }: OpenFile, lens: Lens): boolean {
@@ -77,6 +80,7 @@ export class Checks {
 
   async close(): Promise<void> {
     this.stop();
+    this.#children.close();
     this.#running = undefined;
     await this.#process;
     if (this.#folder) rmSync(this.#folder, { recursive: true, force: true });
@@ -100,7 +104,7 @@ export class Checks {
     progress.token.onCancellationRequested(() => stop.abort());
     progress.begin(title, undefined, undefined, true);
     const args = [...optionsOf(lens, `${stem}.html`), "--", displayPath(file.path)];
-    this.#process = runInSubprocess(args, host, {
+    this.#process = this.#children.run(args, {
       texts,
       signal: stop.signal,
       onProgress: (line) => progress.report(line),

@@ -7,7 +7,7 @@ import { resolve } from "node:path";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { processBytes, workerCount } from "../../checker/driver/index.ts";
 import type { Host } from "../../host/host.ts";
-import { runInSubprocess } from "../../host/subprocess.ts";
+import { Subprocesses } from "../../host/subprocess.ts";
 import { reportLines, type ToolAnswer } from "./answer.ts";
 
 export interface ToolCall {
@@ -41,21 +41,32 @@ export class CallQueue {
   readonly #running = new Set<Promise<unknown>>();
   readonly #unanswered = new Set<Promise<unknown>>();
   readonly #capacity: number;
+  readonly #children: Subprocesses;
 
-  constructor({ computer }: Host) {
-    this.#capacity = workerCount({ workers: maxConcurrentCalls }, computer?.freeMemory() ?? Infinity, processBytes);
+  constructor(host: Host) {
+    this.#children = new Subprocesses(host);
+    this.#children.prepare();
+    this.#capacity = workerCount(
+      { workers: maxConcurrentCalls },
+      host.computer?.freeMemory() ?? Infinity,
+      processBytes,
+    );
   }
 
-  answer(...call: Parameters<typeof answerInChildProcess>): Promise<ToolAnswer> {
+  answer(call: ToolCall, cancelled: AbortSignal, onProgress: (line: string) => void): Promise<ToolAnswer> {
     const inTurn = async () => {
       while (this.#running.size >= this.#capacity) await Promise.race(this.#running);
-      return whilePending(this.#running, answerInChildProcess(...call));
+      return whilePending(this.#running, answerInChildProcess(call, this.#children, cancelled, onProgress));
     };
     return whilePending(this.#unanswered, inTurn());
   }
 
   async drained(): Promise<void> {
     await Promise.all(this.#unanswered);
+  }
+
+  close(): void {
+    this.#children.close();
   }
 }
 
@@ -68,7 +79,7 @@ function whilePending<T>(pending: Set<Promise<unknown>>, work: Promise<T>): Prom
 
 async function answerInChildProcess(
   call: ToolCall,
-  host: Host,
+  children: Subprocesses,
   cancelled: AbortSignal,
   onProgress: (line: string) => void,
 ): Promise<ToolAnswer> {
@@ -78,7 +89,7 @@ async function answerInChildProcess(
   let timer = stopAfter(call.seconds);
   let answer: ToolAnswer | undefined;
   const { unsaved, ...question } = call;
-  const { output, errors } = await runInSubprocess(call.args, host, {
+  const { output, errors } = await children.run(call.args, {
     texts: unsaved && new Map([[resolve(unsaved.path), unsaved.text]]),
     signal: AbortSignal.any([cancelled, stop.signal]),
     onProgress,

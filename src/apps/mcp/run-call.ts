@@ -20,7 +20,6 @@ import {
 import { answerLocation, listFields, reportLines, type ToolAnswer } from "./answer.ts";
 import type { AnswerDraft, ToolCall } from "./call.ts";
 import { type AnswerPart, answerPartOf } from "./findings.ts";
-import { examineImplementation } from "./implementation-repair.ts";
 import { repairOfModel } from "./model-repair.ts";
 import type { RepairState, RepairWatch } from "./repair/index.ts";
 
@@ -39,7 +38,10 @@ export async function answerCall(
 ): Promise<void> {
   let { answer, wrong: failure } = await runCommand(call, main, host);
   await send({ answer, isFinal: false });
-  const implementation = failure?.kind === "code" ? await examineImplementation(failure, host) : undefined;
+  const implementation =
+    failure?.kind === "code"
+      ? await (await import("./implementation-repair.ts")).examineImplementation(failure, host)
+      : undefined;
   if (implementation)
     answer = { ...answer, places: [...(answer.places ?? []), ...implementation.places.map(answerLocation)] };
   const repair = implementation?.repair ?? (failure && repairOfModel(failure, call.settings, host));

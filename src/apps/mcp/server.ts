@@ -89,6 +89,7 @@ export async function serveMcp(host: Host): Promise<ExitCode> {
   });
   await server.connect(new StdioServerTransport());
   await closed;
+  calls.close();
   await server.close();
   return exitCodes.holds;
 }
@@ -131,7 +132,7 @@ function registerTools(server: Server, calls: CallQueue, host: Host): void {
     };
     const given = tool.input.safeParse(params.arguments ?? {});
     const request = given.success ? tool.use(given.data) : invalidArguments(given.error);
-    const answer = answers.short("args" in request ? await calls.answer(request, host, signal, onProgress) : request);
+    const answer = answers.short("args" in request ? await calls.answer(request, signal, onProgress) : request);
     return {
       content: [{ type: "text", text: JSON.stringify(answer) }],
       structuredContent: { ...answer },

@@ -21,7 +21,8 @@ const shortRun = 800_000;
 
 let isTuned = false;
 
-function setTuned(wanted: boolean): void {
+/** Sets the flags of a short run, or the defaults. */
+export function setTuned(wanted: boolean): void {
   if (wanted === isTuned) return;
   isTuned = wanted;
   // Node 21 has V8 11.8, whose flags differ from those of 11.3.
@@ -30,11 +31,11 @@ function setTuned(wanted: boolean): void {
     process.getBuiltinModule("node:v8").setFlagsFromString(`--${name}=${wanted ? forShortRun : byDefault}`);
 }
 
-/** Sets the flags, and restores the defaults if the process lasts longer after all. */
-export function tuneForShortRun(): void {
+/** Sets the flags, and restores the defaults if the process lasts longer after all. `spent` microseconds do not count. */
+export function tuneForShortRun(spent = 0): void {
   setTuned(true);
   const timer = setInterval(() => {
-    if (process.cpuUsage().user >= shortRun) endShortRun();
+    if (process.cpuUsage().user - spent >= shortRun) endShortRun();
   }, 100).unref();
   const endShortRun = (): void => {
     setTuned(false);

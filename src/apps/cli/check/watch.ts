@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { watchSaves } from "../../../host/file-watcher.ts";
 import { expandPaths } from "../../../host/files.ts";
-import { runInSubprocess } from "../../../host/subprocess.ts";
+import { Subprocesses } from "../../../host/subprocess.ts";
 import { type ExitCode, eraseLine, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 
@@ -18,7 +18,9 @@ export async function checkOnSave(
   const mistyped = expandPaths(context.host, paths).diagnostics.filter(({ rule }) => rule === "missing-file");
   context.printDiagnostics(mistyped);
   let code: ExitCode | undefined = mistyped.length > 0 ? exitCodes.usage : undefined;
-  while (code === undefined) code = await checkUntilSaved(args, paths, context);
+  const children = new Subprocesses(context.host, { sharesOutput: true });
+  while (code === undefined) code = await checkUntilSaved(args, paths, children, context);
+  children.close();
   return code;
 }
 
@@ -26,6 +28,7 @@ export async function checkOnSave(
 async function checkUntilSaved(
   args: readonly string[],
   paths: readonly string[],
+  children: Subprocesses,
   { host }: CommandContext,
 ): Promise<ExitCode | undefined> {
   const note = (text: string) => host.errors.write(`${host.errors.isTerminal ? eraseLine : ""}${text}\n`);
@@ -46,7 +49,7 @@ async function checkUntilSaved(
     hasInputs ||= paths.some((given) => resolve(given) === resolve(path));
     watcher.add(path, stamp);
   };
-  const { code, errors } = await runInSubprocess(args, host, { sharesOutput: true, signal: stop.signal, onInput });
+  const { code, errors } = await children.run(args, { signal: stop.signal, onInput });
   if (stop.signal.aborted) note("Stopped.");
   else if (code === undefined)
     note(errors.trim() || "No verdict: the operating system killed the check. Try setting `--max-memory`.");
