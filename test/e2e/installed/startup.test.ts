@@ -17,11 +17,11 @@ beforeAll(async () => {
   installed = join(await installedProject(), "node_modules/lockstep");
   project = mkdtempSync(join(tmpdir(), "lockstep-startup-"));
   stripped = join(project, "node_modules/lockstep");
-  // Two small chunks are shared with other commands: the bundler's helpers, and the cache that `explore` also uses.
+  // Three small chunks are shared: the bundler's helpers, the cache that `explore` also uses, and the launcher of child processes.
   const launcher = readdirSync(join(installed, "dist")).find((name) => /^fast-start-\w+\.js$/.test(name))!;
   const helpers = readFileSync(join(installed, "dist", launcher), "utf8")
     .match(/chunk-\w+\.js/g)!
-    .slice(0, 2);
+    .slice(0, 3);
   const filter = (path: string) => ["dist", "cli.js", "plain-check.js", launcher, ...helpers].includes(basename(path));
   cpSync(join(installed, "dist"), join(stripped, "dist"), { recursive: true, filter });
   for (const name of ["package.json", "spec", "models"])
