@@ -25,7 +25,6 @@ import { longTimerWarning } from "./long-timers.ts";
 import { shrinkPath } from "./shrink.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 import { setUpModelWalk } from "./walk-setups.ts";
-import { alternativesTo } from "./walk-sizes.ts";
 
 interface Walked {
   readonly setup: WalkSetup;
@@ -40,7 +39,7 @@ function* allowing(
 ): Pausable<WalkSetup | undefined> {
   const { divergence } = outcome;
   if (!setup.bounds.source.grow || !divergence || divergence.implementationError) return undefined;
-  for (const bounds of alternativesTo(setup.bounds)) {
+  for (const bounds of setup.alternatives(divergence)) {
     const other = setup.withSizes(bounds);
     if (other && !tried.has(other) && (yield* new ModelWalk(other).allows(outcome, seed))) return other;
   }

@@ -23,7 +23,7 @@ import {
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Models } from "./config.ts";
 import { createWalkSetup, type WalkSetup } from "./walk.ts";
-import { ampleBounds, hugeBounds, raisedFor, raisedForWholeWalk } from "./walk-sizes.ts";
+import { alternativesTo, ampleBounds, hugeBounds, raisedFor, raisedForWholeWalk } from "./walk-sizes.ts";
 
 /** Returns the setup with ample values for the parameters that may grow. */
 export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: Models, rules: StrictRules): WalkSetup {
@@ -72,6 +72,7 @@ export function setUpModelWalk(protocol: Protocol, { model, source, bounding }: 
         {
           bounds,
           guessTest: new GuessTest(withoutGhostsIn(source), bounds.sizes, lean, { isStorageOnly: true }),
+          alternatives: (divergence) => alternativesTo(bounds, lean, divergence, isListed),
           withSizes: (other) => setUp(other) || undefined,
           withRoom(bound, isOfCode, isAtOnce) {
             const { overflows, enumerated } = side.cutCauses;

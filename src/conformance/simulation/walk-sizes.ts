@@ -1,15 +1,18 @@
 /** Chooses other values for the parameters in `grow`, when the model cannot follow a walk. */
-import { type Action, allCodeIn, type Code, type Expr } from "../../language/ir/index.ts";
+import { type Action, allCodeIn, type Code, type Expr, type Model } from "../../language/ir/index.ts";
 import {
   choiceDomainsOf,
-  countedDimensions,
+  countedNames,
+  iteratedDomainsOf,
+  largerSizes,
   namesOf,
   type RaisedBounds,
+  valuesIn,
   variesWith,
   withoutBounds,
   withoutGhosts,
 } from "../../traces/logs/index.ts";
-import type { Bound } from "../compare/index.ts";
+import type { Bound, Divergence } from "../compare/index.ts";
 
 /** Bounds that usually suffice for a walk, and bounds that always do. */
 export const ampleBounds: number = 12;
@@ -20,21 +23,8 @@ const roomForWholeWalk = 400;
 const doubledIn = (bounds: RaisedBounds, names: readonly string[]): RaisedBounds =>
   bounds.withValues(new Set(names), (value) => (2 * value < hugeBounds ? Math.max(4, 2 * value) : value));
 
-/** The parameters on whose exact value an action depends. */
-function countedNames({ source, all }: RaisedBounds): readonly string[] {
-  const raised = all.map((one) => ({ ...one, to: one.from + 1 }));
-  const counted = countedDimensions(source, { raised, resized: [] }, source.written.actions);
-  return counted.flatMap((one) => ("name" in one ? one.name : []));
-}
-
 const parametersBehind = ({ source, all }: RaisedBounds, { settings }: Bound): RaisedBounds["all"] =>
   all.filter((one) => settings.some(({ name }) => namesOf(source, one.name).has(name)));
-
-/** The domains that some code goes through in full, as in a quantifier, a comprehension or a loop. */
-const iteratedDomainsOf = (code: Code): readonly Expr[] => {
-  if (code.kind === "choose") return [code.binder.domain];
-  return "binders" in code && code.kind !== "pick" ? code.binders.map(({ domain }) => domain) : [];
-};
 
 /**
  * Each increase repeats the walk. So if a bound depends on a parameter whose size costs nothing, this gives all such
@@ -84,15 +74,28 @@ export function raisedFor(bounds: RaisedBounds, bound: Bound, isChoice: boolean)
   );
 }
 
-/** The sizes that may allow a step which these reject: first the set values, then larger ones for a guard. */
-export function alternativesTo(bounds: RaisedBounds): readonly RaisedBounds[] {
+/** The sizes that may allow a step which these reject: first the set values, then larger ones. `model` has these sizes. */
+export function* alternativesTo(
+  bounds: RaisedBounds,
+  model: Model,
+  { pair, event }: Divergence,
+  isListed: (action: Action) => boolean,
+): Generator<RaisedBounds> {
+  const { source, all } = bounds;
   const counted = countedNames(bounds);
   const asSet = (names: readonly string[]): RaisedBounds =>
-    bounds.fork({ raised: bounds.all.map((one) => (names.includes(one.name) ? { ...one, to: one.from } : one)) });
-  return [
-    ...counted.map((name) => asSet([name])),
-    asSet(counted),
-    asSet(bounds.all.map(({ name }) => name)),
-    ...counted.map((name) => doubledIn(bounds, [name])),
+    bounds.fork({ raised: all.map((one) => (names.includes(one.name) ? { ...one, to: one.from } : one)) });
+  yield* [...counted.map((name) => asSet([name])), asSet(counted), asSet(all.map(({ name }) => name))];
+  const parts = event?.kind === "code" ? [event] : event?.kind === "round" ? event.shares : [];
+  const values = [
+    pair.states.slice(0, 1).map((state) => valuesIn(model, state)),
+    parts.map(({ effects }) => [effects?.after.shown, effects?.sent.map(({ fields }) => fields)]),
   ];
+  const { actions } = source.written;
+  // A walk lists these choices in every state.
+  const choices = allCodeIn(choiceDomainsOf(actions.filter(isListed)));
+  const isTooSlow = (one: RaisedBounds["all"][number], at: number): boolean =>
+    one.to > Math.max(hugeBounds, all[at]!.to) && choices.some((code) => variesWith(source, code, one));
+  for (const larger of largerSizes(bounds, { actions, properties: [], values }))
+    if (!larger.all.some(isTooSlow)) yield larger;
 }

@@ -56,6 +56,8 @@ interface WalkSizes {
   readonly guessTest: GuessTest;
   /** Returns the setup with room for a step that `bound` has cut, if it may grow. With `isAtOnce`, it may have room for a whole walk. */
   withRoom(bound: Bound, isOfCode: boolean, isAtOnce: boolean): WalkSetup | undefined;
+  /** Yields the other sizes that may allow a step which these reject. */
+  alternatives(divergence: Divergence): Iterable<RaisedBounds>;
   /** Returns undefined if the model is not valid with these sizes. */
   withSizes(bounds: RaisedBounds): WalkSetup | undefined;
 }

@@ -8,8 +8,9 @@ import { cached } from "../../base/support/index.ts";
 import { type FittedMachine, ModelLimit, Refitted } from "../../traces/logs/index.ts";
 import { NodeError, Restart } from "../runtime/index.ts";
 import { ModelCoverage } from "./coverage.ts";
-import { type Instance, InstanceFollower, NearestStatesFailed } from "./instance.ts";
-import { noKey, type Observation, type Projection, ProjectionReader } from "./projections.ts";
+import { type Instance, InstanceFollower, NearestStatesFailed, type Transition } from "./instance.ts";
+import { allowingMachine } from "./larger-machine.ts";
+import { noKey, type Observation, ProjectionReader } from "./projections.ts";
 import type { ExploredModel, ModelInconclusive, ModelViolation } from "./results.ts";
 import { declaredSequence, oneStep, type Rule, type RuleOptions, severalSteps } from "./rules.ts";
 
@@ -28,6 +29,10 @@ interface Tables {
   readonly changes: Map<string, Instance | "ended" | ModelViolation>;
   /** The changes that a limit left undecided. Other schedules meet them again. */
   readonly limits: Map<string, ModelLimit>;
+  /** The transition by which each instance was first reached. */
+  readonly origins: Map<Instance, Transition>;
+  /** The violations that larger sizes do not avoid. */
+  readonly confirmed: Set<ModelViolation>;
 }
 
 /** The time for which the model may be searched within one turn. The watchdog of the user's code counts it too. */
@@ -168,27 +173,36 @@ export class ModelFollower {
       this.#hasChanged ||= !isFirst;
       if (!before && key !== noKey && !this.#byKey.has(key) && this.#fitted.dependsOnGrowth)
         this.#byKey.set(key, this.#fitted.restarted()!);
-      const after = yield* this.#followKey(key, isFirst ? "start" : before, projection);
+      const transition: Transition = { before: isFirst ? "start" : before, projection };
+      const after = yield* this.#followKey(key, transition);
       if (after === "ended") instances.delete(key);
       else if ("states" in after) instances.set(key, after);
-      else if (key === noKey) return after;
       else {
-        const own = this.#byKey.has(key) ? undefined : this.#fitted.restarted();
-        if (!own) return { ...after, key, message: `key ${key}: ${after.message}` };
-        this.#byKey.set(key, own);
-        throw new Refitted();
+        yield* this.#tryOtherSizes(key, transition, after);
+        return key === noKey ? after : { ...after, key, message: `key ${key}: ${after.message}` };
       }
     }
     const lines = Array.from(instances, ([key, { id }]) => `${id} ${key}`);
     return this.#tables.positions.idOf(lines.sort().join("\n"), () => ({ instances, next: new Map() }));
   }
 
-  *#followKey(
-    key: string,
-    before: Instance | "start" | undefined,
-    projection: Projection | undefined,
-  ): Pausable<Instance | "ended" | ModelViolation> {
-    const { followers, changes, limits } = this.#tables;
+  /** Returns only if neither the set sizes nor larger ones avoid a violation. Otherwise the key gets its own. */
+  *#tryOtherSizes(key: string, transition: Transition, violation: ModelViolation): Pausable<void> {
+    const { origins, confirmed } = this.#tables;
+    const own = this.#byKey.get(key);
+    const isKeyed = key !== noKey;
+    let other = isKeyed && !own ? this.#fitted.restarted() : undefined;
+    if (!other && !confirmed.has(violation))
+      other = yield* allowingMachine(own ?? this.#fitted, transition, { origins, rules: this.#rules, isKeyed });
+    confirmed.add(violation);
+    if (!other) return;
+    this.#byKey.set(key, other);
+    throw new Refitted();
+  }
+
+  *#followKey(key: string, transition: Transition): Pausable<Instance | "ended" | ModelViolation> {
+    const { before, projection } = transition;
+    const { followers, changes, limits, origins } = this.#tables;
     const fitted = this.#byKey.get(key) ?? this.#fitted;
     const instances = cached(
       followers,
@@ -200,13 +214,13 @@ export class ModelFollower {
     if (after) return after;
     if (limits.has(change)) throw limits.get(change);
     try {
-      if (before === "start") after = yield* instances.start(projection!, key !== noKey);
-      else after = projection ? yield* instances.change(before, projection) : yield* instances.remove(before!);
+      after = yield* instances.follow(transition, key !== noKey);
     } catch (problem) {
       if (problem instanceof ModelLimit) limits.set(change, problem);
       throw problem;
     }
     changes.set(change, after);
+    if (after !== "ended" && "states" in after && !origins.has(after)) origins.set(after, transition);
     return after;
   }
 
@@ -242,6 +256,8 @@ export class ModelFollower {
       positions,
       changes: new Map(),
       limits: new Map(),
+      origins: new Map(),
+      confirmed: new Set(),
     };
   }
 }

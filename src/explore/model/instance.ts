@@ -29,6 +29,12 @@ export interface Instance {
   readonly projection: Projection | undefined;
 }
 
+/** A change of what `as` shows of one key. `before` is undefined for a key that is new after the start. */
+export interface Transition {
+  readonly before: Instance | "start" | undefined;
+  readonly projection: Projection | undefined;
+}
+
 /** The nearest states do not explain a change, so the exploration must start again with `findsAll`. */
 export class NearestStatesFailed extends Error {}
 
@@ -40,20 +46,29 @@ const maxStatesInFirstPass = 200;
 export class InstanceFollower {
   readonly #fitted: FittedMachine;
   readonly #rules: readonly Rule[];
-  readonly #coverage: ModelCoverage;
+  readonly #coverage: ModelCoverage | undefined;
   readonly #findsAll: boolean;
   readonly #instances = new Interner<Instance>();
 
-  /** `rules` are in order of preference. With `findsAll`, an instance has all states that fit, not only the nearest. */
-  constructor(fitted: FittedMachine, rules: readonly Rule[], coverage: ModelCoverage, findsAll: boolean) {
+  /**
+   * `rules` are in order of preference. With `findsAll`, an instance has all states that fit, not only the nearest.
+   * Without `coverage`, the follower only tries out some sizes, and does not take the time to explain a rejection.
+   */
+  constructor(fitted: FittedMachine, rules: readonly Rule[], coverage: ModelCoverage | undefined, findsAll: boolean) {
     this.#fitted = fitted;
     this.#rules = rules;
     this.#coverage = coverage;
     this.#findsAll = findsAll;
   }
 
+  /** The instance after a step of the code. Without a projection, its key has disappeared. */
+  *follow({ before, projection }: Transition, isKeyed: boolean): Pausable<Instance | "ended" | ModelViolation> {
+    if (before === "start") return yield* this.#start(projection!, isKeyed);
+    return projection ? yield* this.#change(before, projection) : yield* this.#remove(before!);
+  }
+
   /** The instance before the first step of the code. Only a key, such as a seeded row, may be past its initial state. */
-  *start(projection: Projection, isKeyed: boolean): Pausable<Instance | ModelViolation> {
+  *#start(projection: Projection, isKeyed: boolean): Pausable<Instance | ModelViolation> {
     const fitted = this.#fitted;
     const { values, text } = projection;
     const broken = fitted.brokenRule(values);
@@ -63,7 +78,7 @@ export class InstanceFollower {
     const { name, variables, networks } = fitted.machine.model;
     if (states.length === 0 && !isKeyed) return { kind: "model", message: `${name} has no initial state with ${text}` };
     if (states.length === 0) {
-      this.#coverage.seeded.add(text);
+      this.#coverage?.seeded.add(text);
       if (!this.#isWhole(values)) return yield* this.#reach(initial, projection);
       const byVariable = variables.map((variable) =>
         (variable.process?.members ?? [undefined]).map(
@@ -84,7 +99,7 @@ export class InstanceFollower {
   }
 
   /** The instance after a change. Without `before`, the key is new, and the change starts in an initial state. */
-  *change(before: Instance | undefined, projection: Projection): Pausable<Instance | ModelViolation> {
+  *#change(before: Instance | undefined, projection: Projection): Pausable<Instance | ModelViolation> {
     const targets = projection.values;
     const broken = this.#fitted.brokenRule(targets);
     if (broken !== undefined) return { kind: "model", message: broken };
@@ -104,14 +119,14 @@ export class InstanceFollower {
     const text = changeText(this.#fitted, change, before?.projection, projection);
     if (isForbidden) this.#fitted.reconsider(starts, targets);
     else this.#confirmRejection(before, change, searches, text);
-    return yield* rejectionOf(this.#fitted, change, searches, text);
+    return yield* this.#rejection(change, searches, text);
   }
 
   /**
    * The instance after its key has disappeared. That is a change back to the initial values, as when a lock is released.
    * Otherwise the instance must be in a terminal state, as when a finished job is deleted, and the result is `ended`.
    */
-  *remove(before: Instance): Pausable<Instance | "ended" | ModelViolation> {
+  *#remove(before: Instance): Pausable<Instance | "ended" | ModelViolation> {
     const fitted = this.#fitted;
     const { machine } = fitted;
     const { states: starts, values } = before;
@@ -129,9 +144,13 @@ export class InstanceFollower {
     if (endings.some(({ ends }) => ends.length > 0)) return "ended";
     const text = `from ${before.projection!.text} to its initial values`;
     this.#confirmRejection(before, change, [...searches, ...endings], text);
-    const failure = yield* rejectionOf(fitted, change, searches, text);
+    const failure = yield* this.#rejection(change, searches, text);
     const rule = "A key may disappear only by returning to its initial values, or in a state that is `terminal`.";
     return { ...failure, message: `${failure.message}\n${rule}` };
+  }
+
+  *#rejection(change: Change, searches: readonly ChangeSearch[], text: string): Pausable<ModelViolation> {
+    return this.#coverage ? yield* rejectionOf(this.#fitted, change, searches, text) : { kind: "model", message: text };
   }
 
   /** Finds values for the hidden variables of a seeded key, in the reachable states that fit its projection. */
@@ -171,7 +190,7 @@ export class InstanceFollower {
   ): Instance | undefined {
     const preferred = searches.find(({ ends }) => ends.length > 0);
     if (!preferred) return undefined;
-    this.#coverage.addExplanation(preferred);
+    this.#coverage?.addExplanation(preferred);
     this.#fitted.testGuess(
       searches.flatMap(({ ends }) => ends.map(pathTo)),
       targets,

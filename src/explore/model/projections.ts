@@ -6,13 +6,15 @@ import { isNativeMap, tagOf } from "../../base/support/index.ts";
 import { equal, type State } from "../../checker/interpreter/index.ts";
 import { ConversionError, type FittedMachine } from "../../traces/logs/index.ts";
 import type { TargetValue } from "../../traces/matching/index.ts";
-import { describeValue, encode } from "../runtime/index.ts";
+import { decode, describeValue, type Encoded, encode } from "../runtime/index.ts";
 import { UnexplorableError } from "../stores/index.ts";
 
 /** The values that `as` shows of one instance of the model. */
 export interface Projection {
   readonly id: number;
   readonly text: string;
+  /** What `as` returned, to be read again for a model with other sizes. */
+  readonly encoded: Encoded;
   readonly values: readonly TargetValue[];
 }
 
@@ -59,6 +61,11 @@ export class ProjectionReader {
     return this.#observations.intern(text, (id) => ({ id, instances: new Map(entries) }));
   }
 
+  /** Reads the projection of another reader. */
+  translated({ encoded }: Projection): Projection {
+    return this.#projectionOf(decode(encoded), noKey);
+  }
+
   #keyedProjections(map: ReadonlyMap<unknown, unknown>): (readonly [string, Projection])[] {
     return Array.from(map, ([key, data]) => {
       const text = describeValue(encode(key));
@@ -76,11 +83,13 @@ export class ProjectionReader {
         `${errorPrefix}\`as\` must return an object with some of the model's variables, such as \`({ paid: true })\`` +
           (errorPrefix ? "" : `, or a Map with one for each key, such as ${keyedExample}`),
       );
-    const text = describeValue(encode(data));
+    const encoded = encode(data);
+    const text = describeValue(encoded);
     const own = this.#byKey.get(key);
     return this.#projections.intern(own ? `${key} ${text}` : text, (id) => ({
       id,
       text,
+      encoded,
       values: this.#read(own ?? this.#fitted, data as object, errorPrefix),
     }));
   }

@@ -22,7 +22,7 @@ import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { actionNamesOf } from "./model/mapping.ts";
 import { breaksDeclaredRule, NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
-import type { RejectedSearch } from "./other-sizes.ts";
+import { progressOf, type RejectedSearch, tryLargerSizes } from "./other-sizes.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { type Claim, PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
@@ -135,6 +135,7 @@ function decide(round: Round): ConformanceOutcome {
   const { request, survey, fitted, progress } = round;
   const finished = rejectedWithAnyFaults(round, searchWithRequests(round));
   const { attempt } = finished;
+  avoidViolation(round, finished);
   progress.decided = finished;
   if (attempt.result.verdict === "accepted") progress.decided = withoutFaultsIfPossible(round, finished);
   else {
@@ -191,6 +192,26 @@ function withoutFaultsIfPossible(round: Round, accepted: FinishedPass): Finished
     { ...fitted, budgets: new Map() },
   );
   return conforms(other) ? other : accepted;
+}
+
+/** Throws `BetterSizes` if a violation, such as that of `sold <= MaxOrders`, is due to a parameter that may grow. */
+function avoidViolation(round: Round, finished: FinishedPass): void {
+  const { request, survey, fitted, progress } = round;
+  const { blockage } = finished.pass.path;
+  if (!blockage) return;
+  const searchWith = (other: FittedModel, genuineErrors: ReadonlySet<string>): FinishedPass => {
+    // The passes of a trial must not reach the report.
+    const trial = {
+      request: withRepeatLimit(request, finished.attempt, survey.events),
+      progress: new Progress(progress.damage),
+    };
+    return searchWithGaps({ ...round, ...trial, fitted: other, genuineErrors });
+  };
+  const reached = (one: FinishedPass | undefined): number =>
+    one && progressOf(one.attempt.result) >= progressOf(finished.attempt.result)
+      ? (one.pass.path.violatedIn ?? Infinity)
+      : 0;
+  tryLargerSizes({ fitted, result: finished, searchWith }, blockage, reached);
 }
 
 /** Describes the limit that caused a rejection, if any. Throws `OutOfBounds` if a parameter may still raise it. */

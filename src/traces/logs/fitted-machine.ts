@@ -21,6 +21,7 @@ import { dependedOnLimit } from "./legacy/readings.ts";
 import { limitedMachine } from "./limited-machine.ts";
 import { type WeakenedProperty, weakenedProperties } from "./model/chosen-ghosts.ts";
 import { allowOmittingAddedKeys } from "./model/default-entries.ts";
+import { largerSizes, valuesIn } from "./model/larger-sizes.ts";
 import {
   breaksDeclaredRule,
   brokenRuleText,
@@ -28,7 +29,7 @@ import {
   NoInitialState,
   OutOfBounds,
 } from "./model/out-of-bounds.ts";
-import { RaisedBounds } from "./model/raised-bounds.ts";
+import { type FittedSizes, RaisedBounds } from "./model/raised-bounds.ts";
 import { ConversionError } from "./model-value.ts";
 import { Refitter } from "./refitter.ts";
 import { countedDimensions, variesWith } from "./sizes/dimensions.ts";
@@ -66,8 +67,10 @@ export class FittedMachine {
   /** For each state that ends an explaining path, how the first run to it fares in the other instances. */
   readonly #trials = new WeakMap<State, Trial>();
 
-  constructor(source: ModelSource) {
+  /** The model must be valid with `sizes`. */
+  constructor(source: ModelSource, sizes?: FittedSizes) {
     this.#bounds = new RaisedBounds(source);
+    if (sizes) this.#bounds.sizes = sizes;
     this.#bounds.hints.solvesAll = true;
     this.#refitter = new Refitter({ bounds: this.#bounds });
     const model = this.#bounds.lower().value!;
@@ -79,6 +82,21 @@ export class FittedMachine {
   restarted(): FittedMachine | undefined {
     const { source } = this.#bounds;
     return source.grow && this.lifted.length + this.#values.members.size > 0 ? new FittedMachine(source) : undefined;
+  }
+
+  /** Yields machines with larger values of the parameters in `grow`, in which these states may reach the targets. */
+  *larger(states: readonly State[], targets: readonly TargetValue[]): Generator<FittedMachine> {
+    const { source } = this.#bounds;
+    if (!source.grow) return;
+    const { model } = this.#machine;
+    const { actions } = model;
+    const refusals = states.flatMap((state) => actions.flatMap((one) => this.take(state, one, targets, true).refusals));
+    const values = [
+      states.map((state) => valuesIn(model, state)),
+      [...targets, ...refusals.flatMap((one) => one.values)].map(({ value }) => value),
+    ];
+    for (const bounds of largerSizes(this.#bounds, { actions, properties: invariantsOf(model), values }))
+      if (bounds.lower().value) yield new FittedMachine(source, bounds.sizes);
   }
 
   /** Whether an action or an invariant depends on the exact value of a parameter in `grow` that has grown. */

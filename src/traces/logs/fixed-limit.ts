@@ -1,7 +1,17 @@
 /** Decides whether a log failed to match only because of a limit of the model. That is not a rejection. */
 
-import { allCodeIn, declaredSizeOf, type Expr, type Model, placeKey, type Type } from "../../language/ir/index.ts";
+import type { State } from "../../checker/interpreter/index.ts";
+import {
+  allCodeIn,
+  declaredSizeOf,
+  type Expr,
+  type Model,
+  type Property,
+  placeKey,
+  type Type,
+} from "../../language/ir/index.ts";
 import type { Doubt, ObservingMachine, OpenModel } from "../matching/index.ts";
+import { valuesIn } from "./model/larger-sizes.ts";
 import { withWidenedChoices } from "./model/open-choices.ts";
 import { breaksDeclaredRule, breaksRule } from "./model/out-of-bounds.ts";
 import { doubtAboutSizes, progressOf, type RejectedSearch, repeatWith } from "./other-sizes.ts";
@@ -16,12 +26,13 @@ type Limit = Type | Expr | Doubt;
 
 /**
  * Returns the type, domain or unobserved choice that stops the log, if any. A log `isDetermined` if it records every
- * choice. Throws `BetterSizes` if other sizes avoid the rejection.
+ * choice. Throws `BetterSizes` if other sizes avoid the rejection. In the search of a key, a `violation` can block an event.
  */
 export function fixedLimitOf(
   search: RejectedSearch & Pick<LogSearch, "machine">,
   { prefixes }: Rejection,
   isDetermined: boolean,
+  violation?: { readonly property: Property; readonly state: State },
 ): Limit | undefined {
   const { machine, result } = search;
   const blocked = prefixes.flatMap((prefix) => prefix.blocked);
@@ -30,9 +41,15 @@ export function fixedLimitOf(
     blocked.flatMap((one) => exceededBy(one, machine.model) ?? [])[0] ??
     (machine as ObservingMachine).choices.reconsider([...stuck.map(({ state }) => state), ...result.sampled]) ??
     (isDetermined ? undefined : exhaustedChoice(search));
-  const reason = limit ? undefined : doubtAboutSizes(search, blocked);
-  if (!limit && reason === undefined) tryDrops(search);
-  return reason === undefined ? limit : { kind: "unknown", reason };
+  if (limit) return limit;
+  const states = violation ? [violation.state] : prefixes.map(({ from }) => from.state);
+  const reason = doubtAboutSizes(search, blocked, {
+    properties: violation ? [violation.property] : [],
+    values: states.map((state) => valuesIn(machine.model, state)),
+  });
+  if (reason !== undefined) return { kind: "unknown", reason };
+  tryDrops(search);
+  return undefined;
 }
 
 /** Without its capacity, a network with `overflow drop` loses nothing. Throws `BetterSizes` if the log needs that loss. */

@@ -1,22 +1,23 @@
 /** Repeats a rejected search with other sizes, because the rejection may be due to those that the fitter chose. */
-import { type Action, allCodeIn, type CodeHolder } from "../../language/ir/index.ts";
+import type { Action } from "../../language/ir/index.ts";
 import { shortenedIn, shortenedText } from "./legacy/huge-types.ts";
 import { wideReading } from "./legacy/readings.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
+import { type Blockage, largerSizes } from "./model/larger-sizes.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
-import { doubled, type RaisedBounds } from "./model/raised-bounds.ts";
+import type { RaisedBounds } from "./model/raised-bounds.ts";
 import { BetterSizes, Refitter } from "./refitter.ts";
 import type { BlockedEvent } from "./rejection.ts";
 import type { SearchResult } from "./search.ts";
-import { countedDimensions, dimensionKey, dimensionText, leastValue, variesWith } from "./sizes/dimensions.ts";
+import { countedDimensions, dimensionKey, dimensionText, leastValue } from "./sizes/dimensions.ts";
 import { fixedLimitText, quoted } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
 
 /** A rejected search, and the means to repeat it with another model. */
-export interface RejectedSearch {
+export interface RejectedSearch<Result = SearchResult> {
   readonly fitted: FittedModel;
-  readonly result: SearchResult;
-  searchWith(fitted: FittedModel, genuineErrors: ReadonlySet<string>): SearchResult;
+  readonly result: Result;
+  searchWith(fitted: FittedModel, genuineErrors: ReadonlySet<string>): Result;
 }
 
 const maxRefits = 64;
@@ -26,7 +27,10 @@ export const progressOf = (result: SearchResult | undefined): number =>
   result?.verdict === "accepted" ? Infinity : (result?.furthest?.explained ?? -1);
 
 /** Repeats a search, and lets `bounds` grow as it needs. Undefined if the model cannot be fitted. */
-export function repeatWith({ fitted, searchWith }: RejectedSearch, bounds: RaisedBounds): SearchResult | undefined {
+export function repeatWith<Result>(
+  { fitted, searchWith }: RejectedSearch<Result>,
+  bounds: RaisedBounds,
+): Result | undefined {
   const refitter = new Refitter({ bounds });
   for (let round = 0; round < maxRefits; round++) {
     const other = fitted.withBounds(bounds);
@@ -42,54 +46,42 @@ export function repeatWith({ fitted, searchWith }: RejectedSearch, bounds: Raise
 }
 
 /** Throws `BetterSizes` if allowed sizes avoid the rejection. Returns a reason if only another guess would. */
-export function doubtAboutSizes(search: RejectedSearch, blocked: readonly BlockedEvent[]): string | undefined {
+export function doubtAboutSizes(
+  search: RejectedSearch,
+  blocked: readonly BlockedEvent[],
+  context: Omit<Blockage, "actions">,
+): string | undefined {
   const { bounds } = search.fitted;
   const shortened = bounds.sizes.resized.length > 0 && shortenedIn(search.fitted.whole.actions);
   if (shortened) return shortenedText(shortened);
-  if (bounds.source.grow) tryLargerValues(search, blocked);
   const steps = blocked.flatMap(({ refusals, mismatches }) => [...refusals, ...mismatches.flatMap((one) => one.steps)]);
-  const least = tryLeastSizes(
-    search,
-    steps.map(({ label }) => label.action),
-  );
+  const actions = steps.map(({ label }) => label.action);
+  const values = [context.values, blocked.map(valuesOfEvent)];
+  if (blocked.length > 0) tryLargerSizes(search, { ...context, actions, values }, progressOf);
+  const least = tryLeastSizes(search, actions);
   const wide = least === undefined && wideReading(bounds.source, bounds.sizes.resized);
   if (!wide || repeatWith(search, bounds.fork({ isWide: true }))?.verdict !== "accepted") return least;
   return fixedLimitText(quoted(wide.cause.declaration));
 }
 
-/** A listed parameter that an action or an initial value reads may be too small, although no value overflows. */
-function tryLargerValues(search: RejectedSearch, blocked: readonly BlockedEvent[]): void {
+const valuesOfEvent = ({ item, refusals }: BlockedEvent): unknown => [
+  item.kind === "event" && [item.event.args, item.event.set, item.event.msg],
+  refusals.map(({ values }) => values.map(({ value }) => value)),
+];
+
+/** Throws `BetterSizes` if larger values of the parameters in `grow` let a search get further. */
+export function tryLargerSizes<Result>(
+  search: RejectedSearch<Result>,
+  blockage: Blockage,
+  progress: (result: Result | undefined) => number,
+): void {
   const { bounds } = search.fitted;
-  const { source } = bounds;
-  const { actions, variables } = source.written;
-  const refusals = blocked.flatMap((one) => one.refusals);
-  const initial = variables.flatMap(({ initial: { value } }) => (value.kind === "mapOf" ? value.value : value));
-  const together = bounds.fork();
-  let triedCount = 0;
-  for (const bound of bounds.sizes.frozen || blocked.length === 0 ? [] : bounds.all) {
-    const varies = (holder: CodeHolder): boolean => allCodeIn(holder).some((code) => variesWith(source, code, bound));
-    const guards = refusals.filter(({ formula }) => varies(formula));
-    const raised = [{ ...bound, to: doubled(bound.to) }];
-    const isRead = varies(initial) || countedDimensions(source, { raised, resized: [] }, actions).length > 0;
-    const candidates = guards.map(({ values }) => {
-      let to = doubled(bound.to);
-      for (const { value } of values) while (typeof value === "number" && to <= value) to *= 2;
-      return to;
-    });
-    for (const to of new Set(isRead ? [...candidates, doubled(bound.to)] : candidates)) {
-      const larger = bounds.fork();
-      larger.change(bound, to);
-      if (progressOf(repeatWith(search, larger)) > progressOf(search.result))
-        throw new BetterSizes(larger.sizes, actions[0]!.span);
-      bounds.triedInVain.set(bound.name, Math.max(to, bounds.triedInVain.get(bound.name) ?? to));
-    }
-    if (!isRead && candidates.length === 0) continue;
-    together.change(bound, Math.max(doubled(bound.to), ...candidates));
-    triedCount++;
+  for (const larger of largerSizes(bounds, blockage)) {
+    const tried = larger.all.filter(({ to }, at) => to > bounds.all[at]!.to);
+    if (progress(repeatWith(search, larger)) > progress(search.result))
+      throw new BetterSizes(larger.sizes, bounds.source.unit.name.span);
+    for (const { name, to } of tried) bounds.triedInVain.set(name, Math.max(to, bounds.triedInVain.get(name) ?? to));
   }
-  // For a guard such as `n < A and n < B`.
-  if (triedCount > 1 && progressOf(repeatWith(search, together)) > progressOf(search.result))
-    throw new BetterSizes(together.sizes, actions[0]!.span);
 }
 
 /** Doubling invents values, which a loop or a quantifier in one of the actions sees. */

@@ -15,6 +15,7 @@ import { GuessedRun } from "./legacy/guessed-run.ts";
 import type { Item } from "./log/items.ts";
 import { guessTestOf, replayerOf, witnessMove } from "./log-witness.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
+import { type Blockage, valuesIn } from "./model/larger-sizes.ts";
 import { brokenRuleText, checkBoundsOfProperty, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { Moves } from "./moves.ts";
 import { OmittedArguments } from "./omitted-arguments.ts";
@@ -111,6 +112,8 @@ export class PathCheck {
   states = 0;
   /** The number of states up to and including that of the first violation. */
   violatedIn: number | undefined;
+  /** Where the first violation is. */
+  blockage: Blockage | undefined;
   /** Why the replay ended without a verdict: a limit of the evaluator, or a step that the model does not take. */
   limit: string | undefined;
   /** See `PathReport`. */
@@ -270,6 +273,7 @@ export class PathCheck {
 
   #stop(stop: ReplayStop, searchNode: SearchNode): void {
     const { failure } = stop;
+    const before = this.#state!;
     if (failure && isBoundsError(failure, this.#genuineErrors)) throw new OutOfBounds(failure);
     this.#state = undefined;
     if (!failure) {
@@ -288,6 +292,13 @@ export class PathCheck {
     const message = brokenRuleText(failure, this.#fitted.lean) ?? failure.message;
     this.#failed = { place: searchNode, failure: { ...failure, message } };
     this.violatedIn ??= this.states + 1;
+    const labels = searchNode.via!.steps.map(({ label }) => label);
+    const values = [failure.values, ...labels.flatMap(({ parameters, picks }) => [parameters, picks])].flat();
+    this.blockage ??= {
+      actions: labels.map(({ action }) => action),
+      properties: [],
+      values: [valuesIn(this.#replayer.machine.model, before), values.map(({ value }) => value)],
+    };
   }
 
   #enter(state: State, searchNode: SearchNode | undefined): void {
@@ -351,5 +362,7 @@ export class PathCheck {
     one.ending = ending;
     this.#broken ??= { ...ending, property: one.property };
     this.violatedIn ??= this.states;
+    const { model } = this.#replayer.machine;
+    this.blockage ??= { actions: [], properties: [one.property], values: valuesIn(model, this.#state!) };
   }
 }

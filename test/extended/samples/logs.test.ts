@@ -1,5 +1,6 @@
 /** The extended samples of the tests of logs and histories. */
 import { describe } from "vitest";
+import { growthTests } from "../../fuzz/growth/growth.suite.ts";
 import { historySearchTests } from "../../integration/traces/histories/history-search.suite.ts";
 import { setHistoryTests } from "../../integration/traces/histories/history-sets.suite.ts";
 import { isolationTests } from "../../integration/traces/histories/isolation.suite.ts";
@@ -17,6 +18,7 @@ describe("histories/history-sets", () => setHistoryTests(extendedSample));
 describe("histories/isolation", () => isolationTests(extendedSample));
 describe("input/fuzz", () => inputReaderTests(extendedSample));
 describe("logs/fan-in", () => fanInTests(extendedSample));
+describe("logs/growth", () => growthTests(extendedSample));
 describe("logs/traces", () => generatedLogTests(extendedSample));
 describe("logs/log-mutants", () => logMutantTests(extendedSample));
 describe("logs/oracle", () => oracleTests(extendedSample));

@@ -160,7 +160,7 @@ export const failsInAnyState = ({ blocked: { problem, refusals }, violation }: K
     refusals.every(({ formula }) => formula && variablesOf(formula).size === 0 && !readsBeyondVariables(formula)));
 
 /** Describes the limit of the model that caused a failure, if any. Throws `OutOfBounds` if it may still be raised. */
-export function limitBehind({ search, from, blocked }: KeyFailure): string | undefined {
+export function limitBehind({ search, from, blocked, violation }: KeyFailure): string | undefined {
   const { model, order, allowance, result } = search;
   const { fitted, machine, settings, genuineErrors } = model;
   const prefixes = [{ from, blocked: [blocked], onward: [], explained: from.explained, reached: [], held: [] }];
@@ -170,6 +170,6 @@ export function limitBehind({ search, from, blocked }: KeyFailure): string | und
       ...allowance,
       isTrial: true,
     }).result;
-  const limit = fixedLimitOf({ fitted, machine, result, searchWith }, { prefixes }, Boolean(isDetermined));
+  const limit = fixedLimitOf({ fitted, machine, result, searchWith }, { prefixes }, Boolean(isDetermined), violation);
   return limit ? describeOrRaise(limit, genuineErrors) : search.doubt;
 }

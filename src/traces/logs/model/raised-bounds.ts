@@ -10,6 +10,7 @@ import { boundingParameters, type FittedParameters, fittedParameters } from "../
 import { recordBoundedEnds } from "../legacy/range-rules.ts";
 import { wideReading } from "../legacy/readings.ts";
 import { withUnlistedKeys, withValue, withWrittenDomains } from "../legacy/resized-types.ts";
+import { areAllowed, raisedWithinAssumptions } from "../sizes/assumptions.ts";
 import { type Dimension, dimensionKey, isDeclaredAt, namesOf } from "../sizes/dimensions.ts";
 import { extentOf, largestExtent } from "../sizes/largest-limit.ts";
 import { endText, isSizedBy, limitOf, quoted } from "../sizes/sized-types.ts";
@@ -223,9 +224,21 @@ export class RaisedBounds {
     return this.key !== key;
   }
 
-  /** Returns a fork in which those of the parameters that are in `names` have other values. */
-  withValues(names: ReadonlySet<string>, change: (value: number) => number): RaisedBounds {
-    return this.fork({ raised: this.all.map((one) => (names.has(one.name) ? { ...one, to: change(one.to) } : one)) });
+  /** Returns a fork in which the parameters in `names` have other values, as far as the model's assumptions allow. */
+  withValues(names: ReadonlySet<string>, change: (value: number, name: string) => number): RaisedBounds {
+    const raised = this.all.map((one) => (names.has(one.name) ? { ...one, to: change(one.to, one.name) } : one));
+    if (areAllowed(this.source, raised)) return this.fork({ raised });
+    const copy = this.fork();
+    for (const { name, to } of raised) copy.#raise(name, to);
+    return copy;
+  }
+
+  /** Raises a parameter towards a value, with those that an assumption relates to it. Returns false if none is allowed. */
+  #raise(name: string, to: number): boolean {
+    if (this.all.some((one) => one.name === name && one.to >= to)) return true;
+    const raised = raisedWithinAssumptions(this.source, this.all, name, to);
+    if (raised) this.sizes = { ...this.sizes, raised };
+    return raised !== undefined;
   }
 
   /** Like `withValues`, but the model keeps its variables. By default, it doubles each parameter that no action names. */
@@ -253,6 +266,7 @@ export class RaisedBounds {
       ? this.sizing(type, end)
       : ([near(0), near(-1), near(1)].find(({ length }) => length > 0) ?? this.all);
     let hasGrown = false;
+    let forbidden: Pick<RaisedBound, "name" | "to"> | undefined;
     for (const { name, to: bound } of candidates.filter((one) => !this.#isFrozen(one))) {
       const scale = Math.max(1, limit / Math.max(1, bound));
       const isExact = isDeclared && needed !== undefined;
@@ -261,9 +275,12 @@ export class RaisedBounds {
       let raised = Math.max(doubled(bound), Math.min(factor * bound, largestBound));
       // Several bounds may be factors of the limit, so each takes only its share of the way.
       while (isExact && Math.max(1, limit) * (raised / Math.max(1, bound)) ** candidates.length < needed) raised *= 2;
-      this.set(name, isExact ? Math.min(raised, largest) : raised);
-      hasGrown = true;
+      const to = isExact ? Math.min(raised, largest) : raised;
+      if (this.#raise(name, to)) hasGrown = true;
+      else forbidden = { name, to };
     }
-    return hasGrown;
+    // If an assumption forbids all growth, the error of the next lowering says so.
+    if (forbidden && !hasGrown) this.set(forbidden.name, forbidden.to);
+    return hasGrown || forbidden !== undefined;
   }
 }

@@ -52,6 +52,12 @@ export const choiceDomainsOf = (actions: readonly Action[]): readonly Expr[] =>
     ...allCodeIn(actions).flatMap((code) => (code.kind === "pick" ? code.binders : [])),
   ].map(({ domain }) => domain);
 
+/** The domains that some code goes through in full, as in a quantifier, a comprehension or a loop. */
+export const iteratedDomainsOf = (code: Code): readonly Expr[] => {
+  if (code.kind === "choose") return [code.binder.domain];
+  return "binders" in code && code.kind !== "pick" ? code.binders.map(({ domain }) => domain) : [];
+};
+
 const constants = new WeakMap<Action, readonly Code[]>();
 
 /** The numbers and types on whose exact size an action depends. A choice, or a map of `None`, only needs enough room. */
@@ -81,6 +87,13 @@ export const countedDimensions = (
     (one) =>
       one.to > one.from && actions.some((action) => constantsOf(action).some((code) => variesWith(source, code, one))),
   );
+
+/** The parameters on whose exact value an action depends, whether or not they have grown. */
+export function countedNames({ source, sizes }: { source: ModelSource; sizes: Sizes }): readonly string[] {
+  const raised = sizes.raised.map((one) => ({ ...one, to: one.from + 1 }));
+  const counted = countedDimensions(source, { raised, resized: [] }, source.written.actions);
+  return counted.flatMap((one) => ("name" in one ? one.name : []));
+}
 
 /** Bisects for the least value from `low` that is enough, given that `high` is. */
 export function leastValue(low: number, high: number, isEnough: (value: number) => boolean): number {

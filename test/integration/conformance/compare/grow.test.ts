@@ -205,7 +205,8 @@ export default { model: ${model}, grow: ["Size"], processes: { Clerk: { recover:
 
 it("does not let one key's size hide the violation of another", async () => {
   const model = counterWith("action add { n += 1 }\naction jump when n = 0 { n := 3 }");
-  appendFileSync(model, "\ninvariant HasRoom: clerk.n < Size");
+  // Only the size that "b" needs would allow "a".
+  appendFileSync(model, "\ninvariant IsExact: clerk.n = 2 => Size = 4");
   const run = explore({
     stores: { db: new Map() },
     nodes: {

@@ -81,7 +81,7 @@ describe("with `grow`", () => {
   it("raises a parameter of an initial value, and names a value that did not help", async () => {
     const stock = "param N = 2 | state n: 0..N = N | action go when n > 0 { n -= 1 } | action end when n = 0 { }";
     expect((await check(stock, "go, go, go, go, go", { grow: ["N"], strict: true })).report).toBe("");
-    expect((await check(stock, "end", { grow: ["N"] })).report).toContain("also tried N = 4");
+    expect((await check(stock, "end", { grow: ["N"] })).report).toContain("also tried N = 16");
   });
 
   it("follows a derived parameter unless it is set", async () => {

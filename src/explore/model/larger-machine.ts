@@ -1,0 +1,52 @@
+/** Follows a rejected run again with larger values of the parameters in `grow`, which may be all that it needs. */
+
+import type { Pausable } from "../../base/row-search/index.ts";
+import { type FittedMachine, ModelLimit, Refitted } from "../../traces/logs/index.ts";
+import { type Instance, InstanceFollower, NearestStatesFailed, type Transition } from "./instance.ts";
+import { ProjectionReader } from "./projections.ts";
+import type { Rule } from "./rules.ts";
+
+interface Context {
+  /** The transition by which each instance was first reached. */
+  readonly origins: ReadonlyMap<Instance, Transition>;
+  readonly rules: readonly Rule[];
+  readonly isKeyed: boolean;
+}
+
+/** Returns a larger machine that allows the transition which `fitted` rejects, and the run of its key before it. */
+export function* allowingMachine(
+  fitted: FittedMachine,
+  rejected: Transition,
+  context: Context,
+): Pausable<FittedMachine | undefined> {
+  const run = [rejected];
+  for (const { before } of run) if (typeof before === "object") run.push(context.origins.get(before)!);
+  run.reverse();
+  const states = typeof rejected.before === "object" ? rejected.before.states.slice(0, 1) : [];
+  for (const larger of fitted.larger(states, rejected.projection?.values ?? []))
+    if (yield* allows(larger, run, context)) return larger;
+  return undefined;
+}
+
+function* allows(fitted: FittedMachine, run: readonly Transition[], { rules, isKeyed }: Context): Pausable<boolean> {
+  for (let findsAll = false; ; ) {
+    const reader = new ProjectionReader(fitted, new Map());
+    const follower = new InstanceFollower(fitted, rules, undefined, findsAll);
+    try {
+      let { before } = run[0]!;
+      for (const { projection } of run) {
+        const after = yield* follower.follow(
+          { before, projection: projection && reader.translated(projection) },
+          isKeyed,
+        );
+        if (after !== "ended" && !("states" in after)) return false;
+        before = after === "ended" ? undefined : after;
+      }
+      return true;
+    } catch (problem) {
+      if (problem instanceof ModelLimit) return false;
+      if (problem instanceof NearestStatesFailed) findsAll = true;
+      else if (!(problem instanceof Refitted)) throw problem;
+    }
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * Chooses the sizes to try before a run is reported as a failure. A parameter in `grow` may be too small although no
+ * value overflows, as in `when balance + cents <= MaxCents`. Logs, `explore` and `simulate` all take their sizes from here.
+ */
+import { cached } from "../../../base/support/index.ts";
+import type { State } from "../../../checker/interpreter/index.ts";
+import { type Action, allCodeIn, type Code, type Expr, type Model, type Property } from "../../../language/ir/index.ts";
+import { codeOfRuns } from "../legacy/resized-types.ts";
+import { choiceDomainsOf, countedNames, iteratedDomainsOf, variesWith } from "../sizes/dimensions.ts";
+import { sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
+import type { ModelSource } from "../witness/instance.ts";
+import { doubled, largestBound, type RaisedBounds } from "./raised-bounds.ts";
+
+/** The point at which a run fails. */
+export interface Blockage {
+  /** What refuses the event, or may do so. These may belong to any instance of the model. */
+  readonly actions: readonly Action[];
+  readonly properties: readonly Property[];
+  /** The values of the event and of the states around it, as JSON or as values of the model. */
+  readonly values: unknown;
+}
+
+/** A parameter gets room for a sum of this many numbers. */
+const maxTerms = 4;
+/** Larger numbers are left out at first. A time beside an id would make `Id minus used` too large to evaluate. */
+const maxModestNumber = 2 ** 16;
+/** With room for this, a parameter is still a safe integer. */
+const maxValue = 2 ** 51;
+
+export const valuesIn = ({ variables }: Model, state: State): readonly unknown[] =>
+  variables.flatMap((one) => (one.process?.members ?? [undefined]).map((owner) => state.get(one, owner)));
+
+/** The largest magnitude, up to `limit`, among the numbers in some data and the lengths of its collections. */
+function largestIn(data: unknown, limit: number): number {
+  if (typeof data !== "object" || data === null) {
+    const magnitude = typeof data === "number" || typeof data === "string" ? Math.abs(Number(data)) : 0;
+    return magnitude <= limit ? magnitude : 0;
+  }
+  const parts = Symbol.iterator in data ? [...(data as Iterable<unknown>)] : Object.entries(data);
+  return parts.reduce<number>((most, part) => Math.max(most, largestIn(part, limit)), parts.length);
+}
+
+const namedIn = ({ source, all }: RaisedBounds, code: readonly Code[]): readonly string[] =>
+  all.flatMap((bound) => (code.some((one) => variesWith(source, one, bound)) ? bound.name : []));
+
+interface Roles {
+  /** The parameters that may decide the values of earlier steps, as in `level := min(level + amount, Max)`. */
+  readonly exact: readonly string[];
+  /** The parameters whose size costs time, because a quantifier or a map visits each value. */
+  readonly costly: readonly string[];
+  /** The parameters that are numbers of ids, and so have nothing to do with the numbers of an event. */
+  readonly ofIds: readonly string[];
+  /** The code that needs no room: a domain that is visited, and a choice that overflows if its type is too small. */
+  readonly ignored: ReadonlySet<Code>;
+}
+
+const knownRoles = new WeakMap<ModelSource, Roles>();
+
+export const rolesOf = (bounds: RaisedBounds): Roles =>
+  cached(knownRoles, bounds.source, () => {
+    const { written } = bounds.source;
+    const initial = written.variables.map(({ initial: { value } }) => (value.kind === "mapOf" ? value.value : value));
+    const visited = allCodeIn(codeOfRuns(written).flatMap(iteratedDomainsOf));
+    const isRange = (one: Expr): boolean => one.kind === "domain" && one.of.kind === "int";
+    const ids = storedTypesOf(written)
+      .flatMap(sizedTypesIn)
+      .filter(({ kind }) => kind === "symmetric");
+    return {
+      exact: [...countedNames(bounds), ...namedIn(bounds, allCodeIn([initial, written.initially]))],
+      costly: namedIn(bounds, visited),
+      ofIds: ids.flatMap((type) => bounds.sizing(type).map(({ name }) => name)),
+      ignored: new Set([...visited, ...choiceDomainsOf(written.actions).filter(isRange)]),
+    };
+  });
+
+/** The parts of the written model that a blockage names. `bound` clauses are off. */
+function codeOf({ actions, properties }: Model, blockage: Blockage): readonly Code[] {
+  const isIn = (some: readonly { name: string }[], { name }: { name: string }) => some.some((one) => one.name === name);
+  return allCodeIn([
+    actions
+      .filter((one) => isIn(blockage.actions, one))
+      .map((one) => [one.parameters, one.guard, one.body, one.rounds]),
+    properties.filter((one) => isIn(blockage.properties, one)).map(({ formula }) => formula),
+  ]);
+}
+
+/**
+ * Yields larger sizes in the order in which to try them: first doubled values, which may be the exact ones, and then
+ * values with room for the numbers of the blockage. In each round the parameters grow one at a time, because another may
+ * be a quorum, and then together, as `n < A and n < B` needs.
+ */
+export function* largerSizes(bounds: RaisedBounds, blockage: Blockage): Generator<RaisedBounds> {
+  if (!bounds.source.grow || bounds.sizes.frozen || bounds.all.length === 0) return;
+  const { exact, costly, ofIds, ignored } = rolesOf(bounds);
+  const code = codeOf(bounds.source.written, blockage).filter((one) => !ignored.has(one));
+  // An amount of 4999 is no reason for as many users, unless the refusing code compares something with their number.
+  const roomy = [...namedIn(bounds, code), ...exact.filter((name) => !costly.includes(name))].filter(
+    (name) => !ofIds.includes(name),
+  );
+  const numbers = [blockage.values, code.flatMap((one) => (one.kind === "literal" ? one.value : []))];
+  const factors = 1 + code.filter((one) => one.kind === "arithmetic" && one.operator === "*").length;
+  const withRoomUpTo =
+    (limit: number, power = 1) =>
+    (value: number, name: string) => {
+      const needed = costly.includes(name)
+        ? largestIn(numbers, Math.min(limit, largestBound))
+        : maxTerms * largestIn(numbers, limit) ** power;
+      let larger = doubled(value);
+      while (larger < Math.min(needed, maxValue)) larger *= 2;
+      return larger;
+    };
+  const tried = new Set([bounds.key]);
+  for (const [listed, change] of [
+    [exact, doubled],
+    [roomy, withRoomUpTo(maxModestNumber)],
+    [roomy, withRoomUpTo(maxValue)],
+    // For `quantity * price <= MaxCents`.
+    [roomy, withRoomUpTo(maxValue, factors)],
+  ] as const)
+    for (const names of [...listed.map((name) => [name]), listed]) {
+      const larger = bounds.withValues(new Set(names), change);
+      if (!tried.has(larger.key)) yield larger;
+      tried.add(larger.key);
+    }
+}

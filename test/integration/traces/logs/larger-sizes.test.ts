@@ -1,0 +1,130 @@
+/** A run that any large value of a parameter in `grow` explains passes in every command, although no value overflows. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { conform, simulate } from "../../../../src/index.ts";
+import { outcomeOf } from "../../../unit/explore/outcomes.ts";
+import { logOf } from "../../../unit/traces/logs/command-run.ts";
+
+function modelFile(text: string): string {
+  const declaration = text.startsWith("param A") ? "" : "param A = 3 | ";
+  const folder = mkdtempSync(join(tmpdir(), "lockstep-sizes-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "m.spec"), `model M | ${declaration}${text}`.replaceAll(" | ", "\n"));
+  return join(folder, "m.spec");
+}
+
+const go = (v: unknown, more: object = {}) => ({ action: "go", args: { v, ...more } });
+const byKey = (text: string, lines: readonly object[], grow = ["A"]) =>
+  conform(modelFile(text), { lines }, { grow, mapping: { read: (line) => line, repeats: false } });
+const ofNodes = (text: string, events: readonly object[], grow = ["A"]) => {
+  const lines = events.map((event) => ({ node: "app", ...event }));
+  return conform(modelFile(text), { lines: logOf("M", ["app"], lines).trim().split("\n") }, { grow });
+};
+
+const wallet = "state n: 0..A = 0 | action go(v in 1..A) when n + v <= A { n += v }";
+const ids =
+  "type Id = 1..A | state used: Set<Id> = {} | action go(v in Id minus used, w in 0..9999999999) { insert v into used }";
+
+describe.each([
+  ["a log with keys", byKey],
+  ["a log of nodes", ofNodes],
+])("%s", (_, check) => {
+  it.each([
+    ["a guard", wallet, [go(4999), go(5_000_000_000)]],
+    ["a product in a guard", "action go(v in 1..99) when v * v * v <= A { }", [go(90)]],
+    ["a computed domain, beside a time", ids, [go(50, { w: 1_790_000_000 })]],
+    ["the length of an argument", "type Batch = Seq<1..2, A> | action go(v in Batch) { }", [go(Array(20).fill(1))]],
+    [
+      "an earlier `min`",
+      "state n: 0..A = 0 | action go(v in 1..999) { n := min(v, A) } | action end when n > 400 { }",
+      [go(500), { action: "end" }],
+    ],
+    ["an invariant", "state n: 0..9999 = 0 | action go(v in 1..99) { n += v * v } | invariant I: n <= A", [go(90)]],
+    ["an assertion", 'action go(v in 1..99) { assert v <= A, "v fits" }', [go(90)]],
+    [
+      "the type of the parameter",
+      "param A: 1..1000 = 3 | state n: 0..A = 0 | action go(v in 1..A) { n += v }",
+      [go(900), go(100)],
+    ],
+  ])("makes room for %s", async (_, text, events) => {
+    expect((await check(text, events)).report).toBe("");
+  });
+
+  it.each([
+    ["rejected", ids, [go(50, { w: 1 }), go(50, { w: 1 })]],
+    ["violated", "state n: 0..99 = 0 | action go(v in 1..99) { n := v } | invariant I: n <= A and n != 90", [go(90)]],
+  ])("is still %s if no size helps", async (verdict, text, events) => {
+    expect((await check(text, events)).verdict).toBe(verdict);
+  });
+
+  it("does not pass beyond the type of a parameter", async () => {
+    const outcome = await check(`param A: 1..1000 = 3 | ${wallet}`, [go(900), go(101)]).catch((error) => error);
+    expect(outcome.verdict).not.toBe("accepted");
+  });
+
+  it("raises the parameters that an assumption relates", async () => {
+    const text = "param B = 4 | param C = 5 | assume A <= B | assume B < C | action go(v in 1..A) { }";
+    expect((await check(text, [go(4999)], ["A", "B", "C"])).report).toBe("");
+  });
+
+  it("leaves a listed parameter alone if the run needs its set value", async () => {
+    const text = `param Quorum = 2 | assume Quorum <= A | ${wallet} | action end(v in 1..9) when v = Quorum { }`;
+    expect((await check(text, [{ action: "end", args: { v: 2 } }, go(4999)], ["A", "Quorum"])).report).toBe("");
+  });
+});
+
+it("the verdict of a key does not depend on the sizes of another", async () => {
+  const text = `${wallet} | action end when n = A { }`;
+  const small = [go(3), { action: "end" }].map((event) => ({ key: "small", ...event }));
+  const large = [go(4999), go(70_000)].map((event) => ({ key: "large", ...event }));
+  for (const lines of [small.concat(large), large.concat(small)]) expect((await byKey(text, lines)).report).toBe("");
+});
+
+describe("explore", () => {
+  const explored = (text: string, values: readonly number[], as: (n: number) => unknown = (n) => ({ n })) =>
+    outcomeOf({
+      stores: { db: new Map([["n", 0]]) },
+      nodes: {
+        async client({ db }: { db: Map<string, number> }) {
+          for (const value of values) await db.set("n", value);
+        },
+      },
+      as: ({ db }: { db: Map<string, number> }) => as(db.get("n")!),
+      model: modelFile(`state n: 0..9999 = 0 | ${text}`),
+      grow: ["A"],
+      strict: true,
+    });
+
+  it.each([
+    ["holds", "action go when n < A { n += 1 }", [1, 2, 3, 4, 5, 6, 7]],
+    ["holds", "action go { n += 900 } | invariant I: n <= A", [900, 1800]],
+    ["violated", "action go when n < A { n += 1 }", [1, 2, 3, 4, 6]],
+    ["violated", "action go { n += 900 } | invariant I: n <= A and n < 1000", [900, 1800]],
+  ])("%s with `%s`", async (verdict, text, values) => {
+    expect((await explored(text, values)).verdict).toBe(verdict);
+  });
+
+  it("gives a key its own sizes", async () => {
+    const as = (n: number) => new Map(Object.entries({ large: { n: 900 * n }, small: { n: 3 * Math.min(n, 1) } }));
+    const text = "action go when n + 900 <= A { n += 900 } | action fill { n := A }";
+    expect((await explored(text, [1, 2], as)).verdict).toBe("holds");
+  });
+});
+
+it.each([
+  [4999, "passes"],
+  [5000, "the code takes a step that the model does not allow"],
+])("simulate makes room for a guard, if the code adds %i: %s", async (cents, expected) => {
+  const text =
+    "process Server as server { volatile n: 0..99999 = 0 | action go when n + 4999 <= A and n < 9000 { n += 4999 } }";
+  const step = ({ n }: { n: number }, { type }: { type: string }) =>
+    type === "go" && n < 9000 ? { state: { n: n + cents } } : undefined;
+  const definition = {
+    model: modelFile(text),
+    grow: ["A"],
+    processes: { Server: { recover: () => ({ n: 0 }), step } },
+  };
+  expect(await simulate(definition as never, { seeds: 3 }).then(() => "passes", String)).toContain(expected);
+});
