@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { jsonLines, transactionEvents } from "../../test/integration/traces/histories/random-transactions.js";
 import { count, lockstep, rounded } from "../measure.js";
 import { writeOrderLog } from "../order-log.js";
+import { writeServiceLog } from "../services/index.js";
 
 const row = (command, input, { cpu, mebibytes }) => ({
   cpu,
@@ -19,6 +20,17 @@ const orders = (size) => (build, folder) => {
   if (keys.failing !== Math.ceil(size / 14) || keys.failing + keys.conforming !== size)
     throw new Error(JSON.stringify(keys));
   return row("conform", `${count(input.lines)} lines about ${count(size)} orders`, run);
+};
+
+/** The target: at most 1.4 times the CPU time of release 0.5.0. */
+const service = (name, size) => (build, folder) => {
+  const log = join(folder, `${name}.log`);
+  writeServiceLog(log, name, size);
+  const command = ["conform", `bench/services/${name}.spec`, log, "--map", "bench/services/events.map.js", "--json"];
+  const run = lockstep(build, command, { memory: true });
+  const [{ keys, input }] = JSON.parse(run.stdout).results;
+  if (keys.conforming !== size) throw new Error(JSON.stringify(keys));
+  return row("conform", `${count(input.lines)} lines about ${count(size)} ${name}`, run);
 };
 
 /** The target: ten times the writes take at most 12 times the CPU time, and at most 1 GB. */
@@ -43,6 +55,9 @@ export const logs = {
   rows: [
     orders(10_000),
     orders(280_000),
+    service("wallets", 4000),
+    service("payments", 8000),
+    service("carts", 2000),
     raft(1000),
     raft(10_000),
     transactions("lists", "strict-serializable"),

@@ -19,7 +19,7 @@ import { Refitter } from "../refitter.ts";
 import { withLargeKeyAdvice } from "../sizes/large-keys.ts";
 import { fixedLimitText } from "../sizes/sized-types.ts";
 import { TooFewMembers } from "../values.ts";
-import { growInAdvance } from "./anticipated-sizes.ts";
+import { SizeAnticipator } from "./anticipated-sizes.ts";
 import { emptySurvey } from "./empty-survey.ts";
 import { asSorted, EventOrder } from "./event-order.ts";
 import { assumptionsOf } from "./key-assumptions.ts";
@@ -111,6 +111,7 @@ class KeysCheck {
   readonly #shared = new Map<string, Conforming>();
   #phase: Stop["phase"] = "reading";
   #model!: KeyModel;
+  #anticipator!: SizeAnticipator;
   #log!: KeyedLog;
   #results!: KeyResults;
 
@@ -125,6 +126,7 @@ class KeysCheck {
     this.#model = this.#build();
     const [first, sizes] = [this.#model, this.#fitter.bounds.sizes];
     this.#summary = first.fitted;
+    this.#anticipator = new SizeAnticipator(first);
     this.#log = new KeyedLog(this.#model.fitted.whole, mapping);
     for (const file of files) {
       const error = this.#log.add(file, checkpoint);
@@ -210,8 +212,10 @@ class KeysCheck {
   #checkKey(key: string, events: readonly KeyEvent[]): void {
     const order = new EventOrder(events);
     this.#results.repeated += events.length - order.events.length;
-    this.#fitter.bounds.hints.clear();
-    this.#anticipate(order.events);
+    const { bounds } = this.#fitter;
+    bounds.hints.clear();
+    const { sizes } = bounds;
+    if (this.#anticipator.grow(bounds, order.events) && this.#rebuild() !== undefined) bounds.sizes = sizes;
     for (;;) {
       try {
         const verdict = this.#decide(key, order);
@@ -243,15 +247,6 @@ class KeysCheck {
       for (const action of this.#model.machine.model.actions)
         if (names.includes(action.name)) this.#omitted.supply(action, item);
     }
-  }
-
-  /** Most keys outgrow the model with their arguments. Growing in advance saves a search for each. */
-  #anticipate(events: readonly KeyEvent[]): void {
-    const { bounds } = this.#fitter;
-    const { sizes } = bounds;
-    const read = bounds.all.length > 1 ? events : events.slice(0, 1);
-    const excesses = read.flatMap(({ content }) => this.#model.excessesOf(content));
-    if (growInAdvance(bounds, excesses) && this.#rebuild() !== undefined) bounds.sizes = sizes;
   }
 
   /** Moves to the model with the new sizes. If that is invalid or cannot start, keeps the present one and returns the reason. */

@@ -14,7 +14,6 @@ import type { FittedModel } from "../model/fitted-model.ts";
 import { withoutFaultCounters, withRetainedMessages } from "../model/lean-model.ts";
 import { actionNamesOf, loggedNameOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
-import type { Excess } from "../model/raised-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
 import type { SearchNode } from "../search-node.ts";
@@ -121,25 +120,6 @@ export class KeyModel {
       const events = nodes.length === 1 ? eventsOf(nodes[0]!) : nodes.flatMap(eventsOf);
       return events.map((event) => ({ kind: "event", line: 0, event }));
     });
-  }
-
-  /** Returns the integer arguments of an event that are above their types. */
-  excessesOf(content: string): readonly Excess[] {
-    const excesses: Excess[] = [];
-    const { action: logged, args = {} } = this.itemsOf(content)[0]?.event ?? {};
-    const [name] = typeof logged === "string" ? actionNamesOf(this.settings.mapping, logged) : [];
-    const [action, other] = this.machine.model.actions.filter((one) => one.name === name);
-    for (const { local, domain } of action && !other ? action.parameters : []) {
-      const needed = args[local.name] as number;
-      if (
-        domain.kind === "domain" &&
-        domain.of.kind === "int" &&
-        Number.isSafeInteger(needed) &&
-        needed > Math.max(0, domain.of.high)
-      )
-        excesses.push({ type: domain.of, limit: domain.of.high, needed });
-    }
-    return excesses;
   }
 
   /** Matches an event in an ordinary state, or in one with unknown variables. */
