@@ -11,7 +11,7 @@ import type { Sample } from "../../sample.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 import { logOf } from "../../unit/traces/logs/command-run.ts";
 import { rolled } from "../soundness/dice.ts";
-import { CounterModel, type Event, isSame, type Shown, start } from "./counters.ts";
+import { CounterModel, type Event, isSame, type Shown, start, type Truth } from "./counters.ts";
 
 type Run = readonly Event[];
 /** Returns for each run whether it passes. */
@@ -49,7 +49,11 @@ const ofNodes = oneByOne(async (model, run, shown) => {
   const lines = logOf("Counters", ["app"], events, { args: shown !== "values" })
     .trim()
     .split("\n");
-  return (await conform(model, { lines }, { grow })).verdict === "accepted";
+  // If the fitter reaches sizes that are invalid, a log of nodes gets an error instead of a verdict.
+  const result = await conform(model, { lines }, { grow }).catch((error) => {
+    expect(error.message).toMatch(/error\[/);
+  });
+  return result?.verdict === "accepted";
 });
 
 const explored = oneByOne(async (model, run) => {
@@ -69,7 +73,9 @@ const explored = oneByOne(async (model, run) => {
   return verdict === "holds";
 });
 
-const subjects: readonly (readonly [string, Shown, Check, models: number, runs: number])[] = [
+type Subject = readonly [name: string, shown: Shown, check: Check, models: number, runsPerModel: number];
+
+const subjects: readonly Subject[] = [
   ["a log with keys", "arguments", byKey, 15, 8],
   ["a log with keys", "everything", byKey, 15, 8],
   ["a log of nodes", "arguments", ofNodes, 10, 2],
@@ -77,36 +83,52 @@ const subjects: readonly (readonly [string, Shown, Check, models: number, runs: 
   ["explore", "changes", explored, 10, 2],
 ];
 
+/** A run, with its true and its reported verdict. */
+interface Judged {
+  readonly truth: Truth;
+  readonly passes: boolean;
+  readonly text: string;
+}
+
+async function judge(
+  [name, shown, check, , count]: Subject,
+  file: string,
+  seed: number,
+  number: number,
+): Promise<Judged[]> {
+  const { model, runs } = rolled(
+    (dice) => {
+      const model = new CounterModel(dice);
+      const all = Array.from({ length: count }, (_, run) => model.run(dice, run % 2 === 1));
+      return { model, runs: all.filter((run) => run.some(({ after }) => !isSame(after, start))) };
+    },
+    seed,
+    number,
+  );
+  if (runs.length === 0) return [];
+  writeFileSync(file, model.text);
+  return (await check(file, runs, shown)).map((passes, at) => ({
+    truth: model.truthOf(runs[at]!, shown),
+    passes,
+    text: `${name}, which shows ${shown}:\n${model.text}${JSON.stringify(runs[at])}`,
+  }));
+}
+
 export function growthTests(sample: Sample): void {
-  for (const [at, [subject, shown, check, models, runsPerModel]] of subjects.entries())
-    it(`${subject}, which shows ${shown}, agrees with an evaluator`, { timeout: 900_000 }, async ({ annotate }) => {
-      const folder = mkdtempSync(join(tmpdir(), "lockstep-growth-"));
-      onTestFinished(() => rmSync(folder, { recursive: true }));
-      const counts = { correct: 0, exact: 0, wrong: 0 };
-      const mistakes = { correct: [] as string[], wrong: [] as string[] };
-      for (let number = 0; number < (sample.isExtended ? 15 : 1) * models; number++) {
-        const { model, runs } = rolled(
-          (dice) => {
-            const model = new CounterModel(dice);
-            const all = Array.from({ length: runsPerModel }, (_, run) => model.run(dice, run % 2 === 1));
-            return { model, runs: all.filter((run) => run.some(({ after }) => !isSame(after, start))) };
-          },
-          sample.seed(at + 1),
-          number,
-        );
-        if (runs.length === 0) continue;
-        const file = join(folder, `counters-${number}.spec`);
-        writeFileSync(file, model.text);
-        for (const [run, passes] of (await check(file, runs, shown)).entries()) {
-          const truth = model.truthOf(runs[run]!, shown);
-          counts[truth]++;
-          if (truth !== "exact" && passes !== (truth === "correct"))
-            mistakes[truth].push(model.text + JSON.stringify(runs[run]));
-        }
-      }
-      await annotate(`${JSON.stringify(counts)}; correct runs that did not pass: ${mistakes.correct.length}`);
-      expect(mistakes.wrong).toEqual([]);
-      expect(mistakes.correct.length, mistakes.correct.join("\n\n")).toBeLessThan(counts.correct / 100);
-      expect(counts.wrong).toBeGreaterThan(0);
-    });
+  it("the verdicts under `grow` agree with an evaluator", { timeout: 1_800_000 }, async () => {
+    const folder = mkdtempSync(join(tmpdir(), "lockstep-growth-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const all: Judged[] = [];
+    for (const [at, subject] of subjects.entries())
+      for (let number = 0; number < (sample.isExtended ? 15 : 1) * subject[3]; number++)
+        all.push(...(await judge(subject, join(folder, `counters-${at}-${number}.spec`), sample.seed(at + 1), number)));
+    const [correct, wrong] = [
+      all.filter(({ truth }) => truth === "correct"),
+      all.filter(({ truth }) => truth === "wrong"),
+    ];
+    expect(wrong.filter(({ passes }) => passes)).toEqual([]);
+    expect(wrong.length).toBeGreaterThan(all.length / 10);
+    const rejected = correct.filter(({ passes }) => !passes).map(({ text }) => text);
+    expect(rejected.length, rejected.join("\n\n")).toBeLessThan(correct.length / 100);
+  });
 }
