@@ -16,6 +16,7 @@ import * as cores from "./tables/cores.js";
 import * as growth from "./tables/growth.js";
 import * as lemmas from "./tables/lemmas.js";
 import * as logs from "./tables/logs.js";
+import * as loop from "./tables/loop.js";
 import * as models from "./tables/models.js";
 import * as mutation from "./tables/mutation.js";
 import * as picks from "./tables/picks.js";
@@ -23,6 +24,7 @@ import * as walks from "./tables/walks.js";
 
 const tables = {
   ...models,
+  ...loop,
   ...lemmas,
   ...mutation,
   ...picks,
