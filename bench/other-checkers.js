@@ -1,17 +1,26 @@
-// Runs SPIN and TLC on the benchmark models. Each returns the result of `measure` and the number of distinct states.
+// Runs SPIN, TLC and Rumur on the benchmark models. Each returns the result of `measure` and the number of distinct states.
 import { spawnSync } from "node:child_process";
-import { copyFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { measure } from "./measure.js";
 
 export const hasSpin = () => spawnSync("spin", ["-V"], { stdio: "ignore" }).error === undefined;
+export const hasRumur = () => spawnSync("rumur", ["--version"], { stdio: "ignore" }).error === undefined;
 export const hasTlc = () => Boolean(process.env.TLA2TOOLS);
 
-/** Says what to do for each tool that is missing. */
+/** Says what to do if SPIN or TLC is missing. */
 export const missingCheckers = () => [
   ...(hasSpin() ? [] : ["Install SPIN."]),
   ...(hasTlc() ? [] : ["Set TLA2TOOLS to the path of tla2tools.jar."]),
 ];
+
+/** Measures a program, and throws if it fails. */
+function runIn(folder, program, args) {
+  const result = measure(program, args, { cwd: folder });
+  if (result.status !== 0)
+    throw new Error(`\`${[program, ...args].join(" ")}\` failed:\n${result.stdout}${result.stderr}`);
+  return result;
+}
 
 /** SPIN's options for speed: safety only, no index checks, and no compression of states. */
 const spinFlags = ["-O3", "-march=native", "-DSAFETY", "-DNOFAIR", "-DNOBOUNDCHECK", "-DNOCOMP"];
@@ -22,14 +31,9 @@ const spinFlags = ["-O3", "-march=native", "-DSAFETY", "-DNOFAIR", "-DNOBOUNDCHE
  * reduction off, so that it visits the same states as Lockstep.
  */
 export function spin({ file, defines, depth = 10_000, hashBits = 24, flags = ["-DNOREDUCE"] }, folder) {
-  const cpuOf = (program, args) => {
-    const { status, stdout, stderr, cpu } = measure(program, args, { cwd: folder });
-    if (status !== 0) throw new Error(`${program} failed on ${file}:\n${stdout}${stderr}`);
-    return cpu;
-  };
   const compileCpu =
-    cpuOf("spin", ["-a", ...defines, join(import.meta.dirname, "spin", `${file}.pml`)]) +
-    cpuOf("gcc", [...spinFlags, ...flags, "-o", "pan", "pan.c"]);
+    runIn(folder, "spin", ["-a", ...defines, join(import.meta.dirname, "spin", `${file}.pml`)]).cpu +
+    runIn(folder, "gcc", [...spinFlags, ...flags, "-o", "pan", "pan.c"]).cpu;
   return () => {
     const result = measure("./pan", [`-m${depth}`, `-w${hashBits}`], { cwd: folder });
     if (!/errors: 0\b/.test(result.stdout) || result.stdout.includes("depth too small"))
@@ -51,4 +55,39 @@ export function tlc({ module, constants, invariant, symmetry }, folder) {
     throw new Error(`TLC did not verify ${module}:\n${result.stdout}${result.stderr}`);
   const states = Number(/^\d+ states generated, (\d+) distinct states found/m.exec(result.stdout)?.[1]);
   return { ...result, states };
+}
+
+/** C code that prints the peak memory in KiB when the program exits. */
+const reportMemory = `
+#include <sys/resource.h>
+__attribute__((destructor)) static void report_memory(void) {
+  struct rusage usage;
+  getrusage(RUSAGE_SELF, &usage);
+  fprintf(stderr, "peak %ld\\n", usage.ru_maxrss);
+}
+`;
+
+/**
+ * Compiles and runs Rumur's verifier, with one thread and no deadlock check. `size` becomes the model's constant `N`. The result also
+ * has `transitions`, the peak `mebibytes` of the run, and the CPU seconds of compiling as `compileCpu`.
+ */
+export function runRumur({ file, size, symmetry }, folder) {
+  const model = readFileSync(join(import.meta.dirname, "murphi", `${file}.m`), "utf8");
+  writeFileSync(join(folder, "model.m"), `const N: ${size};\n${model}`);
+  const options = ["--threads=1", "--deadlock-detection=off", `--symmetry-reduction=${symmetry ? "heuristic" : "off"}`];
+  const generated = runIn(folder, "rumur", [...options, "--output=verifier.c", "model.m"]);
+  appendFileSync(join(folder, "verifier.c"), reportMemory);
+  const compiled = runIn(folder, "gcc", [
+    "-std=c11",
+    "-O3",
+    "-march=native",
+    "-o",
+    "verifier",
+    "verifier.c",
+    "-lpthread",
+  ]);
+  const result = runIn(folder, "./verifier", []);
+  const [, states, transitions] = (/^\s*(\d+) states, (\d+) rules fired/m.exec(result.stdout) ?? []).map(Number);
+  const mebibytes = /^peak (\d+)/m.exec(result.stderr)[1] / 1024;
+  return { ...result, states, transitions, mebibytes, compileCpu: generated.cpu + compiled.cpu };
 }

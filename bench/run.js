@@ -9,7 +9,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { root, rounded } from "./measure.js";
-import { missingCheckers } from "./other-checkers.js";
+import { hasRumur, missingCheckers } from "./other-checkers.js";
 import * as checkers from "./tables/checkers.js";
 import * as code from "./tables/code.js";
 import * as cores from "./tables/cores.js";
@@ -20,6 +20,7 @@ import * as loop from "./tables/loop.js";
 import * as models from "./tables/models.js";
 import * as mutation from "./tables/mutation.js";
 import * as picks from "./tables/picks.js";
+import * as rumur from "./tables/rumur.js";
 import * as walks from "./tables/walks.js";
 
 const tables = {
@@ -31,6 +32,7 @@ const tables = {
   ...growth,
   ...cores,
   ...checkers,
+  ...rumur,
   ...code,
   ...walks,
   ...logs,
@@ -119,6 +121,7 @@ if (values.write && values.rows !== undefined) stop("--write replaces whole tabl
 const selected = names.map((name) => [name, withRows(name, values.rows)]);
 if (values.write && names.some((name) => name in checkers) && missingCheckers().length > 0)
   stop(missingCheckers().join("\n"));
+if (values.write && names.includes("rumur") && !hasRumur()) stop("Install Rumur.");
 if (values.write && (await busyCores()) > 0.2) stop("The machine is not idle. Stop other programs, or omit --write.");
 
 // Node would read these certificates at the start of every process.
