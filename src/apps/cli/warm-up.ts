@@ -10,17 +10,19 @@ import { main } from "./main.ts";
 
 /** It has messages, bounds and a temporal property. Twice as much warm-up would make the request only a few percent faster. */
 const model = "models/primary-backup.spec";
-/** After waiting 10 ms for a core, the warm-up sleeps for 40 ms. So it takes a tenth of a core that one other program wants. */
-const sleepPerDelay = 4;
-/** In milliseconds. A long delay may also mean that the process was suspended. */
+/**
+ * After a slice of 50 ms, the warm-up sleeps for 200 ms. So it takes a fifth of an idle core, and less of a busy one, where a slice
+ * includes waiting for the core.
+ */
+const sleepPerWork = 4;
+/** In milliseconds. A long slice may also mean that the process was suspended. */
 const maxSleep = 2000;
 
 /** Ends early once `signal` is aborted. `entry` is the URL of `dist/child.js`. */
 export async function warmUp(entry: string, signal: AbortSignal): Promise<void> {
   const silent = { write() {}, isTerminal: false, columns: 80 };
   const real = createHost(entry, silent, silent);
-  const timeOffCpu = () => real.now() - 1000 * (real.computer?.cpuSeconds() ?? 0);
-  let before = timeOffCpu();
+  let woken = real.now();
   const host: Host = {
     ...real,
     // Signals keep their default effect.
@@ -32,10 +34,10 @@ export async function warmUp(entry: string, signal: AbortSignal): Promise<void> 
       return () => signal.removeEventListener("abort", handler);
     },
     async yieldToEventLoop() {
-      const pause = Math.min(maxSleep, sleepPerDelay * (timeOffCpu() - before));
+      const pause = Math.min(maxSleep, sleepPerWork * (real.now() - woken));
       // The timer rejects when the signal is aborted.
-      await sleep(Math.max(0, pause), undefined, { signal }).catch(() => {});
-      before = timeOffCpu();
+      await sleep(pause, undefined, { signal }).catch(() => {});
+      woken = real.now();
     },
   };
   await main([join(host.packageFolder, model), "--workers", "1"], host);
