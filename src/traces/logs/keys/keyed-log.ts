@@ -126,7 +126,7 @@ export class KeyedLog {
             entry === 1,
           );
         else this.#skip(messageOf(found.value), path, line, lines);
-        if (typeof value === "string" && (openBraces > 0 || value.includes("{")))
+        if (typeof value === "string" && (openBraces > 0 || (value.includes("{") && !this.#isNoise(value))))
           openBraces = Math.max(0, openBraces + braceBalance(value));
       }
     } catch (problem) {
@@ -202,10 +202,14 @@ export class KeyedLog {
     return new Map(events.map((event) => [event, textsIn(event.file).get(event.entry) ?? ""]));
   }
 
+  #isNoise(text: string): boolean {
+    const { noise } = this.#mapping;
+    return noise !== undefined && text.search(noise) >= 0;
+  }
+
   /** An excerpt may be cut in the middle of its first or last record. Damage that spans lines could hide an event. */
   #addDamaged(damaged: DamagedLine, text: string, lines: number, isCutOff = false): void {
-    const { noise } = this.#mapping;
-    if (noise && lines === 1 && text.search(noise) >= 0) this.#skip("(noise)", damaged.file, damaged.line);
+    if (lines === 1 && this.#isNoise(text)) this.#skip("(noise)", damaged.file, damaged.line);
     else if (isCutOff && this.#mapping.window !== undefined && !this.#mapping.complete) {
       this.cutOff += lines;
       this.#skip("(cut off)", damaged.file, damaged.line, lines);

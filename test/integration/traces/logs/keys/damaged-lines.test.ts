@@ -106,6 +106,11 @@ describe("a record without its beginning", () => {
     expect((await check(lines, { window: 10 })).verdict).toBe("accepted");
   });
 
+  it("is noticed after noise that leaves a brace open", async () => {
+    const lines = [create, 'body={"a":1,"b":', pay.slice(9)];
+    expect((await check(lines, { noise: /^body=/ })).verdict).toBe("unknown");
+  });
+
   it.each(['body=...4999,"currency":"eur"}', '{"body":[1, 2 ... (shortened)'])("may be noise: %s", async (line) => {
     const lines = [create, line, line, pay];
     expect((await check(lines)).report).toContain("`noise:");
