@@ -71,6 +71,18 @@ const declarations: readonly (readonly [string, number])[] = [
   [`param A: 1..700 = ${setA}`, 700],
 ];
 
+/**
+ * A model in which the exact value of `B` matters, and an assumption relates it to `A`. Its runs keep `B` as it is
+ * set, but the sum of their arguments is far larger.
+ */
+const budget = {
+  B: 40,
+  types: [types[0]!, types[2]!],
+  domains: [domains[0]!, domains[1]!, domains[4]!],
+  add: ["x += c", ({ x, c }) => ({ x: x + c })] satisfies Part<Partial<Counters>>,
+  reset: ["y := B - x; x := 0", ({ x, B }) => ({ x: 0, y: B - x })] satisfies Part<Partial<Counters>>,
+};
+
 export interface Event {
   readonly action: number;
   readonly c: number;
@@ -80,7 +92,10 @@ export interface Event {
 /** What a check is told of each event. With `values`, it is not told the argument, and with `changes` not the action either. */
 export type Shown = "arguments" | "everything" | "values" | "changes";
 
-/** A `correct` run is a behaviour with the largest values, a `wrong` one with none, and an `exact` one only with some. */
+/**
+ * A `correct` run is a behaviour with the largest values, or with the set `B` of a `budget`. A `wrong`
+ * one is a behaviour with no values, and an `exact` one only with some.
+ */
 export type Truth = "correct" | "exact" | "wrong";
 
 const isWithin = (value: number, [low, high]: Range): boolean => low <= value && value <= high;
@@ -90,22 +105,25 @@ export const start: Counters = { x: 0, y: 0 };
 export class CounterModel {
   readonly text: string;
   readonly #largestA: number;
+  readonly #isExact: boolean;
   readonly #types: readonly Part<Range>[];
   readonly #invariant: Part<boolean>;
   readonly #actions: readonly { domain: Part<Range>; guard: Part<boolean>; effect: Part<Partial<Counters>> }[];
 
-  constructor(dice: Dice) {
-    const [declaration, largestA] = dice.one(declarations);
+  /** If it `isExact`, the model is a `budget`. */
+  constructor(dice: Dice, isExact = false) {
+    const [declaration, largestA] = isExact ? [declarations[2]![0], budget.B] : dice.one(declarations);
     this.#largestA = largestA;
-    this.#types = [dice.one(types), dice.one(types)];
-    this.#invariant = dice.one(invariants);
-    this.#actions = [0, 1, 2].map(() => ({
-      domain: dice.one(domains),
-      guard: dice.one(guards),
-      effect: dice.one(effects),
-    }));
+    this.#isExact = isExact;
+    this.#types = isExact ? budget.types : [dice.one(types), dice.one(types)];
+    this.#invariant = isExact ? always : dice.one(invariants);
+    this.#actions = [budget.add, budget.add, budget.reset].map((effect) =>
+      isExact
+        ? { domain: dice.one(budget.domains), guard: always, effect }
+        : { domain: dice.one(domains), guard: dice.one(guards), effect: dice.one(effects) },
+    );
     this.text = [
-      `model Counters\nparam B = ${setB}\nparam R = ${R}\n${declaration}\ntype Amount = 0..A`,
+      `model Counters\nparam B = ${isExact ? budget.B : setB}\nparam R = ${R}\n${declaration}\ntype Amount = 0..A`,
       ...this.#types.map(([type], at) => `state ${"xy"[at]}: ${type} = 0`),
       ...this.#actions.map(
         ({ domain, guard, effect }, at) => `action a${at}(c in ${domain[0]}) when ${guard[0]} { ${effect[0]} }`,
@@ -116,8 +134,8 @@ export class CounterModel {
 
   /** A run of some instance. If it `isDamaged`, one event is changed, which usually makes it wrong. */
   run(dice: Dice, isDamaged: boolean): readonly Event[] {
-    const A = dice.one([12, 90, 500]);
-    const B = A * dice.one([1, 2]);
+    const A = dice.one(this.#isExact ? [12, 24] : [12, 90, 500]);
+    const B = this.#isExact ? budget.B : A * dice.one([1, 2]);
     const events: Event[] = [];
     for (let tries = 0; tries < 50 && events.length < 6; tries++) {
       const [before, action] = [events.at(-1)?.after ?? start, dice.between(0, 2)];
@@ -139,14 +157,16 @@ export class CounterModel {
   }
 
   truthOf(events: readonly Event[], shown: Shown): Truth {
-    if (this.#allows(events, shown, this.#largestA)) return "correct";
+    if (this.#allows(events, shown, this.#largestA, this.#isExact ? budget.B : ample)) return "correct";
+    // Another value of `B` may explain a damaged run.
+    if (this.#isExact) return "exact";
     for (let A = setA; A < this.#largestA; A++) if (this.#allows(events, shown, A)) return "exact";
     return "wrong";
   }
 
-  #allows(events: readonly Event[], shown: Shown, A: number): boolean {
+  #allows(events: readonly Event[], shown: Shown, A: number, B = ample): boolean {
     let state: Counters | undefined = start;
-    for (const event of events) state &&= this.#follow({ ...state, A, B: ample, c: event.c }, event, shown);
+    for (const event of events) state &&= this.#follow({ ...state, A, B, c: event.c }, event, shown);
     return state !== undefined;
   }
 

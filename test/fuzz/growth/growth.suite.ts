@@ -73,7 +73,7 @@ const explored = oneByOne(async (model, run) => {
   return verdict === "holds";
 });
 
-type Subject = readonly [name: string, shown: Shown, check: Check, models: number, runsPerModel: number];
+type Subject = readonly [name: string, shown: Shown, check: Check, models: number, runsPerModel: number, isExact?: true];
 
 const subjects: readonly Subject[] = [
   ["a log with keys", "arguments", byKey, 15, 8],
@@ -81,6 +81,7 @@ const subjects: readonly Subject[] = [
   ["a log of nodes", "arguments", ofNodes, 10, 2],
   ["a log of nodes", "values", ofNodes, 10, 2],
   ["explore", "changes", explored, 10, 2],
+  ["a log with keys", "everything", byKey, 4, 8, true],
 ];
 
 /** A run, with its true and its reported verdict. */
@@ -91,14 +92,14 @@ interface Judged {
 }
 
 async function judge(
-  [name, shown, check, , count]: Subject,
+  [name, shown, check, , count, isExact]: Subject,
   file: string,
   seed: number,
   number: number,
 ): Promise<Judged[]> {
   const { model, runs } = rolled(
     (dice) => {
-      const model = new CounterModel(dice);
+      const model = new CounterModel(dice, isExact);
       const all = Array.from({ length: count }, (_, run) => model.run(dice, run % 2 === 1));
       return { model, runs: all.filter((run) => run.some(({ after }) => !isSame(after, start))) };
     },

@@ -11,6 +11,7 @@ import type { GuessWarning } from "../legacy/guess-test.ts";
 import { type FittedModel, fitterOf, type ModelFitter } from "../model/fitted-model.ts";
 import { actionNamesOf } from "../model/mapping.ts";
 import { NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
+import type { FittedSizes } from "../model/raised-bounds.ts";
 import { OmittedArguments } from "../omitted-arguments.ts";
 import type { ConformanceOutcome, Stop } from "../outcome.ts";
 import type { ReplayFindings } from "../path-check.ts";
@@ -77,6 +78,8 @@ export function conformKeys(request: KeysRequest): KeysOutcome {
   return check.outcome(limit);
 }
 
+type Unaccepted = Exclude<KeyVerdict, { kind: "conforms" }>;
+
 class Refused extends Error {
   readonly diagnostics: readonly Diagnostic[];
 
@@ -111,6 +114,8 @@ class KeysCheck {
   readonly #shared = new Map<string, Conforming>();
   #phase: Stop["phase"] = "reading";
   #model!: KeyModel;
+  /** What every key starts with. */
+  #first!: { readonly model: KeyModel; readonly sizes: FittedSizes };
   #anticipator!: SizeAnticipator;
   #log!: KeyedLog;
   #results!: KeyResults;
@@ -124,9 +129,9 @@ class KeysCheck {
   run(): void {
     const { files, mapping, checkpoint } = this.#request;
     this.#model = this.#build();
-    const [first, sizes] = [this.#model, this.#fitter.bounds.sizes];
-    this.#summary = first.fitted;
-    this.#anticipator = new SizeAnticipator(first);
+    this.#first = { model: this.#model, sizes: this.#fitter.bounds.sizes };
+    this.#summary = this.#model.fitted;
+    this.#anticipator = new SizeAnticipator(this.#model);
     this.#log = new KeyedLog(this.#model.fitted.whole, mapping);
     for (const file of files) {
       const error = this.#log.add(file, checkpoint);
@@ -138,10 +143,6 @@ class KeysCheck {
     this.#phase = "search";
     for (const [key, events] of this.#log.keys) {
       checkpoint?.();
-      // Larger sizes also remove behaviours, such as a quorum of two, so no key inherits those of another.
-      this.#fitter.bounds.sizes = sizes;
-      this.#refitter = new Refitter(this.#fitter);
-      this.#model = first;
       this.#checkKey(key, events);
       const { fitted } = this.#model;
       if (!this.#summarized.has(fitted)) this.#summary = withLargestSizes(this.#summary, fitted);
@@ -212,32 +213,44 @@ class KeysCheck {
   #checkKey(key: string, events: readonly KeyEvent[]): void {
     const order = new EventOrder(events);
     this.#results.repeated += events.length - order.events.length;
+    this.#restart();
+    // Sizing in advance only saves searches. It may overshoot a value that matters, so only its passes count.
+    if (this.#anticipator.grow(this.#fitter.bounds, order.events)) {
+      if (this.#rebuild() === undefined && !this.#decideWithGrowth(key, events, order)) return;
+      this.#restart();
+    }
+    const verdict = this.#decideWithGrowth(key, events, order);
+    if (verdict) this.#record(key, events, verdict);
+  }
+
+  /** Larger sizes also remove behaviours, such as a quorum of two, so no attempt inherits those of another. */
+  #restart(): void {
     const { bounds } = this.#fitter;
+    bounds.sizes = this.#first.sizes;
     bounds.hints.clear();
-    const { sizes } = bounds;
-    if (this.#anticipator.grow(bounds, order.events) && this.#rebuild() !== undefined) bounds.sizes = sizes;
+    this.#refitter = new Refitter(this.#fitter);
+    this.#model = this.#first.model;
+  }
+
+  /** Like `#decide`, but enlarges the model whenever the key outgrows it. */
+  #decideWithGrowth(key: string, events: readonly KeyEvent[], order: EventOrder): Unaccepted | undefined {
     for (;;) {
       try {
         const verdict = this.#decide(key, order);
-        if (verdict && !this.#acceptsRedelivered(key, events, verdict)) this.#record(key, events, verdict);
-        return;
+        return verdict && !this.#acceptsRedelivered(key, events, verdict) ? verdict : undefined;
       } catch (problem) {
         if (!isOutgrown(problem)) throw problem;
-        if (problem instanceof TooFewMembers && this.#refitter.isFixed(problem)) {
-          this.#record(key, events, { kind: "undecided", reason: fixedLimitText(problem.type) });
-          return;
-        }
+        if (problem instanceof TooFewMembers && this.#refitter.isFixed(problem))
+          return { kind: "undecided", reason: fixedLimitText(problem.type) };
         this.#refitter.refit(problem);
-        const limit = this.#rebuild();
-        if (limit === undefined) continue;
-        this.#record(key, events, { kind: "undecided", reason: limit });
-        return;
+        const reason = this.#rebuild();
+        if (reason !== undefined) return { kind: "undecided", reason };
       }
     }
   }
 
   /** Records a key that does not conform. It has no path, so its events supply arguments by the names of their actions. */
-  #record(key: string, events: readonly KeyEvent[], verdict: Exclude<KeyVerdict, { kind: "conforms" }>): void {
+  #record(key: string, events: readonly KeyEvent[], verdict: Unaccepted): void {
     this.#results.add(key, verdict);
     if (verdict.kind !== "fails" && verdict.kind !== "undecided") return;
     for (const { content } of events) {
@@ -269,7 +282,7 @@ class KeysCheck {
   }
 
   /** Records a key that conforms, and returns the verdict of any other. */
-  #decide(key: string, order: EventOrder): Exclude<KeyVerdict, { kind: "conforms" }> | undefined {
+  #decide(key: string, order: EventOrder): Unaccepted | undefined {
     const results = this.#results;
     const { events } = order;
     const length = events.reduce((sum, { content }) => sum + content.length, 0);

@@ -82,6 +82,23 @@ it("the verdict of a key does not depend on the sizes of another", async () => {
   for (const lines of [small.concat(large), large.concat(small)]) expect((await byKey(text, lines)).report).toBe("");
 });
 
+it.each([
+  [
+    "two arguments",
+    "param Q = 2 | param B = 100 | assume A <= B | state left: 0..B = B | action go(v in 1..A, w in 1..Q) { left -= v }",
+    [{ ...go(30, { w: 3 }), set: { left: 70 } }],
+    ["A", "B", "Q"],
+  ],
+  [
+    "a sum",
+    "param B = 3 | assume A <= B | state n: 0..A = 0 | action go(v in 1..3) { n += v } | action end when n = B { n := 0 }",
+    [go(3), { action: "end" }, go(3), { action: "end" }],
+    ["A", "B"],
+  ],
+])("sizing a key in advance for %s does not change its verdict", async (_, text, events, grow) => {
+  expect((await byKey(text, events, grow)).report).toBe("");
+});
+
 describe("explore", () => {
   const explored = (text: string, values: readonly number[], as: (n: number) => unknown = (n) => ({ n })) =>
     outcomeOf({
