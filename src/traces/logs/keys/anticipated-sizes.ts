@@ -8,6 +8,7 @@ import { codeOfRuns } from "../legacy/resized-types.ts";
 import { rolesOf } from "../model/larger-sizes.ts";
 import { actionNamesOf } from "../model/mapping.ts";
 import type { Excess, RaisedBounds } from "../model/raised-bounds.ts";
+import { isConstrained } from "../sizes/assumptions.ts";
 import { variesWith } from "../sizes/dimensions.ts";
 import { constantOf, limitOf } from "../sizes/sized-types.ts";
 import type { ModelSource } from "../witness/instance.ts";
@@ -70,14 +71,15 @@ export class SizeAnticipator {
       bounds.sizes = sizes;
     }
     if (values.size === 0) return false;
-    bounds.sizes = bounds.withValues(new Set(values.keys()), (_, name) => {
+    const coarse = (name: string): number => {
       const to = values.get(name)!;
       // Each combination of sizes costs a model, so several parameters take fewer, larger steps.
       const isCoarse = values.size > 1 && to <= maxCoarseValue && unreadParameters(bounds).includes(name);
-      let value = isCoarse ? coarseFactor : to;
+      let value = isCoarse && !isConstrained(bounds.source, name) ? coarseFactor : to;
       while (value < to) value *= coarseFactor;
       return value;
-    }).sizes;
+    };
+    bounds.sizes = bounds.withValues(new Set(values.keys()), (_, name) => coarse(name)).sizes;
     return true;
   }
 

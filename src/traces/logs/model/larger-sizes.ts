@@ -117,9 +117,10 @@ export function* largerSizes(bounds: RaisedBounds, blockage: Blockage): Generato
     // For `quantity * price <= MaxCents`.
     [roomy, withRoomUpTo(maxValue, factors)],
   ] as const)
-    for (const names of [...listed.map((name) => [name]), listed]) {
-      const larger = bounds.withValues(new Set(names), change);
-      if (!tried.has(larger.key)) yield larger;
-      tried.add(larger.key);
-    }
+    for (const names of [...listed.map((name) => [name]), listed])
+      for (const sparesOthers of [true, false]) {
+        const larger = bounds.withValues(new Set(names), change, sparesOthers);
+        if (!tried.has(larger.key)) yield larger;
+        tried.add(larger.key);
+      }
 }

@@ -224,19 +224,26 @@ export class RaisedBounds {
     return this.key !== key;
   }
 
-  /** Returns a fork in which the parameters in `names` have other values, as far as the model's assumptions allow. */
-  withValues(names: ReadonlySet<string>, change: (value: number, name: string) => number): RaisedBounds {
+  /**
+   * Returns a fork in which the parameters in `names` have other values, as far as the model's assumptions allow. If it
+   * `sparesOthers`, a parameter raises related ones only if it cannot grow at all without them.
+   */
+  withValues(
+    names: ReadonlySet<string>,
+    change: (value: number, name: string) => number,
+    sparesOthers = false,
+  ): RaisedBounds {
     const raised = this.all.map((one) => (names.has(one.name) ? { ...one, to: change(one.to, one.name) } : one));
     if (areAllowed(this.source, raised)) return this.fork({ raised });
     const copy = this.fork();
-    for (const { name, to } of raised) copy.#raise(name, to);
+    for (const { name, to } of raised) copy.#raise(name, to, sparesOthers ? 0 : to);
     return copy;
   }
 
-  /** Raises a parameter towards a value, with those that an assumption relates to it. Returns false if none is allowed. */
-  #raise(name: string, to: number): boolean {
+  /** See `raisedWithinAssumptions`. Returns false if no larger value is allowed. */
+  #raise(name: string, to: number, enough: number): boolean {
     if (this.all.some((one) => one.name === name && one.to >= to)) return true;
-    const raised = raisedWithinAssumptions(this.source, this.all, name, to);
+    const raised = raisedWithinAssumptions(this.source, this.all, name, to, enough);
     if (raised) this.sizes = { ...this.sizes, raised };
     return raised !== undefined;
   }
@@ -276,7 +283,7 @@ export class RaisedBounds {
       // Several bounds may be factors of the limit, so each takes only its share of the way.
       while (isExact && Math.max(1, limit) * (raised / Math.max(1, bound)) ** candidates.length < needed) raised *= 2;
       const to = isExact ? Math.min(raised, largest) : raised;
-      if (this.#raise(name, to)) hasGrown = true;
+      if (this.#raise(name, to, isExact && endText(type, end) === name ? needed : 0)) hasGrown = true;
       else forbidden = { name, to };
     }
     // If an assumption forbids all growth, the error of the next lowering says so.

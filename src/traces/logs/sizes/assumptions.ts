@@ -33,6 +33,9 @@ function relatedTo(source: ModelSource, name: string): ReadonlySet<string> {
   return related;
 }
 
+/** Whether an assumption or a type restricts a listed parameter. */
+export const isConstrained = (source: ModelSource, name: string): boolean => relatedTo(source, name).size > 0;
+
 /** Whether the assumptions hold. Only a model that has some is lowered. */
 export const areAllowed = (source: ModelSource, values: Values): boolean =>
   groupsOf(source).length === 0 ||
@@ -42,24 +45,34 @@ export const areAllowed = (source: ModelSource, values: Values): boolean =>
     () => source.lower(values).value !== undefined,
   );
 
+/** A value and its successors, of which `assume N mod 3 = 1` allows one. */
+const valuesFrom = (value: number): readonly number[] => [0, 1, 2, 3].map((more) => value + more);
+
 /**
- * Returns the values with one of them raised. If `assume MaxDeposit <= MaxBalance` forbids that, both grow by one factor.
- * A parameter of type `1..1000` stops at 1000. Undefined if no larger value is allowed.
+ * Returns the values with one of them raised towards `wanted`. If `assume MaxDeposit <= Budget` stops it at a value that
+ * is `enough`, it takes that, because the exact `Budget` may matter. Otherwise both grow, by one factor or, as
+ * `assume B = A + 1` needs, by one amount. A parameter of type `1..1000` stops at 1000. Undefined if no larger value is
+ * allowed.
  */
 export function raisedWithinAssumptions(
   source: ModelSource,
   values: Values,
   name: string,
   wanted: number,
+  enough = wanted,
 ): Values | undefined {
   const now = values.find((one) => one.name === name)!.to;
   const related = relatedTo(source, name);
   const alone = (to: number): Values => values.map((one) => (one.name === name ? { ...one, to } : one));
   if (related.size === 0) return alone(wanted);
-  const scaled = (value: number, to: number): number => Math.ceil((Math.max(1, value) * to) / Math.max(1, now));
-  const together = (to: number): Values =>
-    alone(to).map((one) => (one.name !== name && related.has(one.name) ? { ...one, to: scaled(one.to, to) } : one));
-  const allowed = (to: number) => [alone(to), together(to)].find((some) => areAllowed(source, some));
-  const largest = allowed(wanted) ? wanted : leastValue(now + 1, wanted, (to) => !allowed(to)) - 1;
-  return largest > now ? allowed(largest) : undefined;
+  const withOthers = (change: (value: number, to: number) => number) => (to: number) =>
+    alone(to).map((one) => (one.name !== name && related.has(one.name) ? { ...one, to: change(one.to, to) } : one));
+  const scaled = withOthers((value, to) => Math.ceil((Math.max(1, value) * to) / Math.max(1, now)));
+  const shifted = withOthers((value, to) => value + to - now);
+  const raisedBy = (ways: readonly ((to: number) => Values)[], least: number): Values | undefined => {
+    const allowed = (to: number) => ways.map((way) => way(to)).find((some) => areAllowed(source, some));
+    const largest = valuesFrom(wanted).find(allowed) ?? leastValue(least, wanted, (to) => !allowed(to)) - 1;
+    return largest >= least ? allowed(largest) : undefined;
+  };
+  return raisedBy([alone], Math.min(wanted, Math.max(now + 1, enough))) ?? raisedBy([alone, scaled, shifted], now + 1);
 }

@@ -69,6 +69,19 @@ describe.each([
     expect((await check(text, [go(4999)], ["A", "B", "C"])).report).toBe("");
   });
 
+  it.each([
+    ["B = A + 1", ["A", "B"]],
+    ["A mod 2 = 1", ["A"]],
+  ])("grows within `assume %s`", async (assumption, grow) => {
+    const text = `param B = 4 | assume ${assumption} | action go(v in 1..A) { }`;
+    expect((await check(text, [go(100)], grow)).report).toBe("");
+  });
+
+  it.each(["(v in 1..A)", "(v in 1..99) when v <= A"])("raises a parameter alone if that suffices for `go%s`", async (head) => {
+    const text = `param B = 100 | assume A <= B | state left: 0..B = B | action go${head} { left -= v } | action end when left = 30 { }`;
+    expect((await check(text, [go(70), { action: "end" }], ["A", "B"])).report).toBe("");
+  });
+
   it("leaves a listed parameter alone if the run needs its set value", async () => {
     const text = `param Quorum = 2 | assume Quorum <= A | ${wallet} | action end(v in 1..9) when v = Quorum { }`;
     expect((await check(text, [{ action: "end", args: { v: 2 } }, go(4999)], ["A", "Quorum"])).report).toBe("");
