@@ -27,7 +27,7 @@ import type { ConformanceOutcome } from "./outcome.ts";
 import { type Claim, PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
 import { type FinishedPass, type Pass, Progress } from "./progress.ts";
-import { describeOrRaise, Refitter } from "./refitter.ts";
+import { describeOrRaise, invalidSizesText, Refitter } from "./refitter.ts";
 import { explainRejection, type Rejection } from "./rejection.ts";
 import { findRemedies } from "./remedies.ts";
 import { withLargeKeyAdvice } from "./sizes/large-keys.ts";
@@ -81,7 +81,9 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
     progress.phase = "fitting";
     request.checkpoint?.();
     const { value: fitted, diagnostics: buildErrors } = fitter.build();
-    if (!fitted) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...buildErrors] };
+    // Once a search has begun, the model is known to be valid with the sizes that the user gave.
+    const outgrown = !fitted && progress.limitedBy(invalidSizesText("the log", fitter.bounds, buildErrors));
+    if (!fitted) return outgrown || { kind: "refused", diagnostics: [...logErrors.diagnostics, ...buildErrors] };
     const nodes = checkNodeNames(request, survey, fitted);
     if (nodes.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...nodes] };
     const { genuineErrors } = refitter;
@@ -137,6 +139,7 @@ function decide(round: Round): ConformanceOutcome {
   const { attempt } = finished;
   avoidViolation(round, finished);
   progress.decided = finished;
+  if (conforms(finished)) fitted.bounds.triedInVain.clear();
   if (attempt.result.verdict === "accepted") progress.decided = withoutFaultsIfPossible(round, finished);
   else {
     progress.phase = "explanation";

@@ -14,6 +14,7 @@ import type { Doubt, ObservingMachine, OpenModel } from "../matching/index.ts";
 import { valuesIn } from "./model/larger-sizes.ts";
 import { withWidenedChoices } from "./model/open-choices.ts";
 import { breaksDeclaredRule, breaksRule } from "./model/out-of-bounds.ts";
+import type { RaisedBounds } from "./model/raised-bounds.ts";
 import { doubtAboutSizes, progressOf, type RejectedSearch, repeatWith } from "./other-sizes.ts";
 import type { LogSearch } from "./prepare-search.ts";
 import { BetterSizes } from "./refitter.ts";
@@ -52,14 +53,34 @@ export function fixedLimitOf(
   return undefined;
 }
 
-/** Without its capacity, a network with `overflow drop` loses nothing. Throws `BetterSizes` if the log needs that loss. */
+/**
+ * Without its capacity, a network with `overflow drop` loses nothing. Throws `BetterSizes` if the log needs that loss. A
+ * capacity in `grow` doubles for as long as that explains more.
+ */
 function tryDrops(search: RejectedSearch): void {
   const { bounds } = search.fitted;
   const network = bounds.source.written.networks.find(dropsWhenFull);
-  if (!network || bounds.sizes.hasDrops) return;
-  const dropping = bounds.fork({ hasDrops: true });
-  if (progressOf(repeatWith(search, dropping)) > progressOf(search.result))
-    throw new BetterSizes(dropping.sizes, network.span);
+  if (!network) return;
+  const progressWith = (other: RaisedBounds): number => progressOf(repeatWith(search, other));
+  let best = bounds.fork({ hasDrops: true });
+  let progress = bounds.sizes.hasDrops ? progressOf(search.result) : progressWith(best);
+  const capacities = (other: RaisedBounds) =>
+    search.fitted
+      .withBounds(other)
+      ?.whole.networks.map(({ capacity }) => capacity)
+      .join();
+  for (const { name } of bounds.source.grow && !bounds.sizes.frozen ? bounds.all : [])
+    while (progress < Infinity) {
+      const larger = best.withValues(new Set([name]), (value) => Math.max(1, 2 * value), true);
+      if (capacities(larger) === capacities(best)) break;
+      const further = progressWith(larger);
+      if (further <= progress) {
+        bounds.recordInVain(larger.all.filter((one) => one.name === name));
+        break;
+      }
+      [best, progress] = [larger, further];
+    }
+  if (progress > progressOf(search.result)) throw new BetterSizes(best.sizes, network.span);
 }
 
 function exceededBy({ refusals, mismatches }: BlockedEvent, model: Model): Limit | undefined {

@@ -16,7 +16,7 @@ export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
 export { declarationHint, looseMatchText } from "./logged-requests.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export { extendedMembers } from "./model/further-members.ts";
-export { largerSizes, valuesIn } from "./model/larger-sizes.ts";
+export { largerSizes, triedInVainText, valuesIn } from "./model/larger-sizes.ts";
 export { withoutGhosts } from "./model/lean-model.ts";
 export { splitTemporalProperty, type UnevaluatedProperty } from "./model/log-properties.ts";
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";

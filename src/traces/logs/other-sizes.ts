@@ -80,7 +80,7 @@ export function tryLargerSizes<Result>(
     const tried = larger.all.filter(({ to }, at) => to > bounds.all[at]!.to);
     if (progress(repeatWith(search, larger)) > progress(search.result))
       throw new BetterSizes(larger.sizes, bounds.source.unit.name.span);
-    for (const { name, to } of tried) bounds.triedInVain.set(name, Math.max(to, bounds.triedInVain.get(name) ?? to));
+    bounds.recordInVain(tried);
   }
 }
 

@@ -1,6 +1,6 @@
 /** Decides how to enlarge the model after a search has exceeded it, and when to stop trying. */
 
-import type { Span } from "../../base/source/index.ts";
+import type { Diagnostic, Span } from "../../base/source/index.ts";
 import { type Expr, recordSize, showType, type Type } from "../../language/ir/index.ts";
 import type { Doubt } from "../matching/index.ts";
 import { errorKey, NewHints, OutOfBounds } from "./model/out-of-bounds.ts";
@@ -69,6 +69,12 @@ export class Refitter {
     if (!grown && resize()) return;
     this.#errors.set(key, grown ? count + 1 : 3);
   }
+}
+
+/** Says why a log or a key is undecided if the model is not valid with the sizes that it seems to need. */
+export function invalidSizesText(subject: string, { lifted }: RaisedBounds, [first]: readonly Diagnostic[]): string {
+  const values = lifted.map(({ name, to }) => `${name} = ${to}`).join(", ");
+  return `${subject} needs larger sizes, but ${values ? `with ${values},` : "then"} ${first!.message}; set the real values with --set`;
 }
 
 /** Describes a limit that `fixedLimitOf` found. Throws `OutOfBounds` if a parameter may still raise it. */

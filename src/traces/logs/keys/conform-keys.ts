@@ -16,7 +16,7 @@ import { OmittedArguments } from "../omitted-arguments.ts";
 import type { ConformanceOutcome, Stop } from "../outcome.ts";
 import type { ReplayFindings } from "../path-check.ts";
 import type { ConformanceRequest } from "../prepare-search.ts";
-import { Refitter } from "../refitter.ts";
+import { invalidSizesText, Refitter } from "../refitter.ts";
 import { withLargeKeyAdvice } from "../sizes/large-keys.ts";
 import { fixedLimitText } from "../sizes/sized-types.ts";
 import { TooFewMembers } from "../values.ts";
@@ -109,6 +109,8 @@ class KeysCheck {
   /** The first warning about each place in the model. */
   readonly #guessWarnings = new Map<string, GuessWarning>();
   readonly #omitted = new OmittedArguments(true);
+  /** `RaisedBounds.triedInVain`, of the keys that do not conform. */
+  readonly #triedInVain = new Map<string, number>();
   #isGuessUntested = false;
   #summary!: FittedModel;
   readonly #shared = new Map<string, Conforming>();
@@ -175,6 +177,7 @@ class KeysCheck {
       // A log that was rotated in the meantime costs the examples their text, but not the verdict.
       if (!(problem instanceof InputError)) throw problem;
     }
+    this.#summary.bounds.triedInVain = this.#triedInVain;
     const findings = {
       guessWarnings: [...this.#guessWarnings.values()],
       isGuessUntested: this.#isGuessUntested,
@@ -228,6 +231,7 @@ class KeysCheck {
     const { bounds } = this.#fitter;
     bounds.sizes = this.#first.sizes;
     bounds.hints.clear();
+    bounds.triedInVain.clear();
     this.#refitter = new Refitter(this.#fitter);
     this.#model = this.#first.model;
   }
@@ -252,7 +256,10 @@ class KeysCheck {
   /** Records a key that does not conform. It has no path, so its events supply arguments by the names of their actions. */
   #record(key: string, events: readonly KeyEvent[], verdict: Unaccepted): void {
     this.#results.add(key, verdict);
-    if (verdict.kind !== "fails" && verdict.kind !== "undecided") return;
+    if (verdict.kind === "began earlier" || verdict.kind === "cut off") return;
+    for (const [name, to] of this.#fitter.bounds.triedInVain)
+      this.#triedInVain.set(name, Math.max(to, this.#triedInVain.get(name) ?? to));
+    if (verdict.kind === "needs lost lines") return;
     for (const { content } of events) {
       const [item] = this.#model.itemsOf(content);
       const names =
@@ -268,7 +275,7 @@ class KeysCheck {
       this.#model = this.#build();
       return undefined;
     } catch (failure) {
-      if (failure instanceof Refused) return `the key needs larger sizes, but then ${failure.diagnostics[0]!.message}`;
+      if (failure instanceof Refused) return invalidSizesText("the key", this.#fitter.bounds, failure.diagnostics);
       if (!(failure instanceof NoInitialState)) throw failure;
       const limit = failure.limit ?? `the key needs larger sizes, but then ${failure.message}`;
       return withLargeKeyAdvice(limit, this.#fitter.build().value?.largeKeys);

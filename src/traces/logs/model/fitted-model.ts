@@ -22,6 +22,7 @@ import type { OpenModel } from "../../matching/index.ts";
 import { refutableProperties, shortenedProperties, withHugeTypes } from "../legacy/huge-types.ts";
 import { allLoggedVariables, isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
+import { areAllowed } from "../sizes/assumptions.ts";
 import { growProblem } from "../sizes/grow.ts";
 import { grownKeyTypes } from "../sizes/large-keys.ts";
 import type { ModelSource, RaisedBound } from "../witness/instance.ts";
@@ -30,7 +31,7 @@ import { allowOmittingAddedKeys } from "./default-entries.ts";
 import { leanModel } from "./lean-model.ts";
 import { logProperties, type UnevaluatedProperty } from "./log-properties.ts";
 import type { Mapping } from "./mapping.ts";
-import { doubled, growingParameters, largestBound, RaisedBounds } from "./raised-bounds.ts";
+import { doubled, type FittedSizes, growingParameters, largestBound, RaisedBounds } from "./raised-bounds.ts";
 
 export interface FittedModel {
   /** The full model. Its properties are those that are evaluated along the path. */
@@ -138,6 +139,7 @@ export class ModelFitter {
   /** Raises the bounds that the logged values of a long log exceed, so that the search need not restart for them. */
   anticipate({ events, extents }: Survey, { variables = {}, bounds = {} }: Mapping, countIds: IdCounter): void {
     if (events < minEventsToAnticipate) return;
+    const { sizes } = this.bounds;
     for (const [logged, extent] of extents)
       for (const { name, type } of this.#original.variables) {
         // A value above the number of events counts none of them, and may be a mistake.
@@ -154,6 +156,13 @@ export class ModelFitter {
         while (to < Math.min(count, events, largestBound)) to = doubled(to);
         this.bounds.set(name, to);
       }
+    this.#undoIfForbidden(sizes);
+  }
+
+  /** Raising a bound in advance only saves restarts, so it must not break an assumption. */
+  #undoIfForbidden(earlier: FittedSizes): void {
+    const { bounds } = this;
+    if (bounds.sizes !== earlier && !areAllowed(bounds.source, bounds.all)) bounds.sizes = earlier;
   }
 
   /**
@@ -164,7 +173,7 @@ export class ModelFitter {
     const before = this.bounds.all;
     raise();
     if (events < minEventsToAnticipate) return;
-    const after = this.bounds.all;
+    const { all: after, sizes } = this.bounds;
     const changes = before.map(({ name, to }, at) => ({ name, old: to, to: after[at]!.to }));
     for (const { name, old, to } of changes) {
       const left = this.#sharedRaisesLeft.get(name) ?? 0;
@@ -174,6 +183,7 @@ export class ModelFitter {
         this.bounds.set(name, doubled(old));
       }
     }
+    this.#undoIfForbidden(sizes);
   }
 
   /** Keeps the variables that the log mentions in the searched model, even if no step depends on them. */

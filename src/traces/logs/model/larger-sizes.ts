@@ -27,6 +27,10 @@ const maxModestNumber = 2 ** 16;
 /** With room for this, a parameter is still a safe integer. */
 const maxValue = 2 ** 51;
 
+/** Names the larger values with which a run failed as well. */
+export const triedInVainText = (tried: ReadonlyMap<string, number>): string =>
+  `also tried ${Array.from(tried, ([name, to]) => `${name} = ${to}`).join(", ")}; if the exact value matters, set it`;
+
 export const valuesIn = ({ variables }: Model, state: State): readonly unknown[] =>
   variables.flatMap((one) => (one.process?.members ?? [undefined]).map((owner) => state.get(one, owner)));
 

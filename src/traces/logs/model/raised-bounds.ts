@@ -132,6 +132,10 @@ export class RaisedBounds {
     return this.source.grow && ((type, end) => this.sizing(type, end).length === 0);
   }
 
+  recordInVain(tried: readonly RaisedBound[]): void {
+    for (const { name, to } of tried) this.triedInVain.set(name, Math.max(to, this.triedInVain.get(name) ?? to));
+  }
+
   set(name: string, to: number): void {
     const known = this.all.find((one) => one.name === name);
     if (known) this.change(known, to);
@@ -278,7 +282,8 @@ export class RaisedBounds {
       const scale = Math.max(1, limit / Math.max(1, bound));
       const isExact = isDeclared && needed !== undefined;
       const largest = isExact ? Math.floor(Number.MAX_SAFE_INTEGER / scale) : largestBound;
-      if (bound >= largest) continue;
+      // In `Max..2 * Max`, a larger `Max` only moves the low end further from the value.
+      if (bound >= largest || (isDeclared && end === "low" && endText(type, end) === name)) continue;
       let raised = Math.max(doubled(bound), Math.min(factor * bound, largestBound));
       // Several bounds may be factors of the limit, so each takes only its share of the way.
       while (isExact && Math.max(1, limit) * (raised / Math.max(1, bound)) ** candidates.length < needed) raised *= 2;

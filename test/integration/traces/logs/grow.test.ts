@@ -58,7 +58,9 @@ describe("with `grow`", () => {
     const text = [..."AB"]
       .map((p) => `param ${p} = 2 | type T${p} = 0..${p} | action go${p}(v in T${p}) { }`)
       .join(" | ");
-    const { report } = await check(`${text} | action no when False { }`, "goA 20, goB 90, no", { grow: ["A", "B"] });
+    // Only a failure has a report, which gives the largest sizes of any key.
+    const lines = eventsOf("goA 20, goB 90, no").map((event) => ({ ...event, key: event.action === "no" ? 2 : 1 }));
+    const { report } = await check(`${text} | action no when False { }`, lines, { grow: ["A", "B"] });
     expect(report).toContain("A 2 → 256, B 2 → 256");
   });
 

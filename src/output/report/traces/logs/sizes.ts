@@ -1,7 +1,12 @@
 /** Reports the sizes with which a log of either format was checked, and the arguments that it leaves open. */
 
 import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
-import { type Conformance, largeKeyAdvice, type ReplayFindings } from "../../../../traces/logs/index.ts";
+import {
+  type Conformance,
+  largeKeyAdvice,
+  type ReplayFindings,
+  triedInVainText,
+} from "../../../../traces/logs/index.ts";
 import { type Checked, omissions, type Suite } from "../../checks/checked.ts";
 import { guessNote } from "../../verdict/guessed-sizes.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
@@ -15,8 +20,8 @@ const guessOf = ({ bounds, lifted, widened }: FittedModel): readonly string[] | 
 export function fittingNotes(fitted: FittedModel): readonly string[] {
   const { lifted, widened } = fitted;
   const notes: string[] = [];
-  const tried = [...fitted.bounds.triedInVain].map(([name, to]) => `${name} = ${to}`);
-  if (tried.length > 0) notes.push(`also tried ${tried.join(", ")}; if the exact value matters, set it`);
+  const { triedInVain } = fitted.bounds;
+  if (triedInVain.size > 0) notes.push(triedInVainText(triedInVain));
   if (lifted.length > 0)
     notes.push(
       `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
