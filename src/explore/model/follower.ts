@@ -5,7 +5,7 @@
 
 import { Interner, type Pausable } from "../../base/row-search/index.ts";
 import { cached } from "../../base/support/index.ts";
-import { type FittedMachine, ModelLimit, Refitted } from "../../traces/logs/index.ts";
+import { type FittedMachine, ModelLimit, Refitted, triedInVainText } from "../../traces/logs/index.ts";
 import { NodeError, Restart } from "../runtime/index.ts";
 import { ModelCoverage } from "./coverage.ts";
 import { type Instance, InstanceFollower, NearestStatesFailed, type Transition } from "./instance.ts";
@@ -31,8 +31,8 @@ interface Tables {
   readonly limits: Map<string, ModelLimit>;
   /** The transition by which each instance was first reached. */
   readonly origins: Map<Instance, Transition>;
-  /** The violations that larger sizes do not avoid. */
-  readonly confirmed: Set<ModelViolation>;
+  /** The violations that larger sizes do not avoid, with the values that were tried. */
+  readonly confirmed: Map<ModelViolation, ReadonlyMap<string, number>>;
 }
 
 /** The time for which the model may be searched within one turn. The watchdog of the user's code counts it too. */
@@ -178,24 +178,32 @@ export class ModelFollower {
       if (after === "ended") instances.delete(key);
       else if ("states" in after) instances.set(key, after);
       else {
-        yield* this.#tryOtherSizes(key, transition, after);
-        return key === noKey ? after : { ...after, key, message: `key ${key}: ${after.message}` };
+        const tried = yield* this.#tryOtherSizes(key, transition, after);
+        const message = tried.size > 0 ? `${after.message}\n${triedInVainText(tried)}` : after.message;
+        return key === noKey ? { ...after, message } : { ...after, key, message: `key ${key}: ${message}` };
       }
     }
     const lines = Array.from(instances, ([key, { id }]) => `${id} ${key}`);
     return this.#tables.positions.idOf(lines.sort().join("\n"), () => ({ instances, next: new Map() }));
   }
 
-  /** Returns only if neither the set sizes nor larger ones avoid a violation. Otherwise the key gets its own. */
-  *#tryOtherSizes(key: string, transition: Transition, violation: ModelViolation): Pausable<void> {
+  /** Returns the values tried if neither the set sizes nor larger ones avoid a violation. Otherwise the key gets its own. */
+  *#tryOtherSizes(
+    key: string,
+    transition: Transition,
+    violation: ModelViolation,
+  ): Pausable<ReadonlyMap<string, number>> {
     const { origins, confirmed } = this.#tables;
     const own = this.#byKey.get(key);
     const isKeyed = key !== noKey;
-    let other = isKeyed && !own ? this.#fitted.restarted() : undefined;
-    if (!other && !confirmed.has(violation))
-      other = yield* allowingMachine(own ?? this.#fitted, transition, { origins, rules: this.#rules, isKeyed });
-    confirmed.add(violation);
-    if (!other) return;
+    const other =
+      (isKeyed && !own ? this.#fitted.restarted() : undefined) ??
+      confirmed.get(violation) ??
+      (yield* allowingMachine(own ?? this.#fitted, transition, { origins, rules: this.#rules, isKeyed }));
+    if (!("machine" in other)) {
+      confirmed.set(violation, other);
+      return other;
+    }
     this.#byKey.set(key, other);
     throw new Refitted();
   }
@@ -257,7 +265,7 @@ export class ModelFollower {
       changes: new Map(),
       limits: new Map(),
       origins: new Map(),
-      confirmed: new Set(),
+      confirmed: new Map(),
     };
   }
 }

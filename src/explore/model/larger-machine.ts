@@ -13,19 +13,25 @@ interface Context {
   readonly isKeyed: boolean;
 }
 
-/** Returns a larger machine that allows the transition which `fitted` rejects, and the run of its key before it. */
+/**
+ * Returns a larger machine that allows the transition which `fitted` rejects, and the run of its key before it. Otherwise
+ * returns the largest value that it has tried for each parameter.
+ */
 export function* allowingMachine(
   fitted: FittedMachine,
   rejected: Transition,
   context: Context,
-): Pausable<FittedMachine | undefined> {
+): Pausable<FittedMachine | Map<string, number>> {
   const run = [rejected];
   for (const { before } of run) if (typeof before === "object") run.push(context.origins.get(before)!);
   run.reverse();
   const states = typeof rejected.before === "object" ? rejected.before.states.slice(0, 1) : [];
-  for (const larger of fitted.larger(states, rejected.projection?.values ?? []))
+  const tried = new Map<string, number>();
+  for (const larger of fitted.larger(states, rejected.projection?.values ?? [])) {
     if (yield* allows(larger, run, context)) return larger;
-  return undefined;
+    for (const { name, to } of larger.lifted) tried.set(name, Math.max(to, tried.get(name) ?? to));
+  }
+  return tried;
 }
 
 function* allows(fitted: FittedMachine, run: readonly Transition[], { rules, isKeyed }: Context): Pausable<boolean> {

@@ -73,7 +73,14 @@ const explored = oneByOne(async (model, run) => {
   return verdict === "holds";
 });
 
-type Subject = readonly [name: string, shown: Shown, check: Check, models: number, runsPerModel: number, isExact?: true];
+type Subject = readonly [
+  name: string,
+  shown: Shown,
+  check: Check,
+  models: number,
+  runsPerModel: number,
+  isExact?: true,
+];
 
 const subjects: readonly Subject[] = [
   ["a log with keys", "arguments", byKey, 15, 8],

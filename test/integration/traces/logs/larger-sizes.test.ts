@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { conform, simulate } from "../../../../src/index.ts";
 import { outcomeOf } from "../../../unit/explore/outcomes.ts";
-import { logOf } from "../../../unit/traces/logs/command-run.ts";
+import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
 
 function modelFile(text: string): string {
   const declaration = text.startsWith("param A") ? "" : "param A = 3 | ";
@@ -59,6 +59,15 @@ describe.each([
     expect((await check(text, events)).verdict).toBe(verdict);
   });
 
+  it.each([
+    ["param B = 9 | assume B = A * A | action go(v in 1..A) { }", ["A", "B"], /assumption/],
+    ["param B = 9 | action go(v in A..2 * A) { }", ["A"], /A\.\.2 \* A/],
+  ])("is undecided if it finds no sizes for `%s`", async (text, grow, reason) => {
+    const { verdict, report } = await check(text, [go(50), go(100)], grow);
+    expect([verdict, report]).toEqual(["unknown", expect.stringMatching(reason)]);
+    expect(report).not.toMatch(/\d{6}/);
+  });
+
   it("does not pass beyond the type of a parameter", async () => {
     const outcome = await check(`param A: 1..1000 = 3 | ${wallet}`, [go(900), go(101)]).catch((error) => error);
     expect(outcome.verdict).not.toBe("accepted");
@@ -77,10 +86,13 @@ describe.each([
     expect((await check(text, [go(100)], grow)).report).toBe("");
   });
 
-  it.each(["(v in 1..A)", "(v in 1..99) when v <= A"])("raises a parameter alone if that suffices for `go%s`", async (head) => {
-    const text = `param B = 100 | assume A <= B | state left: 0..B = B | action go${head} { left -= v } | action end when left = 30 { }`;
-    expect((await check(text, [go(70), { action: "end" }], ["A", "B"])).report).toBe("");
-  });
+  it.each(["(v in 1..A)", "(v in 1..99) when v <= A"])(
+    "raises a parameter alone if that suffices for `go%s`",
+    async (head) => {
+      const text = `param B = 100 | assume A <= B | state left: 0..B = B | action go${head} { left -= v } | action end when left = 30 { }`;
+      expect((await check(text, [go(70), { action: "end" }], ["A", "B"])).report).toBe("");
+    },
+  );
 
   it("leaves a listed parameter alone if the run needs its set value", async () => {
     const text = `param Quorum = 2 | assume Quorum <= A | ${wallet} | action end(v in 1..9) when v = Quorum { }`;
@@ -112,6 +124,34 @@ it.each([
   expect((await byKey(text, events, grow)).report).toBe("");
 });
 
+it.each([2, 4])("raises the capacity of a network that drops to %i", async (capacity) => {
+  const text =
+    "param A = 1 | message P { v: 0..9 } from S to R | network fifo capacity A overflow drop | process S as s { action go(v in 0..9) { send P { v } to r } } | process R as r { durable n: 0..9 = 0 | on P { n := msg.v } }";
+  const kept = [1, 2, 3, 4].slice(0, capacity);
+  const received = (v: number) => ({ action: "on P", args: { v } });
+  const events = [...[...kept, 8].map((v) => go(v)), ...kept.map(received), go(9), received(9)];
+  expect((await byKey(text, events)).report).toBe("");
+});
+
+it("blames the event that is furthest with the set sizes", async () => {
+  const { report } = await byKey(`${wallet} | action end when n = A { }`, [go(3), { action: "end" }, go(50), go(0)]);
+  expect(report).toContain("✗ go(v: 50)");
+});
+
+it("does not name the values that were tried in vain on the way to a pass", async () => {
+  const text = `${wallet} | action end when n = A { }`;
+  const events = [go(100), { action: "end" }].map((event) => ({ node: "app", ...event }));
+  const model = `model M | param A = 3 | ${text}`.replaceAll(" | ", "\n");
+  const { code, text: output } = await runConform(model, logOf("M", ["app"], events), ["--grow", "A"]);
+  expect([code, output]).toEqual([0, expect.not.stringContaining("also tried")]);
+  const keyed = [
+    { ...go(100), key: 1 },
+    { action: "end", key: 1 },
+    { action: "end", key: 2 },
+  ];
+  expect((await byKey(text, keyed)).report).toMatch(/also tried A = \d\d?;/);
+});
+
 describe("explore", () => {
   const explored = (text: string, values: readonly number[], as: (n: number) => unknown = (n) => ({ n })) =>
     outcomeOf({
@@ -134,6 +174,11 @@ describe("explore", () => {
     ["violated", "action go { n += 900 } | invariant I: n <= A and n < 1000", [900, 1800]],
   ])("%s with `%s`", async (verdict, text, values) => {
     expect((await explored(text, values)).verdict).toBe(verdict);
+  });
+
+  it("says that the exact value may matter", async () => {
+    const outcome = await explored("action go when n < A { n += 1 }", [1, 2, 3, 4, 6]);
+    expect(JSON.stringify(outcome)).toContain("if the exact value matters, set it");
   });
 
   it("gives a key its own sizes", async () => {
