@@ -77,6 +77,7 @@ const declarations: readonly (readonly [string, number])[] = [
  */
 const budget = {
   B: 40,
+  events: 16,
   types: [types[0]!, types[2]!],
   domains: [domains[0]!, domains[1]!, domains[4]!],
   add: ["x += c", ({ x, c }) => ({ x: x + c })] satisfies Part<Partial<Counters>>,
@@ -137,7 +138,7 @@ export class CounterModel {
     const A = dice.one(this.#isExact ? [12, 24] : [12, 90, 500]);
     const B = this.#isExact ? budget.B : A * dice.one([1, 2]);
     const events: Event[] = [];
-    for (let tries = 0; tries < 50 && events.length < 6; tries++) {
+    for (let tries = 0; tries < 50 && events.length < (this.#isExact ? budget.events : 6); tries++) {
       const [before, action] = [events.at(-1)?.after ?? start, dice.between(0, 2)];
       const [low, high] = this.#actions[action]!.domain[1]({ ...before, A, B, c: 0 });
       const c = dice.one([before.x, low + dice.between(0, 7), dice.between(low, Math.max(low, high))]);
