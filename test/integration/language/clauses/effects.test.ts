@@ -6,7 +6,7 @@
  */
 import { expect, it } from "vitest";
 import { cached } from "../../../../src/base/support/index.ts";
-import { configurations, link, lower, proofsOf, settingName } from "../../../../src/language/ir/index.ts";
+import { configurations, link, lower, proofsOf, scenariosOf, settingName } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 import { clauses, type Occurrence, occurrencesIn } from "./grammar-trace.ts";
 import { groups } from "./samples.ts";
@@ -56,7 +56,7 @@ function resultOf(text: string): string | undefined {
   if (!model || model.deprecations.length > 0) return undefined;
   // Of the settings with one name, only the last counts.
   const effective = ({ settings, ...rest }) => [rest, new Map(settings.map((one) => [settingName(one), one.value]))];
-  return serialize([model, configurations(unit).map(effective), proofsOf(unit).map(effective)]);
+  return serialize([model, ...[configurations, proofsOf, scenariosOf].map((of) => of(unit).map(effective))]);
 }
 
 /** Leaves out ids, which also change if an expression is lowered and then dropped. */

@@ -83,6 +83,7 @@ const declarations: Group = {
     "proof c { N = 3 } proves I using Use",
     "property L: eventually x = 1 proof c { } proves L decreases x, N",
     "run r { a(1) expect x = 1 expect disabled p1.b }",
+    "check default { } expect holds check c { N = 1 } expect holds run r in c with { N = 3 } { a(1) require x = 1 }",
     [
       `object Cell { state v: 0..3 = 0 op put(n: Bool): 0..3 { require n return v } }
        history ops: Cell by P with { ways = 3 } action c(q in P) { invoke ops.put(True) by q respond ops with 1 by q }`,
@@ -129,6 +130,7 @@ const events: Group = {
       ["", "when x = 1", "bound x < 2"].map((clause) => `on ${event} ${clause} { x := 1 }`),
     ),
     "after on V { g := 1 }",
+    "after on V from s { g := if s = self then 1 else 2 }",
     "message X { n: Bool } from P to R",
     ...["on V", "P.on V", "deliver V", "restart", "P", "model"].flatMap((target) => [
       `fair weak ${target} as F`,
