@@ -194,7 +194,7 @@ export const check = {
     },
     traceOut: {
       flag: "--trace-out <file>",
-      help: "save the counterexample, or the witness for `--only`, in ITF format (.itf.json)",
+      help: "save the counterexample or witness (.itf.json)",
     },
     replay: {
       flag: "--replay <file>",
