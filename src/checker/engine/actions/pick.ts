@@ -5,11 +5,10 @@
 
 import { assert } from "../../../base/support/index.ts";
 import type { Stmt } from "../../../language/ir/index.ts";
-import { evaluate } from "../code/evaluate.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { cellOf, fromLocal, hold, keep, stored } from "../code/values.ts";
-import { eachAssignment } from "../expressions/comprehensions.ts";
+import { eachAssignment, maxAssignments } from "../expressions/comprehensions.ts";
 import { samplerOf } from "../expressions/samples.ts";
 import { convertInto } from "../values/conversion.ts";
 import { indexedRange } from "../values/integers.ts";
@@ -18,6 +17,7 @@ import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import type { Choices } from "./choices.ts";
 import { setMark } from "./coverage-marks.ts";
 import type { Flow } from "./flow.ts";
+import { evaluateOnce } from "./reuse.ts";
 import { rowsOf } from "./rows.ts";
 
 type PickStatement = Extract<Stmt, { kind: "pick" }>;
@@ -34,13 +34,17 @@ interface Candidates {
   readonly take: (index: Code, body: () => Code) => Code;
 }
 
+/** `enabled` usually needs only the first branch, and never samples a range, so a long list would only cost memory. */
+const maxListedInTrial = 2 ** 16;
+
 export function pick(statement: PickStatement, scope: Scope, flow: Flow, body: () => Code): Code {
   const { routine } = scope;
-  if (!routine.unit.features.listedPicks) return pickByCounting(statement, scope, flow, body);
+  const isListTooLarge = scope.trial && maxAssignments(statement.binders, scope) > maxListedInTrial;
+  if (!routine.unit.features.listedPicks || isListTooLarge) return pickByCounting(statement, scope, flow, body);
   const { choices } = flow;
   assert(choices, "a pick needs a choice stack");
   const [count, chosen] = [routine.local(), routine.local()];
-  const candidates = rangeOf(statement, scope) ?? listOf(statement, scope, flow, choices);
+  const candidates = rangeOf(statement, scope, flow) ?? listOf(statement, scope, flow, choices);
   return [
     candidates.locate,
     when(i32.eqz(choices.isKnown), [
@@ -55,12 +59,12 @@ export function pick(statement: PickStatement, scope: Scope, flow: Flow, body: (
 }
 
 /** The candidates of `pick x in low..high` need no list. */
-function rangeOf({ binders, where }: PickStatement, scope: Scope): Candidates | undefined {
+function rangeOf({ binders, where }: PickStatement, scope: Scope, flow: Flow): Candidates | undefined {
   const [binder] = binders;
   if (where || binders.length !== 1 || binder?.domain.kind !== "range" || samplerOf(binder, scope)) return undefined;
   const { routine } = scope;
-  const low = keep(routine, evaluate(binder.domain.low, scope));
-  const high = hold(routine, evaluate(binder.domain.high, scope));
+  const low = keep(routine, evaluateOnce(binder.domain.low, scope, flow));
+  const high = hold(routine, evaluateOnce(binder.domain.high, scope, flow));
   const { check, count, itemAt } = indexedRange(routine, low.value, high.value);
   const take = (index: Code, body: () => Code): Code => {
     const item = itemAt(index);
@@ -90,7 +94,7 @@ function listOf({ binders, where }: PickStatement, scope: Scope, flow: Flow, cho
   return { locate: [], list: rows.collect, count: i32.sub(rows.count, local.get(first)), take };
 }
 
-/** Enumerates the candidates again in each branch. Checkpoints of earlier releases need exactly this code. */
+/** Enumerates the candidates again in each branch, and stores none. Checkpoints of earlier releases need exactly this code. */
 function pickByCounting(statement: PickStatement, scope: Scope, flow: Flow, body: () => Code): Code {
   const { routine } = scope;
   const { shapes } = routine.unit;

@@ -7,14 +7,13 @@
 import { assert, unreachable } from "../../../base/support/index.ts";
 import {
   type Expr,
-  enumerates,
   type Local,
   outerLocalsSetBy,
   type Place,
   proofOfLoop,
   type Stmt,
 } from "../../../language/ir/index.ts";
-import { evaluate, holds } from "../code/evaluate.ts";
+import { evaluate } from "../code/evaluate.ts";
 import type { Stored, Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { touch } from "../code/touched.ts";
@@ -32,6 +31,7 @@ import { cutUnless } from "./cut-counters.ts";
 import type { Flow } from "./flow.ts";
 import type { RowAt } from "./orders.ts";
 import { pick } from "./pick.ts";
+import { evaluateOnce, holdsOnce } from "./reuse.ts";
 import { rowsOf } from "./rows.ts";
 import { discardAll, sendAll } from "./sending.ts";
 
@@ -42,19 +42,19 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   switch (statement.kind) {
     case "assign":
-      return assign(statement.place, evaluate(statement.value, scope), scope);
+      return assign(statement.place, evaluateOnce(statement.value, scope, flow), scope);
     case "setLocal":
-      return setLocal(statement, scope);
+      return setLocal(statement, scope, flow);
     case "let":
       return declare(statement, scope, flow);
     case "if":
       return when(
-        holds(statement.condition, scope),
+        holdsOnce(statement.condition, scope, flow),
         execute(statement.then, scope, flow),
         statement.otherwise.length > 0 ? execute(statement.otherwise, scope, flow) : undefined,
       );
     case "match": {
-      const subject = keep(routine, evaluate(statement.subject, scope));
+      const subject = keep(routine, evaluateOnce(statement.subject, scope, flow));
       const bodies = statement.arms.map((arm) => {
         bindArm(arm, subject.value, scope);
         return execute(arm.body, scope, flow);
@@ -71,13 +71,13 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
       return discardAll(statement, scope);
     case "require":
       if (statement.cuts) return cutUnless(statement.condition, scope, flow.cut);
-      return jumpIf(i32.eqz(holds(statement.condition, scope)), flow.blocked);
+      return jumpIf(i32.eqz(holdsOnce(statement.condition, scope, flow)), flow.blocked);
     case "assert":
-      return when(i32.eqz(holds(statement.condition, scope)), routine.fail());
+      return when(i32.eqz(holdsOnce(statement.condition, scope, flow)), routine.fail());
     case "call": {
       const { parameters } = statement.procedure;
       const values = statement.arguments.map((argument, at) => {
-        const value = evaluate(argument, scope);
+        const value = evaluateOnce(argument, scope, flow);
         return keep(routine, asParameter(routine, value, parameters[at]?.type ?? value.type));
       });
       for (const [at, { id }] of parameters.entries()) {
@@ -98,16 +98,18 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
 }
 
 function declare({ local: name, value }: Extract<Stmt, { kind: "let" }>, scope: Scope, flow: Flow): Code {
-  const kept = keep(scope.routine, evaluate(value, scope));
+  const kept = keep(scope.routine, evaluateOnce(value, scope, flow));
   scope.names.set(name.id, kept.value);
-  // In `let quorums = {…}; pick q in quorums`, the later branches still have the set of the first.
-  const isReused = scope.routine.unit.features.listedPicks && flow.runsOnce && enumerates(value);
-  return isReused && flow.choices ? when(i32.eqz(flow.choices.isKnown), kept.before) : kept.before;
+  return kept.before;
 }
 
-function setLocal({ local: name, declares, path, value }: Extract<Stmt, { kind: "setLocal" }>, scope: Scope): Code {
+function setLocal(
+  { local: name, declares, path, value }: Extract<Stmt, { kind: "setLocal" }>,
+  scope: Scope,
+  flow: Flow,
+): Code {
   const { routine } = scope;
-  const held = hold(routine, evaluate(value, scope));
+  const held = hold(routine, evaluateOnce(value, scope, flow));
   if (declares) {
     const type = storageType(routine, name.type);
     scope.names.set(name.id, stored(type, routine.temporary(routine.unit.shapes.cells(type)), [], true));

@@ -8,6 +8,7 @@ import { spanText } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import {
   describeLoop,
+  type Expr,
   enumerates,
   outerLocalsSetBy,
   type Place,
@@ -40,21 +41,39 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
   scope.evaluator.onExecute?.(statement, scope);
   switch (statement.kind) {
     case "assign":
-      assign(statement.place, storedValue(statement.value, spanText(statement.place.span), scope), scope, branch);
+      assign(
+        statement.place,
+        storedOnce(statement.value, spanText(statement.place.span), scope, branch),
+        scope,
+        branch,
+      );
       return "next";
     case "let":
-      scope.locals.set(statement.local.id, letValue(statement, scope, branch));
+      scope.locals.set(statement.local.id, storedOnce(statement.value, statement.local.name, scope, branch));
       return "next";
     case "setLocal": {
       const { local, path } = statement;
-      const value = storedValue(statement.value, path.length === 0 ? local.name : `a part of ${local.name}`, scope);
+      const value = storedOnce(
+        statement.value,
+        path.length === 0 ? local.name : `a part of ${local.name}`,
+        scope,
+        branch,
+      );
       scope.locals.set(local.id, change(scope.locals.get(local.id)!, local.type, path, value, scope));
       return "next";
     }
     case "if":
-      return execute(holds(statement.condition, scope) ? statement.then : statement.otherwise, scope, branch);
+      return execute(
+        once(holds, statement.condition, scope, branch) ? statement.then : statement.otherwise,
+        scope,
+        branch,
+      );
     case "match":
-      return execute(matchArm(statement.arms, evaluate(statement.subject, scope) as CaseValue, scope), scope, branch);
+      return execute(
+        matchArm(statement.arms, once(evaluate, statement.subject, scope, branch) as CaseValue, scope),
+        scope,
+        branch,
+      );
     case "for":
       return repeat(statement, scope, branch);
     case "pick":
@@ -65,7 +84,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
       discard(branch, statement.network, evaluate(statement.from, scope), evaluate(statement.to, scope));
       return "next";
     case "require":
-      if (holds(statement.condition, scope)) return "next";
+      if (once(holds, statement.condition, scope, branch)) return "next";
       if (statement.cuts) {
         branch.exhausted = statement.condition;
         return "cut";
@@ -73,7 +92,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
       branch.blocked = { reason: `${spanText(statement.condition.span)} is false`, span: statement.condition.span };
       return "blocked";
     case "assert":
-      if (holds(statement.condition, scope)) return "next";
+      if (once(holds, statement.condition, scope, branch)) return "next";
       throw new ModelFailure({
         kind: "assertion",
         rule: "assertion",
@@ -83,7 +102,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
         values: contributingValues(statement.condition, scope),
       });
     case "call": {
-      const values = statement.arguments.map((argument) => evaluate(argument, scope));
+      const values = statement.arguments.map((argument) => once(evaluate, argument, scope, branch));
       for (const [at, { id }] of statement.procedure.parameters.entries()) scope.locals.set(id, values[at]!);
       const flow = execute(statement.procedure.body, scope, branch);
       return flow === "leave" ? "next" : flow;
@@ -121,12 +140,16 @@ function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch:
   return run(rows, branch, scope);
 }
 
-/** In `let quorums = {…}; pick q in quorums`, the later branches reuse the set of the first. */
-function letValue({ local, value }: Extract<Stmt, { kind: "let" }>, scope: Scope, branch: Branch): Value {
+/** In `let quorums = {…}; pick q in quorums`, the later branches reuse the set that the first has computed. */
+function once<Result>(compute: (expr: Expr, scope: Scope) => Result, expr: Expr, scope: Scope, branch: Branch): Result {
   const { onExecute, symbolic } = scope.evaluator;
-  if (onExecute || symbolic || !enumerates(value)) return storedValue(value, local.name, scope);
-  return branch.choices.among(() => [storedValue(value, local.name, scope)])!;
+  return onExecute || symbolic || !enumerates(expr)
+    ? compute(expr, scope)
+    : branch.choices.among(() => [compute(expr, scope)])!;
 }
+
+const storedOnce = (expr: Expr, target: string, scope: Scope, branch: Branch): Value =>
+  once(() => storedValue(expr, target, scope), expr, scope, branch);
 
 function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, branch: Branch): Flow {
   const { binders } = statement;

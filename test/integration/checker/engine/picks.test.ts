@@ -8,6 +8,7 @@ state x: 0..200000 = 0
 state y: 0..9 = 1
 state marks: Map<Node, 0..9> = { n: 0 for n in Node }
 procedure raise(n: Node) { pick v in 0..9 where v > marks[n] and v <= marks[n] + 2; marks[n] := v }
+procedure among(s: Set<0..3>) { pick v in s; x += v }
 action go when x = 0 and y < 3 { ${body} }
 terminal when True
 invariant Small: x + (sum(marks[n] for n in Node)) < 6
@@ -26,6 +27,11 @@ it.each([
   // A later `let` depends on an earlier choice, and on a variable that changes after it.
   "let low = { v for v in 1..3 where v >= y }; y += 1; pick a in low; let high = { v for v in 0..5 where v > a }; pick b in high; x := b + len(low)",
   "for n in Node { let free = { v for v in 1..3 where (forall m in Node: marks[m] != v) }; pick v in free; marks[n] := v }",
+  // So does every other kind of statement before a choice.
+  "pick a in 1..2; if exists v in 1..3: v = a + y { y += 1; pick b in 0..max(v for v in 0..y); x := a + b } else { x := 9 }",
+  "pick a in 1..3; require count(v in 1..3 where v > a) > 0; var s = { v for v in 0..a }; insert 5 into s; pick b in s; x := b + len(s)",
+  "pick a in 1..2; y := sum(v for v in 0..a); match Some(count(v in 0..y)) { Some(c) { pick b in 0..c; x := b } None { } }",
+  "pick a in 1..2; among({ v for v in 0..3 where v != a }); among({ v for v in 0..3 where v != x })",
   // The table has to grow.
   "pick v in 1..140000 where v mod 2 = 0; require v > 139990; x := v",
 ])("%s", async (body) => {
