@@ -123,7 +123,10 @@ export class SizeAnticipator {
     });
   }
 
-  /** After `total += cents`, the total may be the sum of all such arguments. It may be less, so no formula may see the size. */
+  /**
+   * After `total += cents`, the total may be the sum of all such arguments. It may be less, so no formula may see the size.
+   * A total that is also lowered or reset may stay far below the sum.
+   */
   #sumsOf({ parameters, body }: Action): readonly Demand[] {
     const { bounds } = this.#model.fitted;
     return allCodeIn(body).flatMap((code): Demand | [] => {
@@ -131,10 +134,24 @@ export class SizeAnticipator {
       const { left, right } = code;
       const isArgument = right.kind === "local" && parameters.some(({ local }) => local === right.local);
       const names = left.type.kind === "int" ? bounds.sizing(left.type).map(({ name }) => name) : [];
-      return isArgument && names.length > 0 && names.every((name) => unreadParameters(bounds).includes(name))
+      return isArgument &&
+        this.#onlyRises(left) &&
+        names.length > 0 &&
+        names.every((name) => unreadParameters(bounds).includes(name))
         ? { field: right.local.name, type: left.type, measure: "sum" }
         : [];
     });
+  }
+
+  /** Whether every assignment to the variables in `total` is an addition. */
+  #onlyRises(total: Expr): boolean {
+    const variables = allCodeIn(total).flatMap((code) => (code.kind === "read" ? code.variable : []));
+    return codeOfRuns(this.#model.machine.model).every(
+      (code) =>
+        code.kind !== "assign" ||
+        !variables.includes(code.place.root.variable) ||
+        (code.value.kind === "arithmetic" && code.value.operator === "+"),
+    );
   }
 
   /** Whether a logged integer, which may be wrong, can size this type without slowing the search or changing a guess. */

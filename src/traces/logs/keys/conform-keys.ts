@@ -217,9 +217,9 @@ class KeysCheck {
     const order = new EventOrder(events);
     this.#results.repeated += events.length - order.events.length;
     this.#restart();
-    // Sizing in advance only saves searches. It may overshoot a value that matters, so only its passes count.
+    // Sizing in advance only saves searches. It may overshoot a value that matters, so only its plain passes count.
     if (this.#anticipator.grow(this.#fitter.bounds, order.events)) {
-      if (this.#rebuild() === undefined && !this.#decideWithGrowth(key, events, order)) return;
+      if (this.#rebuild() === undefined && !this.#decideWithGrowth(key, events, order, true)) return;
       this.#restart();
     }
     const verdict = this.#decideWithGrowth(key, events, order);
@@ -237,11 +237,16 @@ class KeysCheck {
   }
 
   /** Like `#decide`, but enlarges the model whenever the key outgrows it. */
-  #decideWithGrowth(key: string, events: readonly KeyEvent[], order: EventOrder): Unaccepted | undefined {
+  #decideWithGrowth(
+    key: string,
+    events: readonly KeyEvent[],
+    order: EventOrder,
+    mustBePlain = false,
+  ): Unaccepted | undefined {
     for (;;) {
       try {
-        const verdict = this.#decide(key, order);
-        return verdict && !this.#acceptsRedelivered(key, events, verdict) ? verdict : undefined;
+        const verdict = this.#decide(key, order, mustBePlain);
+        return verdict && (mustBePlain || !this.#acceptsRedelivered(key, events, verdict)) ? verdict : undefined;
       } catch (problem) {
         if (!isOutgrown(problem)) throw problem;
         if (problem instanceof TooFewMembers && this.#refitter.isFixed(problem))
@@ -288,8 +293,8 @@ class KeysCheck {
     return this.#decide(key, new EventOrder(events, true)) === undefined;
   }
 
-  /** Records a key that conforms, and returns the verdict of any other. */
-  #decide(key: string, order: EventOrder): Unaccepted | undefined {
+  /** Records a key that conforms, and returns the verdict of any other. A plain pass assumes no order, fault or copy. */
+  #decide(key: string, order: EventOrder, mustBePlain = false): Unaccepted | undefined {
     const results = this.#results;
     const { events } = order;
     const length = events.reduce((sum, { content }) => sum + content.length, 0);
@@ -305,7 +310,9 @@ class KeysCheck {
       const verdict = verdictOfKey(this.#model, order, this.#log);
       if (verdict.kind !== "conforms") return verdict;
       const assumptions = assumptionsOf(verdict.search, slackOf(this.#model, order), results.neededLag);
-      const { search } = assumptions;
+      const { search, reordering, needsCopies } = assumptions;
+      if (mustBePlain && (reordering || needsCopies || search.faults.length > 0))
+        return { kind: "undecided", reason: "it needs an assumption" };
       const replay = search.witness!.finish(this.#omitted);
       if ("failure" in replay) return { kind: "undecided", reason: replay.failure };
       const { warning, isTooLong } = replay;

@@ -54,6 +54,24 @@ describe("with `grow`", () => {
     expect((await check(text, "goA 3, goB 3, goC 3", { grow: [..."ABC"], strict: true })).report).toBe("");
   });
 
+  it("does not reorder a key because it was sized in advance", async () => {
+    const text = `param A = 2 | param B = 3 | state b: 0..A + B = 0
+      action add(v in 0..A) { b += v } | action alarm when b > B { }`;
+    const sums = [{ b: 4 }, undefined, { b: 7 }];
+    const lines = eventsOf("add 4, alarm, add 3").map((event, time) => ({ ...event, time, set: sums[time] }));
+    expect((await check(text, lines, { grow: ["A", "B"], strict: true, mapping: { lag: 10 } })).report).toBe("");
+  });
+
+  it("does not size a total that is also lowered by the sum of its additions", async () => {
+    const text = `param N = 3 | state b: 0..N = 0 | action add(v in 1..N) { b += v } | action sub(v in 1..N) { b -= v }
+      action no when False { }`;
+    const log = `${"add 2, sub 2, ".repeat(20)}no`;
+    const lines = eventsOf(log).map((event) => ({ ...event, key: event.action === "no" ? 2 : 1 }));
+    const { report } = await check(text, lines, { grow: ["N"] });
+    expect(report).toContain("False");
+    expect(report).not.toContain("bounds raised");
+  });
+
   it("takes coarse steps for several parameters that no formula reads", async () => {
     const text = [..."AB"]
       .map((p) => `param ${p} = 2 | type T${p} = 0..${p} | action go${p}(v in T${p}) { }`)
