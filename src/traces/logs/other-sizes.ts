@@ -57,7 +57,8 @@ export function doubtAboutSizes(
   const steps = blocked.flatMap(({ refusals, mismatches }) => [...refusals, ...mismatches.flatMap((one) => one.steps)]);
   const actions = steps.map(({ label }) => label.action);
   const values = [context.values, blocked.map(valuesOfEvent)];
-  if (blocked.length > 0) tryLargerSizes(search, { ...context, actions, values }, progressOf);
+  const args = blocked.flatMap(({ item }) => (item.kind === "event" ? Object.entries(item.event.args ?? {}) : []));
+  if (blocked.length > 0) tryLargerSizes(search, { ...context, actions, values, args }, progressOf);
   const least = tryLeastSizes(search, actions);
   const wide = least === undefined && wideReading(bounds.source, bounds.sizes.resized);
   if (!wide || repeatWith(search, bounds.fork({ isWide: true }))?.verdict !== "accepted") return least;

@@ -18,12 +18,16 @@ export interface Blockage {
   readonly properties: readonly Property[];
   /** The values of the event and of the states around it, as JSON or as values of the model. */
   readonly values: unknown;
+  /** The logged arguments of the refused events, by name. */
+  readonly args?: readonly (readonly [string, unknown])[];
 }
 
 /** A parameter gets room for a sum of this many numbers. */
 const maxTerms = 4;
 /** Larger numbers are left out at first. A time beside an id would make `Id minus used` too large to evaluate. */
 const maxModestNumber = 2 ** 16;
+/** A costly parameter gets room for no more than this, unless it sizes the domain of a larger argument. */
+const maxUnrelatedNumber = 8;
 /** With room for this, a parameter is still a safe integer. */
 const maxValue = 2 ** 51;
 
@@ -88,6 +92,15 @@ function codeOf({ actions, properties }: Model, blockage: Blockage): readonly Co
   ]);
 }
 
+/** The arguments whose domain a parameter sizes: for `Seats`, the seat of a booking, but not its price. */
+function argumentsSizedBy(bounds: RaisedBounds, name: string, { actions, args = [] }: Blockage): readonly unknown[] {
+  const sized = bounds.source.written.actions
+    .filter((action) => actions.some((one) => one.name === action.name))
+    .flatMap(({ parameters }) => parameters)
+    .filter(({ domain }) => namedIn(bounds, allCodeIn([domain])).includes(name));
+  return args.filter(([key]) => sized.some(({ local }) => local.name === key)).map(([, value]) => value);
+}
+
 /**
  * Yields larger sizes in the order in which to try them: first doubled values, which may be the exact ones, and then
  * values with room for the numbers of the blockage. In each round the parameters grow one at a time, because another may
@@ -107,7 +120,10 @@ export function* largerSizes(bounds: RaisedBounds, blockage: Blockage): Generato
     (limit: number, power = 1) =>
     (value: number, name: string) => {
       const needed = costly.includes(name)
-        ? largestIn(numbers, Math.min(limit, largestBound))
+        ? Math.max(
+            Math.min(largestIn(numbers, limit), maxUnrelatedNumber),
+            largestIn(argumentsSizedBy(bounds, name, blockage), Math.min(limit, largestBound)),
+          )
         : maxTerms * largestIn(numbers, limit) ** power;
       let larger = doubled(value);
       while (larger < Math.min(needed, maxValue)) larger *= 2;

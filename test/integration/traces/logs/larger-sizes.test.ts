@@ -35,6 +35,7 @@ describe.each([
     ["a guard", wallet, [go(4999), go(5_000_000_000)]],
     ["a product in a guard", "action go(v in 1..99) when v * v * v <= A { }", [go(90)]],
     ["a computed domain, beside a time", ids, [go(50, { w: 1_790_000_000 })]],
+    ["a computed domain that a quantifier visits", `${ids} | invariant I: ∀ a ∈ Id: a > 0`, [go(500, { w: 1 })]],
     ["the length of an argument", "type Batch = Seq<1..2, A> | action go(v in Batch) { }", [go(Array(20).fill(1))]],
     [
       "an earlier `min`",
@@ -131,6 +132,13 @@ it.each([2, 4])("raises the capacity of a network that drops to %i", async (capa
   const received = (v: number) => ({ action: "on P", args: { v } });
   const events = [...[...kept, 8].map((v) => go(v)), ...kept.map(received), go(9), received(9)];
   expect((await byKey(text, events)).report).toBe("");
+});
+
+it("does not size a parameter that a quantifier visits from an unrelated amount", async () => {
+  const text =
+    "state sold: 0..A = 0 | action go(v in 1..A, cents in 0..9999) when sold < A and v > sold { sold += 1 } | invariant I: ∀ a ∈ 1..A: a + sold > 0";
+  const { report } = await byKey(text, [go(1, { cents: 4999 }), go(1, { cents: 4999 })]);
+  expect(report).toMatch(/also tried A = \d\d?;/);
 });
 
 it("blames the event that is furthest with the set sizes", async () => {
