@@ -9,7 +9,7 @@ import { type FittedMachine, ModelLimit, Refitted, triedInVainText } from "../..
 import { NodeError, Restart } from "../runtime/index.ts";
 import { ModelCoverage } from "./coverage.ts";
 import { type Instance, InstanceFollower, NearestStatesFailed, type Transition } from "./instance.ts";
-import { allowingMachine } from "./larger-machine.ts";
+import { allowingMachine, firstAllowing } from "./larger-machine.ts";
 import { noKey, type Observation, ProjectionReader } from "./projections.ts";
 import type { ExploredModel, ModelInconclusive, ModelViolation } from "./results.ts";
 import { declaredSequence, oneStep, type Rule, type RuleOptions, severalSteps } from "./rules.ts";
@@ -55,6 +55,10 @@ export class ModelFollower {
   readonly #fitted: FittedMachine;
   /** The keys that have their own sizes, because those that all keys share at first could decide their verdict. */
   readonly #byKey = new Map<string, FittedMachine>();
+  /** By key: the machines that larger ones have replaced, latest first. */
+  readonly #replaced = new Map<string, readonly FittedMachine[]>();
+  /** The keys that have returned to a replaced machine and keep it, with the larger values that failed. */
+  readonly #reverted = new Map<string, ReadonlyMap<string, number>>();
   readonly #rules: readonly Rule[];
   readonly #now: () => number;
   readonly #coverage = new ModelCoverage();
@@ -187,7 +191,12 @@ export class ModelFollower {
     return this.#tables.positions.idOf(lines.sort().join("\n"), () => ({ instances, next: new Map() }));
   }
 
-  /** Returns the values tried if neither the set sizes nor larger ones avoid a violation. Otherwise the key gets its own. */
+  /**
+   * Returns the values tried if neither the set sizes nor larger ones avoid a violation. Otherwise the key gets its own.
+   *
+   * Larger sizes are tested on a run without its cycles. If a counter resets at `Max = 2`, then `Max = 4` seems to explain
+   * 1, 2, 0, 1, 2, 3, and goes on to reject the legal 1, 2, 0. The key then returns to the sizes that allow this prefix.
+   */
   *#tryOtherSizes(
     key: string,
     transition: Transition,
@@ -196,15 +205,29 @@ export class ModelFollower {
     const { origins, confirmed } = this.#tables;
     const own = this.#byKey.get(key);
     const isKeyed = key !== noKey;
-    const other =
-      (isKeyed && !own ? this.#fitted.restarted() : undefined) ??
-      confirmed.get(violation) ??
-      (yield* allowingMachine(own ?? this.#fitted, transition, { origins, rules: this.#rules, isKeyed }));
-    if (!("machine" in other)) {
-      confirmed.set(violation, other);
-      return other;
+    const restarted = isKeyed && !own ? this.#fitted.restarted() : undefined;
+    if (restarted) this.#refit(key, restarted);
+    const known = this.#reverted.get(key) ?? confirmed.get(violation);
+    if (known) return known;
+    const fitted = own ?? this.#fitted;
+    const context = { origins, rules: this.#rules, isKeyed };
+    const replaced = this.#replaced.get(key) ?? [];
+    const larger = yield* allowingMachine(fitted, transition, context);
+    if ("machine" in larger) {
+      this.#replaced.set(key, [fitted.copy(), ...replaced]);
+      this.#refit(key, larger);
     }
-    this.#byKey.set(key, other);
+    const earlier = yield* firstAllowing(replaced, transition, context);
+    if (earlier) {
+      this.#reverted.set(key, new Map(fitted.lifted.map(({ name, to }) => [name, to])));
+      this.#refit(key, earlier);
+    }
+    confirmed.set(violation, larger);
+    return larger;
+  }
+
+  #refit(key: string, fitted: FittedMachine): never {
+    this.#byKey.set(key, fitted);
     throw new Refitted();
   }
 

@@ -13,6 +13,24 @@ interface Context {
   readonly isKeyed: boolean;
 }
 
+/** The first known run of a key that ends in a transition. It leaves out the cycles of the real run. */
+function runTo(last: Transition, { origins }: Context): readonly Transition[] {
+  const run = [last];
+  for (const { before } of run) if (typeof before === "object") run.push(origins.get(before)!);
+  return run.reverse();
+}
+
+/** Returns the first of some machines that allows a transition, and the run of its key before it. */
+export function* firstAllowing(
+  machines: readonly FittedMachine[],
+  rejected: Transition,
+  context: Context,
+): Pausable<FittedMachine | undefined> {
+  const run = runTo(rejected, context);
+  for (const fitted of machines) if (yield* allows(fitted, run, context)) return fitted;
+  return undefined;
+}
+
 /**
  * Returns a larger machine that allows the transition which `fitted` rejects, and the run of its key before it. Otherwise
  * returns the largest value that it has tried for each parameter.
@@ -22,9 +40,7 @@ export function* allowingMachine(
   rejected: Transition,
   context: Context,
 ): Pausable<FittedMachine | Map<string, number>> {
-  const run = [rejected];
-  for (const { before } of run) if (typeof before === "object") run.push(context.origins.get(before)!);
-  run.reverse();
+  const run = runTo(rejected, context);
   const states = typeof rejected.before === "object" ? rejected.before.states.slice(0, 1) : [];
   const tried = new Map<string, number>();
   for (const larger of fitted.larger(states, rejected.projection?.values ?? [])) {

@@ -84,6 +84,11 @@ export class FittedMachine {
     return source.grow && this.lifted.length + this.#values.members.size > 0 ? new FittedMachine(source) : undefined;
   }
 
+  /** Returns a machine with the same sizes, which grows independently. */
+  copy(): FittedMachine {
+    return new FittedMachine(this.#bounds.source, this.#bounds.sizes);
+  }
+
   /** Yields machines with larger values of the parameters in `grow`, in which these states may reach the targets. */
   *larger(states: readonly State[], targets: readonly TargetValue[]): Generator<FittedMachine> {
     const { source } = this.#bounds;

@@ -189,6 +189,16 @@ describe("explore", () => {
     expect(JSON.stringify(outcome)).toContain("if the exact value matters, set it");
   });
 
+  it.each([
+    ["without keys", (n: number) => ({ n })],
+    ["with a key", (n: number) => new Map([["k", { n }]])],
+  ])("does not blame a step that the set sizes allow, %s", async (_, as) => {
+    const text = "action go when n < A { n += 1 } | action reset when n = A { n := 0 }";
+    const outcome = await explored(text, [1, 2, 3, 0, 1, 2, 3, 4], as);
+    expect(outcome.verdict).toBe("violated");
+    expect(JSON.stringify(outcome)).toContain("no step from { n: 3 } to { n: 4 }");
+  });
+
   it("gives a key its own sizes", async () => {
     const as = (n: number) => new Map(Object.entries({ large: { n: 900 * n }, small: { n: 3 * Math.min(n, 1) } }));
     const text = "action go when n + 900 <= A { n += 900 } | action fill { n := A }";
