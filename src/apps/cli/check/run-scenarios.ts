@@ -1,6 +1,6 @@
 /** Reports the scenarios that run without a search. */
 
-import { explainFinding, type RunResult } from "../../../checker/counterexample/index.ts";
+import { explainFinding, formatTrace, type RunResult } from "../../../checker/counterexample/index.ts";
 import {
   givenSettingTexts,
   type Job,
@@ -29,7 +29,7 @@ export function runScenarios(job: Job, request: CheckRequest, context: CommandCo
   return runScenariosOf(job, createMachine(job.model)).map((result) => report(job, result, request, context));
 }
 
-/** Runs a scenario that the user has named. With `--trace`, it prints the first violation as a counterexample. */
+/** Runs a scenario that the user has named. With `--trace`, it prints the steps, or the first violation as a counterexample. */
 export function runNamedScenario(
   selected: SelectedScenario,
   request: CheckRequest,
@@ -41,14 +41,19 @@ export function runNamedScenario(
   const result = judgeScenario(selected, machine);
   const finding = result.violations?.[0]?.finding;
   const showsTrace = request.given.trace !== undefined;
-  if (finding && showsTrace && !request.json) {
+  const { trace, run, failure } = result;
+  if (trace && showsTrace && !request.json) {
+    const heading = { title: `run ${run.name}`, span: run.span, isWitness: !failure, steps: trace.steps.length };
+    const explanation = finding
+      ? explainFinding(finding, machine)
+      : { ...heading, formattedTrace: formatTrace(trace, machine), cites: [], blocked: [] };
     const options = { width, paint, trace: request.trace, shortest: false, path: job.path };
-    print(`${formatCounterexample(explainFinding(finding, machine), options)}\n`);
+    print(`${formatCounterexample(explanation, options)}\n`);
   }
   const check = report(job, result, request, context);
   const note = finding
     ? !showsTrace && "to see the steps and the cause, add `--trace changes`"
-    : !result.failure && "its steps violate no checked property";
+    : !failure && "its steps violate no checked property";
   if (note && !request.json && !request.quiet) print(paint.faint(`  ${note}`));
   context.listener?.({ kind: "scenario", ...selected });
   return { check, result };

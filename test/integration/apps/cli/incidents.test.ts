@@ -111,6 +111,11 @@ describe("a scenario that violates a property", () => {
     expect(output).toContain("✗ assertion failed");
   });
 
+  it("prints its steps on request once it violates nothing", async () => {
+    const { output } = await run("--scenario incident --set Items=3 --trace changes");
+    expect(output).toMatch(/^✓ run incident +6 steps.*sold: 2 → 3/s);
+  });
+
   it("prints and saves its trace on request", async () => {
     const { exit, output, files } = await run(
       "--scenario incident --set Items=2 --trace changes --trace-out t.itf.json",
