@@ -1,4 +1,4 @@
-/** Tests the entries of `released/corrections.json`, each with a bug that the released text missed. */
+/** Tests the claims of bundled models that were once too weak or false, each with an input that shows the difference. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { examine } from "../../unit/checker/driver/vacuity/examine.ts";
