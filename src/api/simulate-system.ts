@@ -36,7 +36,7 @@ export async function simulateSystem(
     const again = `simulate(…, ${valueText(againValues("simulate", repeated))})`;
     throw withChecks(errorAt(caller, printableLines(comparisonText({ ...result, again }, paint, width))), checks);
   }
-  const ofModel = walked.flatMap(({ deprecations }) => deprecations);
+  const ofModel = walked.flatMap(({ warnings }) => warnings);
   const warned = concludePass(caller, checks, warnings, { ofCode: [], ofModel, strict });
   const statistics = { ...walkStatistics(walked, seed ?? 1), ...warned };
   return withChecks(Object.defineProperty(statistics, "system", { value: result.system!.coverage }), checks);

@@ -33,7 +33,7 @@ export const warningData = (warnings: readonly Warning[]): readonly Diagnostic[]
 
 /**
  * Emits the warnings about the model of a check of code or logs. Returns those that the result lists too, because they
- * cast doubt on it. A test may require that list to be empty, and must not fail because of deprecated syntax.
+ * cast doubt on it. A test may require that list to be empty, and must not fail because of any other warning.
  */
 export function reportModelWarnings(warnings: readonly SourceDiagnostic[]): readonly Diagnostic[] {
   for (const one of openWarnings(warnings))

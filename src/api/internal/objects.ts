@@ -51,7 +51,7 @@ export function loadObject(wanted: string, files: Files, path = fileOfObject(wan
 
 /** The warnings about the text of a user's object. */
 export const objectWarnings = (wanted: string | undefined, files: Files): readonly Diagnostic[] =>
-  wanted === undefined || bundledFileOf(wanted) ? [] : (link(wanted, createLibrary(files)).value?.deprecations ?? []);
+  wanted === undefined || bundledFileOf(wanted) ? [] : (link(wanted, createLibrary(files)).value?.warnings ?? []);
 
 interface DefinedProtocol {
   readonly protocol: Protocol;

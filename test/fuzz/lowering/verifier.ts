@@ -152,7 +152,7 @@ class Verifier {
     for (const [need, part] of this.#unmetNeeds(codeOf(holder), provided)) {
       // An `old` without a step is accepted with a warning.
       const isReported =
-        need === "previous state" && this.#model.deprecations.some(({ message }) => message.includes("`old`"));
+        need === "previous state" && this.#model.warnings.some(({ message }) => message.includes("`old`"));
       this.#rules.require(isReported, part, `no ${typeof need === "string" ? need : `such ${part.kind}`} here`);
     }
   }

@@ -74,7 +74,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   if (unknown.length > 0) return concludeWithErrors(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
   if (diagnostics.length > 0) return concludeWithErrors(request, context, diagnostics, exitCodes.usage);
-  context.warn(model.deprecations, !request.json && !request.quiet);
+  context.warn(model.warnings, !request.json && !request.quiet);
   context.warn(absentFunctions(request, files));
 
   const started = host.now();

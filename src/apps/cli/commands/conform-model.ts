@@ -20,7 +20,7 @@ export interface ModelRequest {
 }
 
 type LoadedModel = MappedModel & {
-  readonly deprecations: readonly Diagnostic[];
+  readonly warnings: readonly Diagnostic[];
 };
 
 interface Failed {
@@ -70,6 +70,6 @@ function readModel(request: ModelRequest, host: Host) {
   const { value: settings, diagnostics: wrongSettings } = parseSettings(request.set, request.fault);
   if (!settings) return failed(wrongSettings);
   const read = readLogModel(request.model, settings, host);
-  if ("model" in read) return { ...read, deprecations: read.model.deprecations };
+  if ("model" in read) return { ...read, warnings: read.model.warnings };
   return failed(read.diagnostics, read.isInFile ? exitCodeOfErrors(read.diagnostics) : exitCodes.usage);
 }

@@ -41,7 +41,7 @@ export async function simulateSystem(
   });
   const isShown = !request.json && !request.quiet;
   for (const size of walked) {
-    context.warn(size.deprecations, isShown);
+    context.warn(size.warnings, isShown);
     context.listener?.({ ...size, kind: "code" });
     if (isShown || (!request.json && size.result.kind !== "holds")) print(comparisonText(size.result, paint, width));
   }

@@ -50,6 +50,6 @@ export function loadSoleModel(
   if (!model) return refuse(diagnostics, exitCodeOfErrors(diagnostics));
   const dropping = droppedRepliesError(model);
   if (dropping) return refuse([dropping], exitCodeOfErrors([dropping]));
-  warn(model.deprecations);
+  warn(model.warnings);
   return { model, declaredFaults: unit.declarations.flatMap((one) => (one.kind === "fault" ? one.fault.text : [])) };
 }

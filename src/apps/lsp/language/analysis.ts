@@ -54,8 +54,8 @@ export class FileAnalysis {
    * The errors that `check` would report or, if there are none, the errors in the settings of the other configurations.
    */
   errors: readonly Diagnostic[] = [];
-  /** The deprecation warnings of this file and its dependencies. */
-  deprecations: readonly Diagnostic[] = [];
+  /** The warnings of this file and its dependencies. */
+  warnings: readonly Diagnostic[] = [];
   readonly #byStart = new Map<number, readonly NameOccurrence[]>();
   readonly #library: Library;
 
@@ -85,13 +85,13 @@ export class FileAnalysis {
     this.program = linked.value;
     const suspects: Suspect[] = linked.diagnostics.length > 0 ? [{}] : [];
     const resolved = [];
-    const deprecations: Diagnostic[] = [];
+    const warnings: Diagnostic[] = [];
     for (const [at, unit] of (this.program?.units ?? []).entries()) {
       const facts = new TypeFacts(this.ties);
-      suspects.push(...(yield* collectTypeFacts(this.program!, unit, facts, deprecations)));
+      suspects.push(...(yield* collectTypeFacts(this.program!, unit, facts, warnings)));
       resolved.push(new UnitResolver(this.program!, unit, facts).unit(this.file!.units[at]!, unit.declarations));
     }
-    this.deprecations = uniqueDiagnostics(deprecations);
+    this.warnings = uniqueDiagnostics(warnings);
     this.occurrences = resolved.flatMap(({ occurrences }, at) => {
       const { start, end } = this.file!.units[at]!.span;
       return occurrences.filter(
@@ -145,12 +145,12 @@ function* collectTypeFacts(
   program: Program,
   unit: Unit,
   listener: TypeFacts,
-  deprecations: Diagnostic[],
+  warnings: Diagnostic[],
 ): Sliced<readonly Suspect[]> {
   const all = configurations(unit);
   const standard = defaultConfiguration(all);
   const model = lower(program, unit, standard.settings, { listener }).value;
-  deprecations.push(...(model?.deprecations ?? []));
+  warnings.push(...(model?.warnings ?? []));
   yield;
   const plain = { ...program, variants: new Map() };
   // Scenarios use the declared parameter values, so lower them without the settings.

@@ -59,7 +59,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
   const errors = [...unreadable, ...errorDiagnostics].map((one) => problem(one, "error"));
   const warnings = program?.units.flatMap(({ name }) => program.variants.get(name.text)?.warnings ?? []) ?? [];
   if (errors.length > 0) return errors;
-  return [...markAccepted(warnings, program?.ignoreComments ?? []), ...analysis.deprecations]
+  return [...markAccepted(warnings, program?.ignoreComments ?? []), ...analysis.warnings]
     .filter(({ acceptance }) => !acceptance)
     .map((one) => problem(one, "warning"));
 }

@@ -38,7 +38,7 @@ function warningsOf(unit: Unit): readonly Diagnostic[] {
     if (node.kind === "memberType" && node.symmetric && node.ordered)
       warn(reporter, node.span, "`symmetric` has no effect on an `ordered` type", "remove one of the two words");
   }
-  return reporter.deprecations;
+  return reporter.warnings;
 }
 
 const warn = (reporter: Reporter, span: Span, message: string, hint: string): void =>

@@ -128,7 +128,7 @@ it("says how `sent` is read", () => {
 
 it("warns of `sent` across a partition that the action only stores", () => {
   const text = voting("action look when sent(Ok) { flag := partitioned() }", "fault partition");
-  expect(modelIn(text).deprecations).toMatchObject([{ rule: "no-effect" }]);
+  expect(modelIn(text).warnings).toMatchObject([{ rule: "no-effect" }]);
 });
 
 it("lets a scenario name a forging step", () => {
@@ -138,8 +138,8 @@ it("lets a scenario name a forging step", () => {
 
 it("warns only if there are too many forgeries to record", async () => {
   const text = (query: string) => voting(decide(`not sent(${query})`), "terminal when True");
-  expect(modelIn(text("Note { n: 1 }")).deprecations).toMatchObject([{ rule: "silence-not-checked" }]);
-  expect([modelIn(text("Note")).deprecations, await warningsIn(text("Note"))]).toEqual([[], []]);
+  expect(modelIn(text("Note { n: 1 }")).warnings).toMatchObject([{ rule: "silence-not-checked" }]);
+  expect([modelIn(text("Note")).warnings, await warningsIn(text("Note"))]).toEqual([[], []]);
 });
 
 it.each([
@@ -202,7 +202,7 @@ it.each([
   ["on Ok { }", safe("enabled(Client.on Ok)"), "forges: {Veto}", false],
   ["on Ok from r when not byzantine(r) { }", safe("enabled(Client.on Ok)"), "atOnce: 1", false],
 ])("warns if `enabled` counts a forged delivery: %s, %j, %s", (client, claims, fault, warns) => {
-  const rules = modelIn(voting(client, claims, fault)).deprecations.map(({ rule }) => rule);
+  const rules = modelIn(voting(client, claims, fault)).warnings.map(({ rule }) => rule);
   expect(rules).toEqual(warns ? ["silence-not-checked"] : []);
 });
 
@@ -219,8 +219,8 @@ it.each([
 
 it("records nothing for an operation that forging cannot skip", () => {
   const guard = "x != None and exists r in Replica: sent(Note { n: x.value } from r)";
-  const { byzantine, deprecations } = modelIn(voting(`durable x: Option<0..20> = None\n${decide(guard)}`, ends));
-  expect([byzantine!.remarks ?? [], deprecations]).toEqual([[], []]);
+  const { byzantine, warnings } = modelIn(voting(`durable x: Option<0..20> = None\n${decide(guard)}`, ends));
+  expect([byzantine!.remarks ?? [], warnings]).toEqual([[], []]);
 });
 
 it.each([

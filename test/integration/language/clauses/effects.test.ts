@@ -53,7 +53,7 @@ function resultOf(text: string): string | undefined {
   const unit = program?.models.get("M");
   if (!program || !unit || diagnostics.length > 0) return undefined;
   const { value: model } = lower(program, unit, []);
-  if (!model || model.deprecations.length > 0) return undefined;
+  if (!model || model.warnings.length > 0) return undefined;
   // Of the settings with one name, only the last counts.
   const effective = ({ settings, ...rest }) => [rest, new Map(settings.map((one) => [settingName(one), one.value]))];
   return serialize([model, ...[configurations, proofsOf, scenariosOf].map((of) => of(unit).map(effective))]);

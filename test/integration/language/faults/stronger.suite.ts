@@ -92,7 +92,7 @@ export function strongerFaultTests(sample: Sample): void {
       const pair = limits[compared % limits.length]!;
       const [weak, strong] = pair.map((limit) => modelIn(withLimit(text, kind, limit))) as [Model, Model];
       // More Byzantine processes can exceed the limit on recorded forgeries. The warning then says what is not checked.
-      if (strong.deprecations.some(({ rule }) => rule === "silence-not-checked")) continue;
+      if (strong.warnings.some(({ rule }) => rule === "silence-not-checked")) continue;
       compared++;
       const about = `${pair.join(" against ")}\n${text}`;
       expectToFollow(createMachine(weak), createMachine(strong), about);

@@ -95,6 +95,6 @@ test.each(["c1.more with { n: 2 }; expect disabled c1.more", "c1.ask(1); expect 
 
 test("`disconnect` gets a warning unless it names two processes", () => {
   const rulesOf = (ends: string) =>
-    modelOf(textOf(`expect disabled disconnect ${ends}`)).deprecations.map(({ rule }) => rule);
+    modelOf(textOf(`expect disabled disconnect ${ends}`)).warnings.map(({ rule }) => rule);
   expect(["{server}", "{server, c1}", "{server, c1, c2}"].map(rulesOf)).toEqual([["no-effect"], [], ["no-effect"]]);
 });

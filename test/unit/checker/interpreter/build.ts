@@ -124,7 +124,7 @@ export const model = (parts: Partial<Model>): Model => ({
   constraints: [],
   initially: [],
   histories: [],
-  deprecations: [],
+  warnings: [],
   exceptions: [],
   removed: [],
   runs: [],

@@ -38,16 +38,15 @@ describe.each([
   });
 
   it("gets a warning if it is misspelled", () => {
-    const { deprecations } = modelOf(text("invariant I: exists (_, Yess) in votes: True"));
-    expect(deprecations).toMatchObject([{ message: expect.stringContaining("matches any value") }]);
+    const { warnings } = modelOf(text("invariant I: exists (_, Yess) in votes: True"));
+    expect(warnings).toMatchObject([{ message: expect.stringContaining("matches any value") }]);
   });
 });
 
 describe("an imported value in a pattern", () => {
   const warningsOf = (formula: string) =>
     modelOf(`theory T type Level = level[0..2] ordered param Top = 2 define bottom = 0 define twice(n: Int) = 2 * n
-      model M state last: Option<Level> = None state votes: Set<(0..2, Level)> = {} invariant I: ${formula}`)
-      .deprecations;
+      model M state last: Option<Level> = None state votes: Set<(0..2, Level)> = {} invariant I: ${formula}`).warnings;
 
   it.each([
     "match last { Some(level0): True, _: False }",
@@ -69,7 +68,7 @@ describe("an imported value in a pattern", () => {
 describe("a value in other capitalization in a pattern", () => {
   const warningsOf = (formula: string) =>
     modelOf(`model M type Vote = Yes | No state flag: Option<Bool> = None state last: Option<Vote> = None
-      state votes: Set<(Bool, Vote)> = {} invariant I: ${formula}`).deprecations;
+      state votes: Set<(Bool, Vote)> = {} invariant I: ${formula}`).warnings;
 
   it.each([
     ["match flag { Some(true): True, _: False }", "value = True"],

@@ -9,9 +9,9 @@ it.each([
   ["strong tick when Off", []],
   ["weak model when Off", []],
 ])("`fair %s` gets the warnings %j", (fairness, rules) => {
-  const { deprecations } = modelOf(`model M
+  const { warnings } = modelOf(`model M
     param Off = False
     process Node as n { durable timer t: 0..2 = 2 action ring when expired(t) { stop t } }
     fair ${fairness}`);
-  expect(deprecations.map(({ rule }) => rule)).toEqual(rules);
+  expect(warnings.map(({ rule }) => rule)).toEqual(rules);
 });

@@ -114,7 +114,7 @@ it("shows the statement that would depend on the ghost, and how to separate them
 it("warns if a ghost selects the owner of a field that is assigned", () => {
   const warningsOf = (field: string) =>
     modelOf(`model M ghost g: P in P process P as p[1..2] { ${field} x: Bool = False action a { g.x := True } }`)
-      .deprecations;
+      .warnings;
   expect(warningsOf("shared")).toMatchObject([{ rule: "ghost-read" }]);
   expect(warningsOf("ghost")).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { modelOf } from "./program.ts";
 it.each(["process Node as n[1..2] ordered { }", "type Node = n[1..2] ordered"])(
   "warns if a definition hides a member of %s",
   (declaration) => {
-    const warningsOf = (name: string) => modelOf(`model M ${declaration} define ${name} = n2`).deprecations;
+    const warningsOf = (name: string) => modelOf(`model M ${declaration} define ${name} = n2`).warnings;
     expect(warningsOf("n1")).toMatchObject([{ message: expect.stringContaining("a definition and a member") }]);
     expect(warningsOf("n3")).toEqual([]);
   },
@@ -19,7 +19,7 @@ it("warns if a variant hides the `round` that its base reads", () => {
       process Node as n[1..2] { on round 0 { broadcast Hello } }
       invariant I: ${formula}
       model Variant from Base
-      ghost round: 0..2 = 0`).deprecations.filter(({ rule }) => rule === "variant");
+      ghost round: 0..2 = 0`).warnings.filter(({ rule }) => rule === "variant");
   expect(warningsOf("round < 2")).toMatchObject([{ message: expect.stringContaining("the built-in `round`") }]);
   expect(warningsOf("True")).toEqual([]);
 });
@@ -27,7 +27,7 @@ it("warns if a variant hides the `round` that its base reads", () => {
 it.each(["define Bad = {1}", "state Bad: Set<1..2> = {}", "process P as p { durable Bad: Set<1..2> = {} }"])(
   "warns if `%s` hides a parameter that is a set",
   (declaration) => {
-    const warningsOf = (name: string) => modelOf(`model M param ${name} = {1} ${declaration}`).deprecations;
+    const warningsOf = (name: string) => modelOf(`model M param ${name} = {1} ${declaration}`).warnings;
     expect(warningsOf("Bad")).toMatchObject([{ message: expect.stringContaining("and a parameter") }]);
     expect(warningsOf("Other")).toEqual([]);
   },

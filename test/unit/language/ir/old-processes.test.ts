@@ -5,7 +5,7 @@ import { modelOf } from "./program.ts";
 const warningsOf = (declaration: string, code = "") =>
   modelOf(`model M state leader: Node = n1
     process Node as n[1..2] ordered { durable x: 0..2 = 1 ghost g: 0..2 = 0 action down when x > 0 { x -= 1 } ${code} }
-    ${declaration}`).deprecations;
+    ${declaration}`).warnings;
 
 it.each([
   ["step invariant I: forall p in Node: p.x >= old(p).x", ""],

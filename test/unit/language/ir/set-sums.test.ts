@@ -5,7 +5,7 @@ import { modelOf } from "./program.ts";
 const warningsOf = (total: string) =>
   modelOf(`model M process Node as n[1..2] ordered { durable balance: 0..3 = 1 }
     state ids: Set<1..3> = {} state paid: Set<(Node, 0..3)> = {} param weight = { i: 1 for i in 1..3 }
-    define balances = { p.balance for p in Node } step invariant I: (${total}) <= 9`).deprecations;
+    define balances = { p.balance for p in Node } step invariant I: (${total}) <= 9`).warnings;
 
 it.each([
   "sum({ p.balance for p in Node })",

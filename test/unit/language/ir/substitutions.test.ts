@@ -4,7 +4,7 @@ import { modelIn } from "../../../fuzz/soundness/examine.ts";
 
 const warningsOf = (abstract: string, concrete: string, mapping: string): readonly string[] =>
   modelIn(`model C ${concrete} state done: Bool = False refines A with { done = done${mapping} }
-    model A ${abstract} state done: Bool = False`).deprecations.map(({ message }) => message);
+    model A ${abstract} state done: Bool = False`).warnings.map(({ message }) => message);
 
 it.each([
   ["N div 2 + 1", "N div 2", "", ["`Quorum` = 2 replaces that of A, where `N div 2 + 1` is 3"]],

@@ -62,7 +62,7 @@ describe("before the search", () => {
     ["always (x = 1 => always x = 3 or x = 1)", "always-scope: always x = 3"],
     ["always (x = 1 => eventually x = 2 and x < 2)\nfair weak inc", "always-scope: eventually x = 2"],
   ])("`%s` gets a warning, whose hint has both meanings", async (claim, expected) => {
-    const warnings = modelIn(counter(claim)).deprecations;
+    const warnings = modelIn(counter(claim)).warnings;
     expect(warnings.map(shown)).toEqual([expected]);
     await expectResult(counter(claim), "holds");
     const [likely = "", literal = ""] = Array.from(warnings[0]!.hint!.matchAll(/write `(.*?)`/g), ([, code]) => code);
@@ -72,7 +72,7 @@ describe("before the search", () => {
     ] as const) {
       const [, operator, operand = ""] = /^(.*?)\((.*)\)$/.exec(code)!;
       const corrected = counter(claim.replace(claim.includes(operator + operand) ? operator + operand : operand, code));
-      expect(modelIn(corrected).deprecations).toEqual([]);
+      expect(modelIn(corrected).warnings).toEqual([]);
       await expectResult(corrected, verdict);
     }
   });
@@ -84,7 +84,7 @@ describe("before the search", () => {
     ["satisfies T with { a = x = 1 }\ntheory T\nstate a: Bool\naxiom P: a => always a", "a"],
     ["satisfies T for (i in passed) with { a = x = i }\ntheory T\nstate a: Bool\naxiom P: always a", "passed"],
   ])("`%s` tests only the initial state", (claim, part) => {
-    expect(modelIn(counter(claim)).deprecations.map(shown)).toEqual([`initial-only: ${part}`]);
+    expect(modelIn(counter(claim)).warnings.map(shown)).toEqual([`initial-only: ${part}`]);
   });
 
   it.each([
@@ -101,9 +101,7 @@ describe("before the search", () => {
     ["reachable P: x = 2 => mode", "implication-as-goal", "x = 2 and mode"],
     ["reachable P: exists i in 1..2: x = i => mode", "implication-as-goal", "x = i and mode"],
   ])("`%s` gets %s, which suggests `%s`", (claim, rule, code) => {
-    expect(modelIn(counter(claim)).deprecations).toMatchObject([
-      { rule, hint: expect.stringContaining(`\`${code}\``) },
-    ]);
+    expect(modelIn(counter(claim)).warnings).toMatchObject([{ rule, hint: expect.stringContaining(`\`${code}\``) }]);
   });
 
   it.each([
@@ -136,7 +134,7 @@ describe("before the search", () => {
     "\n  initially(x = 0)\n  and initially(x < 1)\ninitially (mode)",
     "process Node as n[1..2] { }  fault byzantine { atOnce: 1 }  property P: forall p in correct(Node): always x < 3",
   ])("`%s` gets no warning", (claim) => {
-    expect(modelIn(counter(claim)).deprecations).toEqual([]);
+    expect(modelIn(counter(claim)).warnings).toEqual([]);
   });
 });
 

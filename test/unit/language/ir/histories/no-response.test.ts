@@ -11,11 +11,11 @@ it.each([
   ["invoke ops.read(); respond ops with 0", claim, 0],
   ["invoke ops.read()", "", 0],
 ])("`%s` with `%s` gets %i warnings", (body, property, count) => {
-  const { deprecations } = modelOf(`model M
+  const { warnings } = modelOf(`model M
     object Cell { state value: 0..1 = 0  op read(): 0..1 { return value } }
     history ops: Cell by Client
     history other: Cell by Client
     process Client as c[1..2] { action read when idle(ops, self) { ${body} } }
     ${property}`);
-  expect(deprecations.map(({ rule }) => rule)).toEqual(Array(count).fill("no-effect"));
+  expect(warnings.map(({ rule }) => rule)).toEqual(Array(count).fill("no-effect"));
 });
