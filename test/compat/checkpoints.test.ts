@@ -10,8 +10,8 @@ import { check } from "../../src/index.ts";
 import { releaseName } from "../../src/language/ir/index.ts";
 import { createSession, type Session } from "../e2e/docs/session.ts";
 import { slowIf } from "../tiers.ts";
-import { copyOfFixture, fixtures, newFolder } from "./fixtures.ts";
-import { newestRelease, releases } from "./releases.ts";
+import { copyOfFixture, fixtures, newFolder, releasesWith } from "./fixtures.ts";
+import { newestRelease } from "./releases.ts";
 
 interface Search {
   readonly name: string;
@@ -62,7 +62,7 @@ it.each(searchesIn(own))(
   },
 );
 
-describe.each(releases.slice(2))("the searches of bundled models by %s", (release) => {
+describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled models by %s", (release) => {
   const root = `${release}/bundled-checkpoints`;
 
   it.each(searchesIn(root))(
@@ -84,7 +84,7 @@ describe.each(releases.slice(2))("the searches of bundled models by %s", (releas
 });
 
 it("continues a search of engine version 6, with the full network that it had found", async () => {
-  const root = "next/checkpoint-networks";
+  const root = "a2a68938/checkpoint-networks";
   const [result] = JSON.parse((await resume(`${root}/burst`, `${fixtures}/${root}/burst.spec`)).output).results;
   const fullNetworks = [{ bound: "InFlight = 1" }];
   expect(result).toMatchObject({ verdict: "holds", states: 83, disk: { resumedFrom: 30 }, fullNetworks });

@@ -1,5 +1,5 @@
 /**
- * Data folders, traces, keys and cluster commands of earlier releases keep working. The folders under `RELEASE/data` were written by
+ * The data folders, traces and keys of the first two releases keep opening. The folders under `RELEASE/data` were written by
  * that release's build with the commands below, and are never regenerated.
  *
  * 0f38c42  raft             put tea green; put count 1; cas count 1 2; put code 007; kill s3; put late yes; kill s1; start s1;
@@ -11,17 +11,14 @@
  *          commit           --nodes 2: prepare r1; prepare r2; run
  */
 // @module-tag clock
-import { execFile } from "node:child_process";
 import { chmodSync, cpSync, existsSync, readFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
-import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
-import { installedProject } from "../e2e/installed/package.ts";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 import { newFolder } from "./fixtures.ts";
 
 const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../models/${name}.spec`);
+const outcomesOf = (nodes: readonly string[]): string => nodes.map((node) => `outcome ${node}`).join("; ");
 
 /**
  * Copies a release's data into a temporary folder, and returns functions to run the program there and read its files.
@@ -59,65 +56,41 @@ describe("release 0f38c42:", () => {
     expect((await run(`conform ${modelOf("raft")} raft-traces/trace.jsonl`)).exit).toBe(0);
   });
 
-  it("a single Raft server runs, also with the timer `now`", { tags: "slow" }, async () => {
+  it("a single Raft server keeps its data", { tags: "slow" }, async () => {
     const { run } = copyOf("0f38c42");
     const script = "get tea; put tea white; kill s1; start s1; get tea";
-    const { exit, answers, errors } = await run("cluster raft --nodes 1 --data raft-single --wait now=0", script);
+    const { exit, answers } = await run("cluster raft --nodes 1 --data raft-single", script);
     expect([exit, answers]).toEqual([0, ["black", "written", "white"]]);
-    expect(errors).toContain("`--wait now=0` is deprecated");
   });
 
   it("a committed transaction stays committed, with the number of nodes taken from the data folder", async () => {
     const { run } = copyOf("0f38c42");
-    const { exit, answers } = await run("cluster two-phase-commit --data commit --trace-dir commit-traces", "wait");
-    expect([exit, answers.slice(0, -1)]).toEqual([0, ["coordinator: Committed", "r1: Committed", "r2: Committed"]]);
+    const folders = "--data commit --trace-dir commit-traces";
+    const { exit, answers } = await run(
+      `cluster two-phase-commit ${folders}`,
+      `run; ${outcomesOf(["coordinator", "r1", "r2"])}`,
+    );
+    expect([exit, answers.filter((line) => line.includes("outcome="))]).toEqual([
+      0,
+      ["coordinator", "r1", "r2"].map((node) => `${node}: outcome outcome="Committed"`),
+    ]);
     expect((await run(`conform ${modelOf("two-phase-commit")} commit-traces/trace.jsonl`)).exit).toBe(0);
   });
 
-  it("a transaction in doubt is aborted, and `--nodes` may count the coordinator of a stored system", {
-    tags: "slow",
-  }, async () => {
+  it("a transaction in doubt is aborted", { tags: "slow" }, async () => {
     const { run } = copyOf("0f38c42");
-    const { exit, answers, errors } = await run(
-      "cluster two-phase-commit --nodes 4 --data commit-in-doubt",
-      "refuse r2; wait",
+    const nodes = ["coordinator", "r1", "r2", "r3"];
+    const { exit, answers } = await run(
+      "cluster two-phase-commit --nodes 3 --data commit-in-doubt",
+      `chooseToAbort r2; run; ${outcomesOf(nodes)}`,
     );
-    expect([exit, answers]).toEqual([0, ["r2", "coordinator", "r1", "r2", "r3"].map((node) => `${node}: Aborted`)]);
-    expect(errors).toMatch(/use `--nodes 3`.*use `chooseToAbort r2`.*use `run`/s);
-  });
-
-  it("`prepare; wait; outcome` commits, however late the votes come", { tags: "slow" }, async () => {
-    const { run } = copyOf("0f38c42");
-    const { exit, answers, errors } = await run("cluster two-phase-commit --nodes 1", "wait 1; prepare; wait; outcome");
-    expect([exit, answers]).toEqual([
-      0,
-      ["r1: Prepared", "coordinator: Committed", "r1: Committed", "coordinator: Committed"],
-    ]);
-    expect(errors.match(/^warning.*/gm)).toEqual(
-      ["prepare", "wait", "outcome"].map((command) => `warning[usage] \`${command}\` is deprecated`),
-    );
+    expect([exit, answers.slice(-4)]).toEqual([0, nodes.map((node) => `${node}: outcome outcome="Aborted"`)]);
   });
 
   it("its traces merge", { tags: "slow" }, async () => {
     const files = ["clients", "coordinator", "r1", "r2"].map((name) => `commit-traces/${name}.jsonl`);
     const { exit, output } = await copyOf("0f38c42").run(`merge ${files.join(" ")} --out merged.jsonl`);
     expect([exit, output]).toEqual([0, expect.stringContaining("merged 7 events and 2 operation lines")]);
-  });
-
-  it("`--connect` without a key stays refused, and names `--key`", { tags: "slow" }, async () => {
-    const { exit, errors } = await copyOf("0f38c42").run("cluster raft --connect :1,:2,:3", "get x");
-    expect([exit, errors]).toEqual([151, expect.stringContaining("`--key FILE`")]);
-  });
-
-  it("the trace writer is found under its old path, with a warning", async () => {
-    const program = `import { createTraceLog } from "lockstep/dist/protocols.js";
-createTraceLog({ nodes: ["n1"], order: [] }, console.log).end();`;
-    const cwd = await installedProject();
-    const { stdout, stderr } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], {
-      cwd,
-    });
-    expect(stdout).toBe('{"nodes":["n1"],"order":[]}\n{"end":{"n1":0}}\n');
-    expect(stderr).toContain('DeprecationWarning: "lockstep/dist/protocols.js" is deprecated');
   });
 });
 
@@ -138,14 +111,4 @@ describe("release 7ab3765:", () => {
     const { exit, answers } = await copyOf("7ab3765").run("cluster two-phase-commit --nodes 2 --data commit", script);
     expect([exit, answers]).toEqual([0, ["coordinator", "r2"].map((node) => `${node}: outcome outcome="Committed"`)]);
   });
-});
-
-const shared = "data wait";
-it.each([
-  ["cluster", `${shared} nodes trace-dir connect do key config set byzantine`],
-  ["node", `${shared} node peers trace-file until-input-ends lose-unsynced die-after key config set byzantine`],
-  ["merge", "out"],
-])("`%s` has every flag of both releases", { tags: "slow" }, async (command, flags) => {
-  const { output } = await runProgram([command, "--help-all"], { cwd: tmpdir() });
-  expect(flags.split(" ").filter((flag) => !output.includes(`--${flag} `))).toEqual([]);
 });

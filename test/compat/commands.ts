@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { wordsOf } from "../e2e/docs/session.ts";
-import type { CallResult, InstalledProgram } from "../e2e/installed/program.ts";
+import type { CallResult } from "../e2e/installed/program.ts";
+import type { Project } from "./project.ts";
 
 interface Command {
   /** Where it runs, relative to `commands.json`. Default: beside that file. */
@@ -16,8 +17,6 @@ interface Command {
   readonly fields?: readonly string[];
   /** The part of `--json` whose values must stay the same too. */
   readonly values?: object;
-  /** Only in `seeds`: a file with the lines with which the command must begin `run.jsonl`. */
-  readonly run?: string;
 }
 
 /** The recorded commands of a folder in `test/compat/fixtures`. */
@@ -31,20 +30,20 @@ function fieldsOf(value: unknown, at = ""): readonly string[] {
   return [`${at}: object`, ...Object.entries(value).flatMap(([key, item]) => fieldsOf(item, `${at}.${key}`))];
 }
 
-function runNode(cwd: string, args: readonly string[]): CallResult {
+export function runNode(cwd: string, args: readonly string[]): CallResult {
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
   return { code: status ?? -1, text: stdout + stderr, output: stdout };
 }
 
-export async function expectAsRecorded(program: InstalledProgram, folder: string, command: Command): Promise<void> {
-  const { line, exit, fields, values = {} } = command;
-  const cwd = join(folder, command.folder ?? "");
+export async function expectAsRecorded(project: Project, fixture: string, command: Command): Promise<void> {
+  const { line, exit, fields, values } = command;
+  const cwd = join(project.folderOf(fixture), command.folder ?? "");
   const { args } = wordsOf(`lockstep ${line}`);
-  const { code, text, output } = args[0] === "node" ? runNode(cwd, args.slice(1)) : await program.run(cwd, args);
+  const { code, text, output } = args[0] === "node" ? runNode(cwd, args.slice(1)) : await project.run(cwd, args);
   expect(code, text).toBe(exit);
-  if (!fields) return;
+  if (!fields && !values) return;
   const report = JSON.parse(output);
   const today = new Set(fieldsOf(report));
-  expect(fields.filter((field) => !today.has(field))).toEqual([]);
-  expect(report).toMatchObject(values);
+  expect((fields ?? []).filter((field) => !today.has(field))).toEqual([]);
+  expect(report).toMatchObject(values ?? {});
 }

@@ -8,9 +8,7 @@ export const releases: readonly string[] = [
   "fca27e01",
   "9312cc89",
   "a7a83108",
+  "a2a68938",
 ];
 
 export const newestRelease = releases.at(-1)!;
-
-/** The release `first` and all later ones. */
-export const releasesFrom = (first: string): readonly string[] => releases.slice(releases.indexOf(first));

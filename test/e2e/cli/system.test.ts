@@ -119,7 +119,7 @@ it("does not call an action never enabled because no walk took it", async () => 
 });
 
 async function racyCounter() {
-  const cwd = copyOfFixture("next/calls-2");
+  const cwd = copyOfFixture("a2a68938/calls-2");
   symlinkSync(join(await installedProject(), "node_modules"), join(cwd, "node_modules"));
   const node = (line: string, FIXED = "") =>
     spawnSync(process.execPath, line.split(" "), { cwd, encoding: "utf8", env: { ...process.env, FIXED } });

@@ -1,0 +1,38 @@
+/** The tests that releases saved with `--test-out` still take their steps. */
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { slowIf } from "../tiers.ts";
+import { runNode } from "./commands.ts";
+import { fixtures, releasesWith } from "./fixtures.ts";
+import { useProject } from "./project.ts";
+
+const project = useProject();
+
+/** The first release with each version of a saved test: without `replayFormat`, and with it. */
+const firstSavedTests = ["7ab3765", "e7064343"];
+
+// All were saved for the code and the model in the folder of 7ab3765.
+for (const release of releasesWith("saved-tests/wrong.saved.mjs"))
+  it(`a test of ${release} fails until the code is repaired`, slowIf(!firstSavedTests.includes(release)), () => {
+    const folder = project.folderOf("7ab3765/saved-tests");
+    const file = join(folder, "wrong.saved.mjs");
+    cpSync(join(fixtures, release, "saved-tests/wrong.saved.mjs"), file);
+    expect(runNode(folder, [file])).toMatchObject({ code: 1, text: expect.stringContaining("server.holder") });
+    writeFileSync(file, readFileSync(file, "utf8").replace('from "./wrong/', 'from "./right/'));
+    expect(runNode(folder, [file])).toMatchObject({ code: 0 });
+  });
+
+it("a test of a7a83108 makes the calls that it made then", () => {
+  const folder = project.folderOf("a7a83108/saved-tests");
+  const callsIn = (name: string): readonly string[] => readFileSync(join(folder, name), "utf8").trimEnd().split("\n");
+  expect(runNode(folder, ["stores.saved.mjs"]).code).toBe(1);
+  const recorded = callsIn("stores-saved.jsonl");
+  // The calls after the failure only repeat it.
+  expect(callsIn("run.jsonl").slice(0, recorded.length)).toEqual(recorded);
+});
+
+it("a test of a7a83108 passes with the repaired HTTP service", { tags: "slow" }, () => {
+  const folder = join(project.folderOf("a7a83108/saved-tests"), "http-service");
+  expect(runNode(folder, ["cancel.test.mjs"])).toMatchObject({ code: 0 });
+});

@@ -1,0 +1,29 @@
+/** The counterexamples that releases saved with `--trace-out` still replay. */
+import { readdirSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { createSession } from "../e2e/docs/session.ts";
+import { fixtures, releasesWith } from "./fixtures.ts";
+import { useProject } from "./project.ts";
+
+const tracesIn = (fixture: string): readonly string[] =>
+  readdirSync(`${fixtures}/${fixture}`).filter((name) => name.endsWith(".itf.json"));
+
+describe.each(releasesWith("counterexamples"))("the traces of %s", (release) => {
+  it.each(tracesIn(`${release}/counterexamples`))("%s replays", async (name) => {
+    const path = `${fixtures}/${release}/counterexamples/${name}`;
+    const { code, text } = await createSession().run(["--replay", path, "--json"]);
+    expect(text).toContain('"verdict": "confirmed"');
+    expect(code).toBe(0);
+  });
+});
+
+describe.each(releasesWith("bundled-traces"))("the traces of bundled models and their variants by %s", (release) => {
+  const project = useProject();
+
+  it.each(tracesIn(`${release}/bundled-traces`))("%s replays", async (name) => {
+    const folder = project.folderOf(`${release}/bundled-traces`);
+    const { code, text } = await project.run(folder, ["--replay", name, "--json"]);
+    expect(text).toContain('"verdict": "confirmed"');
+    expect(code).toBe(0);
+  });
+});
