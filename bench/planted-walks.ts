@@ -31,7 +31,7 @@ function fails(protocol: Protocol, from: number): boolean {
 
 function walkUntilFailure(protocol: Protocol, from: number): boolean {
   const { workload, goal, properties, timing, object, linearizable, contract, output, requests, ...bare } = protocol;
-  const simulator = simulatorOf({ ...bare, strict: false });
+  const simulator = simulatorOf(bare);
   const end = cpuSeconds() + Number(seconds);
   for (let count = 0; ; count++) {
     const walk = simulator.start(seedAfter(from, count));

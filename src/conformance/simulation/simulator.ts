@@ -34,10 +34,10 @@ import {
 } from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
-import { RelaxedWalks } from "./relaxed-walks.ts";
 import { startRun } from "./run.ts";
 import { type RunPlan, withoutFaults } from "./run-plan.ts";
 import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
+import { SeededWalks } from "./seeded-walks.ts";
 import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
 import { stepKindsOf } from "./step-kinds.ts";
 import { neverTakenIn } from "./taken-actions.ts";
@@ -379,7 +379,7 @@ function summaryOf({ eventLog, traceEnd }: SimulatedRun): Omit<Candidate, "seed"
 
 function modelDrivenRuns(protocol: Protocol, models: Models): Runs {
   const { model } = models;
-  const walks = new RelaxedWalks(protocol, models);
+  const walks = new SeededWalks(protocol, models);
   function* start(seed: number): Pausable<Attempt> {
     const { setup, outcome } = yield* walks.walk(seed);
     return attemptOfWalk(setup, seed, outcome);

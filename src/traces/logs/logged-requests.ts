@@ -44,11 +44,10 @@ export class LoggedRequests {
     find: (rule: RequestRule) => Matches,
   ): Matches {
     let loose: LooseEvent | undefined;
-    const applies = (describe: () => LooseMatch): boolean => {
+    const onBreach = (describe: () => LooseMatch): void => {
       loose ??= { ...describe(), line };
-      return true;
     };
-    const rule = new RequestRule(input, { sequences, applies }, targets, isCut);
+    const rule = new RequestRule(input, { sequences, onBreach }, targets, isCut);
     const matches = find(rule);
     const [first] = matches.explanations;
     const sequence = first && rule.undeclaredSequenceOf(first.steps, state);

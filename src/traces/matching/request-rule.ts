@@ -38,10 +38,8 @@ export interface StepInput {
 
 export interface RequestSettings {
   readonly sequences: Sequences;
-  /** Whether the rule is enforced. It is called only for a path that breaks the rule. */
-  applies(describe: () => LooseMatch): boolean;
-  /** Answers the same question without such a path, if the caller can. */
-  readonly isEnforced?: () => boolean;
+  /** Hears of each path that breaks the rule. */
+  onBreach?(describe: () => LooseMatch): void;
 }
 
 /** A match that breaks the rule. */
@@ -67,8 +65,8 @@ export type Position =
 /** An automaton that restricts the paths of a search. */
 export interface MatchRule
   extends Pick<RequestRule, "rejects" | "positionsAfter" | "next" | "accepts" | "isOrderFree" | "needs">,
-    Pick<RequestSettings, "isEnforced"> {
-  /** Whether it directs the search from the start, and cannot be relaxed. */
+    Partial<Pick<RequestRule, "narrowsLargeSearch">> {
+  /** Whether it directs the search from the start. */
   readonly isExact?: boolean;
 }
 
@@ -99,9 +97,12 @@ export function initiatorOf(
 const hasArguments = (given: Row | string): boolean => typeof given === "string" || given.size > 0;
 
 export class RequestRule {
-  /** Absent if the input is no request, since the rule then excludes few paths. */
-  readonly isEnforced: RequestSettings["isEnforced"];
-  readonly #applies: RequestSettings["applies"];
+  /**
+   * Whether the rule directs a search that has grown large, before any path has broken it. It excludes few paths if the
+   * input is no request, and `onBreach` would not hear of the paths that it excludes.
+   */
+  readonly narrowsLargeSearch: boolean;
+  readonly #onBreach: RequestSettings["onBreach"];
   readonly #input: StepInput;
   readonly #sequences: Sequences;
   readonly #allSequences: Sequences;
@@ -110,8 +111,8 @@ export class RequestRule {
 
   /** If a crash interrupts the step, the beginning of a declared sequence is enough. */
   constructor(input: StepInput, settings: RequestSettings, targets: readonly TargetValue[], isInterrupted: boolean) {
-    this.isEnforced = input.request && settings.isEnforced;
-    this.#applies = settings.applies;
+    this.narrowsLargeSearch = input.request !== undefined && !settings.onBreach;
+    this.#onBreach = settings.onBreach;
     this.#input = input;
     this.#sequences = sequencesFor(settings.sequences, input.type);
     this.#allSequences = settings.sequences;
@@ -119,9 +120,11 @@ export class RequestRule {
     this.#isInterrupted = isInterrupted;
   }
 
-  /** Whether a complete path breaks the rule, and the rule is enforced. */
+  /** Whether a complete path breaks the rule. */
   rejects(steps: readonly Step[], origin: State): boolean {
-    return !this.accepts(this.positionsAfter(steps, origin)) && this.#applies(() => this.looseMatchOf(steps, origin)!);
+    if (this.accepts(this.positionsAfter(steps, origin))) return false;
+    this.#onBreach?.(() => this.looseMatchOf(steps, origin)!);
+    return true;
   }
 
   /** Returns the positions after the first steps of a path. There are none if they break the rule. */

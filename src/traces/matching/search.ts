@@ -29,11 +29,10 @@ export function findMatches<Start extends Path>(problem: MatchProblem<Start>): M
     isBroken ||= rule.rejects(path.steps, path.origin ?? before[0]!);
     return isBroken || problem.accepts(path);
   };
-  const maxStates = rule.isEnforced ? Math.min(problem.maxStates, maxStatesWithoutRule) : problem.maxStates;
+  const maxStates = rule.narrowsLargeSearch ? Math.min(problem.maxStates, maxStatesWithoutRule) : problem.maxStates;
   const outcome = matchesUnder(undefined, { ...problem, accepts, maxStates });
-  if (isBroken) return matchesUnder(rule, problem);
-  if (outcome.limit !== "maxStates" || !rule.isEnforced) return outcome;
-  return matchesUnder(rule.isEnforced() ? rule : undefined, problem);
+  const isLarge = outcome.limit === "maxStates" && rule.narrowsLargeSearch;
+  return isBroken || isLarge ? matchesUnder(rule, problem) : outcome;
 }
 
 function matchesUnder<Start extends Path>(

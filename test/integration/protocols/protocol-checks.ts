@@ -64,8 +64,7 @@ export async function protocolChecks(name: string) {
 
   async function plant({ edits, processes }: PlantedBug): Promise<Protocol> {
     const edited = edits ? await loadEdited(root, name, edits) : protocol;
-    // A strict rule may find the bug before the check that it is meant to test.
-    return { ...edited, strict: false, processes: { ...edited.processes, ...processes } };
+    return { ...edited, processes: { ...edited.processes, ...processes } };
   }
 
   /** Returns the counterexample that lock-step finds for the bug. */

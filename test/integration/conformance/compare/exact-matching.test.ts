@@ -29,10 +29,10 @@ fault crash { total: 1 }`);
     },
   });
 
-  it("tracks an uncompared count, also in a check that is not strict", async () => {
+  it("tracks an uncompared count", async () => {
     expect(await verdictOf(model, exact(fuse(2)))).toBe("passes");
     expect(await verdictOf(model, fuse(3))).toBe("passes");
-    expect(await verdictOf(model, exact(fuse(3)), { strict: false })).toContain("box.blown False True");
+    expect(await verdictOf(model, exact(fuse(3)))).toContain("box.blown False True");
   });
 
   it("rejects an ignored request, and one that nobody made", async () => {
@@ -138,7 +138,6 @@ process Peer as peer { action poke { send Poke to box } }`);
     const unsigned = vault((state, type) => type === "unbar" && { state: { ...state, signed: false, open: true } });
     expect(await verdictOf(model, unsigned)).toMatch(/can't unbar.* box.open True False match sign · unbar/);
     expect(await verdictOf(model, unsigned, { sequences: [["unbar:", "sign", "unbar"]] })).toBe("passes");
-    expect(await verdictOf(model, unsigned, { strict: false })).toBe("passes");
   });
 
   it("is not invented for a message", async () => {
@@ -184,13 +183,6 @@ process Box as box {
     expect(await verdict(feed)).toBe("passes");
     expect(await verdict((state) => ({ state, later: { type: "wake", after: 0 } }))).toBe("passes");
     expect(await verdict((state) => (state.pages === 1 ? { state } : feed(state)))).toContain("feed is enabled here");
-  });
-
-  it("is only a warning unless the check is strict", async () => {
-    const { warnings } = await lockstep(model, {
-      Box: printer((state) => (state.pages === 1 ? { state } : feed(state))),
-    });
-    expect(warnings).toMatchObject([{ rule: "urgent-action" }]);
   });
 });
 

@@ -12,7 +12,7 @@ let models = 0;
 function protocolOf(text: string, Shop: Process): Protocol {
   const model = join(folder, `shop-${models++}.spec`);
   writeFileSync(model, `model Refunds\n${text}\nterminal when True\n`);
-  return { model, processes: { Shop }, strict: true };
+  return { model, processes: { Shop } };
 }
 
 /** The orders 1 and 2 are paid, and each can be refunded once. */
@@ -55,11 +55,6 @@ describe("a repeated refund", () => {
     await lockstep(shop("paid", true), undefined, { replay });
     await expect(simulate(wrong, { seeds: 3 })).rejects.toThrow("refund");
     await simulate(shop("paid", true), { seeds: 3 });
-  });
-
-  it("is a warning unless the definition is strict", async () => {
-    const { warnings } = await lockstep({ ...shop("paid", false), strict: false });
-    expect(warnings).toMatchObject([{ rule: "excluded-request" }]);
   });
 
   it("is found in a large type, which the result names", async () => {

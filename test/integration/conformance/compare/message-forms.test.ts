@@ -78,11 +78,6 @@ describe("a receiver that needs the canonical form", () => {
     await lockstep(reports([{}], sink(careless)));
   });
 
-  it("gets a warning unless the definition is strict", async () => {
-    const { warnings } = await lockstep({ ...reports([repeated], sink(careless)), strict: false });
-    expect(warnings).toMatchObject([{ rule: "sent-message" }]);
-  });
-
   it("fails in a simulation", async () => {
     await expect(simulate(reports([{}, repeated], sink(careless)), { seeds: 3 })).rejects.toThrow(note);
     await simulate(reports([{}, repeated], sink(careful)), { seeds: 3 });

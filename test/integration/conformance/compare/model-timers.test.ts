@@ -1,5 +1,5 @@
 /** Tests that the code's timers cannot expire at other times than the model's: restarts, ranges and invalid delays. */
-import { describe, expect, it, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { lockstep, type Process, type Protocol, simulate } from "../../../../src/index.ts";
 
 vi.spyOn(process, "emitWarning").mockImplementation(() => {});
@@ -66,41 +66,33 @@ const extending = { set: { Extends: true } };
 const ranged = { set: { Shortest: 1 } };
 const waits = { short: [2000, 2000], wide: [2000, 9000] } as const;
 
-describe.each<[string, Protocol, string, RegExp]>([
-  ["restarts on a duplicate", booking(2000, onRepeat(timer(2000))), "timer-restart", /restarts +keeps running, 1 left/],
+it.each<[string, Protocol, RegExp]>([
+  ["restarts on a duplicate", booking(2000, onRepeat(timer(2000))), /restarts +keeps running, 1 left/],
   [
     "restarts a timer of one tick",
     booking(1000, onRepeat(timer(1000)), { set: { Shortest: 1, Longest: 1 } }),
-    "timer-restart",
     /restarts +has expired/,
   ],
-  ["restarts at the expiry", booking(2000, lingers(2000, "stay")), "timer-restart", /restarts +has expired/],
-  ["acts on a superseded timer", booking(2000, setsSecond(false), extending), "timer-restart", /does not allow/],
-  ["extends for too long", booking(2000, onRepeat(timer(9000)), extending), "timer-restart", /same ratio/],
-  ["adds a grace period", booking(2000, lingers(5000, "grace")), "timer-duration", /lets time pass/],
-  ["may wait too long", booking([2000, 9000]), "timer-duration", /varies more than in the model/],
-  ["may wait too briefly", booking([500, 2000]), "timer-duration", /varies more than in the model/],
-  ["names a wide range", booking("wide", undefined, { waits }), "timer-duration", /2000 to 9000 ms/],
-  ["only overlaps the model's range", booking([1500, 2500], undefined, ranged), "timer-duration", /same ratio/],
-  ["has no duration", booking(undefined), "timer-duration", /`stay` of guest has `after: undefined`/],
-  ["names an unknown duration", booking("shrt"), "timer-duration", /`shrt`, which `waits` does not define/],
-])("code that %s", (_name, protocol, rule, report) => {
-  it("fails a strict check", async () => {
-    const strict = { ...protocol, strict: true };
-    await expect(lockstep(strict)).rejects.toThrow(report);
-    await expect(lockstep(strict, {}, { engine: "interpreter" })).rejects.toThrow(report);
-    await expect(simulate(strict, { seeds: 20 })).rejects.toThrow(report);
-  });
-
-  it("gets a warning otherwise", { tags: "slow" }, async () => {
-    expect((await lockstep(protocol)).warnings).toMatchObject([{ rule }]);
-  });
+  ["restarts at the expiry", booking(2000, lingers(2000, "stay")), /restarts +has expired/],
+  ["acts on a superseded timer", booking(2000, setsSecond(false), extending), /does not allow/],
+  ["extends for too long", booking(2000, onRepeat(timer(9000)), extending), /same ratio/],
+  ["adds a grace period", booking(2000, lingers(5000, "grace")), /lets time pass/],
+  ["may wait too long", booking([2000, 9000]), /varies more than in the model/],
+  ["may wait too briefly", booking([500, 2000]), /varies more than in the model/],
+  ["names a wide range", booking("wide", undefined, { waits }), /2000 to 9000 ms/],
+  ["only overlaps the model's range", booking([1500, 2500], undefined, ranged), /same ratio/],
+  ["has no duration", booking(undefined), /`stay` of guest has `after: undefined`/],
+  ["names an unknown duration", booking("shrt"), /`shrt`, which `waits` does not define/],
+])("rejects code that %s", async (_name, protocol, report) => {
+  await expect(lockstep(protocol)).rejects.toThrow(report);
+  await expect(lockstep(protocol, {}, { engine: "interpreter" })).rejects.toThrow(report);
+  await expect(simulate(protocol, { seeds: 20 })).rejects.toThrow(report);
 });
 
 it.each([undefined, Number.NaN, -1, [2, 1], "shrt"].map((after) => [after]))(
   "rejects the delay %s for a timer that the model lacks",
   async (after) => {
-    const protocol = booking(2000, onRepeat(timer(after, "remind")), { waits, strict: true });
+    const protocol = booking(2000, onRepeat(timer(after, "remind")), { waits });
     await expect(lockstep(protocol)).rejects.toThrow("the timer `remind` of guest");
   },
 );
@@ -111,7 +103,7 @@ it.each<[string, Protocol, RegExp]>([
   ["waits for a negative time", booking(-1), /not a duration/],
   ["cancels the timer", booking(2000, onRepeat(timer(null))), /stops +keeps running/],
   ["restarts with a change of state", booking(2000, setsSecond(true)), /restarts +keeps running/],
-])("rejects code that %s, also without `strict`", async (_name, protocol, report) => {
+])("rejects code that %s", async (_name, protocol, report) => {
   await expect(lockstep(protocol)).rejects.toThrow(report);
 });
 

@@ -254,7 +254,6 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
       // Without any timer, it is the caller's duty to request an action that no expiry enables.
       if (guard === "over") await expectPass(waiting(null), options);
       else await expectFailure(waiting(null), options, "server lets time pass");
-      expect((await lockstep(waiting(5000), {}, options)).warnings).toMatchObject([{ rule: "timer-duration" }]);
     },
   );
 
@@ -292,7 +291,6 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     await expectPass(waiting("True", false), options);
     await expectPass(waiting("False", true), options);
     await expectFailure(waiting("False", false), options, "still waiting");
-    expect((await lockstep(waiting("False", false), {}, options)).warnings).toMatchObject([{ rule: "crash-stop" }]);
   });
 
   it("applies the rule for requests beyond a limit that the action enumerates up to", async () => {

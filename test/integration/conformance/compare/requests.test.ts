@@ -226,11 +226,6 @@ export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { 
     expect(host.written.map(({ text }) => text).join("")).toContain(`inferred matches: ${match}`);
   });
 
-  it("only warns unless it is strict", async () => {
-    const { warnings } = await lockstep(shop({ post: send }));
-    expect(warnings).toMatchObject([{ rule: "own-action" }]);
-  });
-
   it.each([
     [["pack", "Shop.post"], "passes"],
     [["pack:", "pack", "post"], "begins with pack"],
@@ -257,8 +252,7 @@ describe("simulate", () => {
   ])("applies the rule to runs that %s", async (_how, rules) => {
     const code = { ...shop({ post: send }), ...rules };
     const options = { seeds: 2 };
-    expect((await simulate(code, options)).warnings).toMatchObject([{ rule: "own-action" }]);
-    expect(await outcomeOf(simulate({ ...code, strict: true }, options))).toContain("begins with pack");
+    expect(await outcomeOf(simulate(code, options))).toContain("begins with pack");
     expect(await outcomeOf(simulate({ ...code, strict: true, sequences: [["pack", "post"]] }, options))).toBe("passes");
   });
 });

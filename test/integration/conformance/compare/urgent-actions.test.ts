@@ -1,4 +1,4 @@
-/** Tests correct code that the rule `urgent-action` must not report. */
+/** Tests correct code that must not be reported for leaving an urgent action waiting. */
 import { expect, it } from "vitest";
 import { type Process, simulate } from "../../../../src/index.ts";
 import { inlineModels } from "./inline-model.ts";

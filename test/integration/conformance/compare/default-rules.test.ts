@@ -1,18 +1,14 @@
-/** Tests that a strict rule gives a violation in a strict check, and otherwise a warning that hides no other violation. */
+/** Tests that the rules for requests need no `strict`, and when a bundled protocol is strict. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, it, vi } from "vitest";
+import { afterAll, expect, it } from "vitest";
 import { isStrict } from "../../../../src/api/internal/strictness.ts";
 import { withBundledStrictness } from "../../../../src/host/bundled-protocol.ts";
 import { lockstep, type Protocol, simulate } from "../../../../src/index.ts";
 
 const home = mkdtempSync(join(tmpdir(), "lockstep-rules-"));
-const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-afterAll(() => {
-  emitWarning.mockRestore();
-  rmSync(home, { recursive: true });
-});
+afterAll(() => rmSync(home, { recursive: true }));
 
 const model = join(home, "desk.spec");
 writeFileSync(
@@ -27,7 +23,7 @@ process Desk as desk {
 terminal when True`,
 );
 
-type Flaw = "throws" | "counts" | "doubles" | "wraps";
+type Flaw = "throws" | "counts" | "doubles";
 const desk = (...flaws: readonly Flaw[]): Protocol => ({
   model,
   processes: {
@@ -37,7 +33,6 @@ const desk = (...flaws: readonly Flaw[]): Protocol => ({
         const { open, level, refused } = state;
         if (type === "raise" && level < 4)
           return { state: { ...state, level: level + (flaws.includes("doubles") ? 2 : 1) } };
-        if (type === "raise" && flaws.includes("wraps")) return { state: { ...state, level: 0 } };
         if (type !== "close") return undefined;
         if (open.includes(id)) return { state: { ...state, open: open.filter((one: number) => one !== id) } };
         if (flaws.includes("throws")) throw new Error("already closed");
@@ -47,39 +42,27 @@ const desk = (...flaws: readonly Flaw[]): Protocol => ({
   },
 });
 
-const checks = Object.entries({
-  lockstep: (protocol: Protocol, strict = false) => lockstep(protocol, {}, { strict }),
-  simulate: (protocol: Protocol, strict = false) => simulate(protocol, { strict, seeds: 5 }),
+it.each(
+  Object.entries({
+    lockstep: (protocol: Protocol) => lockstep(protocol),
+    simulate: (protocol: Protocol) => simulate(protocol, { seeds: 5 }),
+    "simulate with a contract": (protocol: Protocol) =>
+      simulate({ ...protocol, contract: { any: () => undefined } }, { seeds: 5, validate: "all" }),
+  }),
+)("%s rejects code that mishandles a request", async (_name, run) => {
+  expect((await run(desk())).warnings).toBeUndefined();
+  await expect(run(desk("throws"))).rejects.toThrow("already closed");
+  await expect(run(desk("doubles"))).rejects.toThrow("more than once");
 });
 
-it.each(checks)("%s warns of a broken rule, and fails on it if strict", async (_name, run) => {
-  expect((await run(desk(), true)).warnings).toBeUndefined();
-  expect((await run(desk("throws"))).warnings).toMatchObject([{ rule: "excluded-request", trace: { kind: "call" } }]);
-  expect((await run(desk("doubles"))).warnings).toMatchObject([{ rule: "own-action", trace: { kind: "model" } }]);
-  await expect(run(desk("throws"), true)).rejects.toThrow("already closed");
+it("replays such a failure", async () => {
+  const { replay } = await lockstep(desk("throws")).catch((error) => error);
+  await expect(lockstep(desk("throws"), {}, { replay })).rejects.toThrow("already closed");
+  await lockstep(desk(), {}, { replay });
 });
 
-it.each(checks)("%s finds a violation behind a broken rule", async (_name, run) => {
-  await expect(run(desk("throws", "doubles", "wraps"))).rejects.toThrow(/level: 4 → 0/);
-});
-
-it("warns of each broken rule", async () => {
-  const { warnings = [] } = await lockstep(desk("throws", "doubles"));
-  expect(warnings.map(({ rule }) => rule).sort()).toEqual(["excluded-request", "own-action"]);
-});
-
-it("replays a strict failure", async () => {
-  const { replay } = await lockstep(desk("throws"), {}, { strict: true }).catch((error) => error);
-  await expect(lockstep(desk("throws"), {}, { strict: true, replay })).rejects.toThrow("already closed");
-  await lockstep(desk(), {}, { strict: true, replay });
-});
-
-it("passes with a warning if only a rule takes the search beyond its limit", async () => {
-  expect(await lockstep(desk("counts"), {}, { maxStates: 50 })).toMatchObject({
-    pairs: 20,
-    warnings: [{ rule: "excluded-request", message: expect.stringContaining("undecided") }],
-  });
-  await expect(lockstep(desk("counts"), {}, { maxStates: 50, strict: true })).rejects.toThrow("inconclusive");
+it("is undecided if the excluded requests take the search beyond its limit", async () => {
+  await expect(lockstep(desk("counts"), {}, { maxStates: 50 })).rejects.toThrow("inconclusive");
 });
 
 it("makes a bundled protocol strict only as it is shipped", () => {
