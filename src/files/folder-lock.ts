@@ -6,10 +6,12 @@
  * Nodes up to release e7064343 know only PID files: `lock.PID` while they look for others, and then `lock`. These are
  * honoured.
  */
+
 import { randomBytes, randomInt } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, statfsSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { privateFileMode } from "./make-folder.ts";
 import { bootTime, couldBeNode, isRunning, machineIds, startOf } from "./process-identity.ts";
 import { codeOf } from "./system-errors.ts";
 
@@ -46,7 +48,7 @@ export function tryLock(folder: string): (() => void) | LockHolder {
   );
   const unlock = () => rmSync(join(folder, name), { force: true });
   try {
-    writeFileSync(join(folder, name), "", { flag: "wx" });
+    writeFileSync(join(folder, name), "", { flag: "wx", mode: privateFileMode });
     const holder = otherHolder(folder, name);
     if (holder) unlock();
     return holder ?? unlock;

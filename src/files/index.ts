@@ -3,6 +3,6 @@
 export { CodeCache, cacheFolders } from "./code-cache.ts";
 export { syncFolder, syncFolderAndParents, withFile, writeWhole } from "./durable-files.ts";
 export { holderText, type LockHolder, lockSearchFolder, tryLock } from "./folder-lock.ts";
-export { makeFolder } from "./make-folder.ts";
+export { makeFolder, makePrivateFolder, privateFileMode } from "./make-folder.ts";
 export { isReplacingFiles, replaceFile, replaceFiles, type WriteKind } from "./replace-file.ts";
 export { codeOf, reasonOf } from "./system-errors.ts";

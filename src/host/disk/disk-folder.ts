@@ -20,7 +20,7 @@ import {
   holderText,
   type LockHolder,
   lockSearchFolder,
-  makeFolder,
+  makePrivateFolder,
   reasonOf,
   syncFolderAndParents,
 } from "../../files/index.ts";
@@ -91,7 +91,7 @@ export async function openDiskFolder(request: DiskRequest, watch: Supervisor): P
   try {
     const root = ownFolderOf(request);
     if (request.resume && !statSync(root, { throwIfNoEntry: false })) throw nothingToResume(request);
-    makeFolder(root);
+    makePrivateFolder(root);
     const lock = await lockSearchFolder(root);
     if (typeof lock !== "function") throw inUse(request, lock);
     unlock = lock;

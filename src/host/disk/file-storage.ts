@@ -21,7 +21,7 @@ import { dirname, join } from "node:path";
 import { assert, isError } from "../../base/support/index.ts";
 import type { DiskUse, JobStorage } from "../../checker/driver/index.ts";
 import { StorageError } from "../../checker/search/index.ts";
-import { codeOf, makeFolder, reasonOf, syncFolder } from "../../files/index.ts";
+import { codeOf, makePrivateFolder, privateFileMode, reasonOf, syncFolder } from "../../files/index.ts";
 import { BlockChecksums } from "./block-checksums.ts";
 import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
 
@@ -236,7 +236,7 @@ export class FileStorage implements JobStorage {
   }
 
   #prepare(): void {
-    makeFolder(this.#folder);
+    makePrivateFolder(this.#folder);
     syncFolder(dirname(this.#folder));
     discardUncommitted(this.#folder, this.#checkpoint);
     this.#isPrepared = true;
@@ -247,7 +247,7 @@ export class FileStorage implements JobStorage {
     const file = {
       checksums: new BlockChecksums(),
       isSynced: false,
-      descriptor: openSync(dataPath(this.#folder, name), "wx+"),
+      descriptor: openSync(dataPath(this.#folder, name), "wx+", privateFileMode),
     };
     this.#files.set(name, file);
     return file;

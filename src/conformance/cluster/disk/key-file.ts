@@ -5,7 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, constants, existsSync, fstatSync, openSync, readFileSync, readSync } from "node:fs";
 import { dirname } from "node:path";
-import { codeOf, makeFolder, replaceFile, syncFolderAndParents } from "../../../files/index.ts";
+import { codeOf, makePrivateFolder, privateFileMode, replaceFile, syncFolderAndParents } from "../../../files/index.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
 
 const sizes = { least: 32, most: 4096 };
@@ -70,9 +70,14 @@ function readKey(path: string): Uint8Array | Failure {
 
 /** Creates a key file. Returns false if another process created it first. */
 function makeKey(path: string): boolean {
-  makeFolder(dirname(path));
+  makePrivateFolder(dirname(path));
   try {
-    replaceFile(path, Buffer.concat([Buffer.from(`lockstep ${keyVersion}\n`), randomBytes(sizes.least)]), "new", 0o600);
+    replaceFile(
+      path,
+      Buffer.concat([Buffer.from(`lockstep ${keyVersion}\n`), randomBytes(sizes.least)]),
+      "new",
+      privateFileMode,
+    );
     return true;
   } catch (error) {
     if (codeOf(error) === "EEXIST") return false;

@@ -4,16 +4,16 @@
  */
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { holderText, makeFolder, tryLock } from "../../../files/index.ts";
+import { holderText, makePrivateFolder, privateFileMode, tryLock } from "../../../files/index.ts";
 import type { Failure } from "../outside/failure.ts";
 
 /** Locks the data folder of a node, and returns a function that unlocks it. */
 export function lockFolder(folder: string): (() => void) | Failure {
-  makeFolder(folder);
+  makePrivateFolder(folder);
   const pidFile = join(folder, "lock");
   const draft = `${pidFile}.${process.pid}`;
   try {
-    writeFileSync(draft, `${process.pid}\n`);
+    writeFileSync(draft, `${process.pid}\n`, { mode: privateFileMode });
     const lock = tryLock(folder);
     if (typeof lock !== "function")
       return {

@@ -1,7 +1,7 @@
 /** The file `started-nodes.json` in a cluster's folder: the nodes that have run, whose folders must therefore exist. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeFolder, replaceFile } from "../../../files/index.ts";
+import { makePrivateFolder, replaceFile } from "../../../files/index.ts";
 import { parseJson } from "../../../traces/input/index.ts";
 import { attempt, type Failure, isFailure } from "../outside/failure.ts";
 import { list, record, text } from "../outside/shape.ts";
@@ -51,7 +51,7 @@ export function recordStartedNodes(folder: string, added: readonly string[]): Fa
   if (listed && added.every((node) => listed.includes(node))) return undefined;
   const nodes = [...new Set([...(listed ?? []), ...added])].sort();
   return attempt("data", `cannot write \`${pathIn(folder)}\``, () => {
-    makeFolder(folder);
+    makePrivateFolder(folder);
     replaceFile(pathIn(folder), Buffer.from(`${JSON.stringify({ lockstep: version, nodes })}\n`));
     return undefined;
   });

@@ -4,7 +4,14 @@
  */
 import { closeSync, fdatasyncSync, fsyncSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { makeFolder, replaceFile, syncFolder, withFile, writeWhole } from "../../../files/index.ts";
+import {
+  makePrivateFolder,
+  privateFileMode,
+  replaceFile,
+  syncFolder,
+  withFile,
+  writeWhole,
+} from "../../../files/index.ts";
 
 export interface Storage {
   /** Returns the whole content. */
@@ -20,8 +27,8 @@ export interface Storage {
 }
 
 export function openFile(path: string): Storage {
-  makeFolder(dirname(path));
-  let file = openSync(path, "a+");
+  makePrivateFolder(dirname(path));
+  let file = openSync(path, "a+", privateFileMode);
   // A new file is durable only once its folder is synced.
   syncFolder(dirname(path));
   return {
@@ -41,7 +48,7 @@ export function openFile(path: string): Storage {
       try {
         replaceFile(path, bytes);
       } finally {
-        file = openSync(path, "a+");
+        file = openSync(path, "a+", privateFileMode);
       }
     },
     close: () => closeSync(file),

@@ -4,7 +4,7 @@
  */
 import { closeSync, constants, existsSync, fdatasyncSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile, syncFolder, writeWhole } from "../../../files/index.ts";
+import { privateFileMode, replaceFile, syncFolder, writeWhole } from "../../../files/index.ts";
 import type { Failure } from "../outside/failure.ts";
 import { natural, record } from "../outside/shape.ts";
 import { refusalOfFormat } from "./format-version.ts";
@@ -48,7 +48,7 @@ export class SyncMarker {
   }
 
   write(synced: Synced): void {
-    this.#file ??= openSync(pathIn(this.#folder), constants.O_WRONLY | constants.O_CREAT);
+    this.#file ??= openSync(pathIn(this.#folder), constants.O_WRONLY | constants.O_CREAT, privateFileMode);
     writeWhole(this.#file, encode(synced), 0);
   }
 

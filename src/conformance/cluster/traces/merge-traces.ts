@@ -6,7 +6,7 @@
 
 import type { EndLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
 import { isError } from "../../../base/support/index.ts";
-import { codeOf, replaceFile } from "../../../files/index.ts";
+import { codeOf, privateFileMode, replaceFile } from "../../../files/index.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
 
@@ -63,7 +63,7 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
     input.advance();
   }
   checkOwners(inputs);
-  replaceFile(to, mergedLines(header, inputs), "output");
+  replaceFile(to, mergedLines(header, inputs), "output", privateFileMode);
   const sum = (of: (input: TraceInput) => number) => inputs.reduce((total, input) => total + of(input), 0);
   return {
     events: sum((input) => input.events),
