@@ -6,7 +6,7 @@ import { jsonDiagnostic, printableLines, type WarningCollector, type WarningOrig
 import { type Caller, errorAt } from "./caller.ts";
 
 /**
- * Returns the options under their main names, without those that are undefined, which must not replace a default. Throws
+ * Returns the options, without those that are undefined, which must not replace a default. Throws
  * if one is invalid, or warns if a release accepted its value. Such a warning is also added to `warnings`.
  */
 export function readOptions<Options>(

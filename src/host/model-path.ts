@@ -42,7 +42,7 @@ export const bundledOriginalOf = (protocol: Protocol): Protocol | undefined =>
  */
 export function isAdaptedFromBundled(protocol: Protocol): boolean {
   const original = bundledOriginalOf(protocol);
-  const settings = ["model", "config", "set", "within", "maxStates", "pairs", "partial"] as const;
+  const settings = ["model", "config", "set", "within", "maxStates", "partial"] as const;
   return (
     original?.searches !== undefined &&
     original.searches === protocol.searches &&

@@ -3,7 +3,6 @@
 import { optionsOf } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type NpmSettings, npmCommandLineSettings, npmVariable } from "../../host/npm-settings.ts";
-import { subcommandAliases } from "./commands/index.ts";
 
 /** Switches that mean something else to npm. Where Lockstep's option has a value, that is left as a wrong operand. */
 const npmSwitches = ["audit", "progress", "save", "unicode"];
@@ -85,11 +84,11 @@ export function withOptionsFromNpm(
 
 /** The long flags of the main command and of the subcommand `word`, each with its `<value>` or `[value]`. */
 function flagsOf(word: string): ReadonlyMap<string, string | undefined> {
-  const command = [...subcommandAliases].find(([, alias]) => alias === word)?.[0] ?? word;
+  const command = word;
   const flags = new Map<string, string | undefined>();
-  for (const { flag = "", aliases } of ["check", command].flatMap((name) => Object.values(optionsOf(name)))) {
+  for (const { flag = "" } of ["check", command].flatMap((name) => Object.values(optionsOf(name)))) {
     const [long, placeholder] = flag.replace(/^-\w, /, "").split(" ");
-    for (const name of [long, aliases?.flag]) if (name) flags.set(name, placeholder);
+    if (long) flags.set(long, placeholder);
   }
   return flags;
 }

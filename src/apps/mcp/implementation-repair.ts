@@ -143,8 +143,7 @@ function createValidator(
       (name) => !failure.statistics.never.includes(name) || divergenceContext.actions.includes(name),
     );
     if (kind !== "holds" || doesLess) return undefined;
-    if ((await compare({ ...copy, maxStates: protocol.maxStates, pairs: protocol.pairs }))?.result.kind !== "holds")
-      return undefined;
+    if ((await compare({ ...copy, maxStates: protocol.maxStates }))?.result.kind !== "holds") return undefined;
     const never = statistics.never.length > 0 && `never taken: ${statistics.never.join(", ")}`;
     const extent = [
       failure.search && `search ${failure.search.name}`,

@@ -1,12 +1,6 @@
-/** The option table in MCP: the schemas of tool arguments, and their aliases. */
+/** The option table in MCP: the schemas of tool arguments. */
 import * as z from "zod/v4";
-import {
-  aliasConflict,
-  type CommandName,
-  type OptionName,
-  type OptionSpec,
-  optionsOf,
-} from "../../base/options/index.ts";
+import { type CommandName, type OptionName, type OptionSpec, optionsOf } from "../../base/options/index.ts";
 
 /** With the default of `suggestSeconds`, this is less than one minute, the default timeout of MCP clients. */
 export const defaultSeconds = 25;
@@ -34,26 +28,11 @@ export function toolInput<Command extends CommandName, Own extends z.ZodRawShape
   own: Own,
 ) {
   const shape: Record<string, z.ZodType> = {};
-  const aliases = new Map<string, string>();
-  for (const name of [...names, "strict", "maxTime"]) {
+  for (const name of [...names, "strict"]) {
     const spec = optionsOf(command)[name]!;
-    const schema =
-      name === "maxTime"
-        ? maxTime
-        : schemaOf(spec)
-            .optional()
-            .describe(spec.mcpHelp ?? spec.help!);
-    shape[name] = schema;
-    if (!spec.aliases?.mcp) continue;
-    shape[spec.aliases.mcp] = schema.describe(`alias of \`${name}\``);
-    aliases.set(name, spec.aliases.mcp);
+    shape[name] = schemaOf(spec)
+      .optional()
+      .describe(spec.mcpHelp ?? spec.help!);
   }
-  return z.strictObject({ ...own, ...shape } as Own).transform((given, context) => {
-    const values: Record<string, unknown> = { ...given };
-    for (const [name, alias] of aliases) {
-      values[name] ??= values[alias];
-      if (values[alias] !== undefined && values[alias] !== values[name]) context.addIssue(aliasConflict(name, alias));
-    }
-    return values as typeof given & { readonly maxTime?: number };
-  });
+  return z.strictObject({ ...({ ...own, ...shape } as Own), maxTime });
 }

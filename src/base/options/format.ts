@@ -12,8 +12,8 @@ export type OptionSyntax = "flags" | "options";
 const longFlagOf = ({ flag = "" }: OptionSpec): string | undefined => /--\S+/.exec(flag)?.[0];
 
 /** Returns the text that describes a flag, in `--help` and in the manual. */
-export const flagDescription = ({ help, type, aliases }: OptionSpec): string =>
-  `${help}${type?.isRepeatable ? " (repeatable)" : ""}${aliases?.flag ? `; alias: ${aliases.flag}` : ""}`;
+export const flagDescription = ({ help, type }: OptionSpec): string =>
+  `${help}${type?.isRepeatable ? " (repeatable)" : ""}`;
 
 /** Writes a value as JavaScript, down to `depth` levels of nesting. */
 export function valueText(value: unknown, depth = 2): string {

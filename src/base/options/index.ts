@@ -20,5 +20,5 @@ export {
   optionsOf,
   optionTable,
 } from "./table.ts";
-export { aliasConflict, mismatch, unknownName, validateOptions } from "./validate.ts";
+export { mismatch, unknownName, validateOptions } from "./validate.ts";
 export { isOptionsObject } from "./value-types.ts";

@@ -10,8 +10,6 @@ import { ignoredIfEmpty, isOptionsObject } from "./value-types.ts";
 const synonyms = new Map([
   ["same", "mergeIdle"],
   ["states", "maxStates"],
-  ["pairs", "maxStates"],
-  ["maxPairs", "maxStates"],
   ["depth", "maxDepth"],
   ["timeout", "maxTime"],
   ["seconds", "maxTime"],
@@ -27,9 +25,6 @@ const shown = (value: unknown): string => valueText(value).replace(/(?<=^.{80}).
 export const mismatch = (name: string, value: unknown, expected: string): string =>
   `\`${name}\` is ${shown(value)}; expected ${expected}`;
 
-export const aliasConflict = (name: string, alias: string): string =>
-  `\`${alias}\` is another name for \`${name}\`, and their values differ; give only \`${name}\``;
-
 export function unknownName(kind: string, name: string, names: readonly string[]): string {
   const suggestion = names.find((known) => known === synonyms.get(name)) ?? closest(name, names);
   const hint = suggestion === undefined ? `the ${kind}s are ${names.join(", ")}` : `did you mean \`${suggestion}\`?`;
@@ -40,7 +35,7 @@ type Validated =
   | { readonly options: Record<string, unknown>; readonly warnings: readonly string[] }
   | { readonly problem: string };
 
-/** Returns the options under their main names, with a warning for each invalid value that has a fallback. */
+/** Returns the options, with a warning for each invalid value that has a fallback. */
 export function validateOptions(command: CommandName, given: unknown): Validated {
   if (!isOptionsObject(given) && tagOf(given) !== "Module") {
     const problem = `the options are ${shown(given)}; expected an object`;
@@ -49,23 +44,17 @@ export function validateOptions(command: CommandName, given: unknown): Validated
   }
   const values = given as Record<string, unknown>;
   const rows = Object.entries(optionsOf(command)).filter(([, { library }]) => library);
-  const unknown = Object.keys(values).find(
-    (key) => !rows.some(([name, { aliases }]) => key === name || key === aliases?.library),
-  );
   const names = rows.map(([name]) => name);
+  const unknown = Object.keys(values).find((key) => !names.includes(key));
   if (unknown !== undefined) return { problem: unknownName("option", unknown, names) };
   const options: Record<string, unknown> = {};
   const warnings: string[] = [];
-  for (const [name, { library: type, aliases }] of rows) {
-    const alias = aliases?.library ?? name;
-    if (!(name in values || alias in values)) continue;
-    const key = values[name] === undefined ? alias : name;
-    const value = values[key];
-    if (key !== alias && values[alias] !== undefined && values[alias] !== value)
-      return { problem: aliasConflict(name, alias) };
+  for (const [name, { library: type }] of rows) {
+    if (!(name in values)) continue;
+    const value = values[name];
     options[name] = value;
     if (value === undefined || type!.isValid(value)) continue;
-    const problem = mismatch(key, value, type!.expected);
+    const problem = mismatch(name, value, type!.expected);
     const fallback = type!.fallback?.(value);
     if (!fallback) return { problem };
     options[name] = fallback.value;

@@ -24,10 +24,9 @@ export interface SavedTest {
 /** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have version 1. */
 const replayVersion = 1;
 const replayFormat = `lockstep/replay/${replayVersion}`;
-/** The same for the calls of a definition with `system`. Plain calls keep version 1, which earlier releases read. */
+/** The same for the calls of a definition with `system`. */
 const callsVersion = 2;
-const callsFormatOf = (steps: readonly string[]): string =>
-  `lockstep/calls/${steps.every((step) => /^[^+~]\S* \{/.test(step)) ? 1 : callsVersion}`;
+const callsFormat = `lockstep/calls/${callsVersion}`;
 /** A real system may need longer than a test runner allows by default. Each of its calls has a limit of its own. */
 const systemTestMilliseconds = 600_000;
 
@@ -71,7 +70,7 @@ import { test } from ${text(runner)};
 ${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}
 test(${text(title)}, ${system ? `{ timeout: ${systemTestMilliseconds} }, ` : ""}() =>
   lockstep(${isDefinition ? whole : model}, {${entries.length > 0 ? ` ${entries.join(", ")} ` : ""}}, {
-${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(system ? callsFormatOf(replaySteps) : replayFormat)},
+${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(system ? callsFormat : replayFormat)},
     replay: [
 ${replaySteps.map((step) => `      ${text(step)},\n`).join("")}    ],
   }));

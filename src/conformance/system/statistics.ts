@@ -43,6 +43,6 @@ export function statisticsOf(
     ...(unfinished?.kind === "stop" && { stop: unfinished.stop }),
     ...{ unsent: 0, isNarrowed: false, sequences: [], readings: [], declined: [] },
     goal: { reached: 0, longest: 0, isFinished: true },
-    legacy: { stutters: 0, interrupted: 0, depth: 0, actions },
+    counts: { stutters: 0, interrupted: 0, depth: 0, actions },
   };
 }

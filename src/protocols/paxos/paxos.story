@@ -1,7 +1,7 @@
 # Compares the Paxos implementation with its model. Two nodes act as both acceptor and proposer, and one of them is also
 # a learner.
 
-$ check lockstep paxos --fault restart.total=0
+$ check compare paxos --fault restart.total=0
 | ✓ paxos conforms to Paxos for Acceptors=2, Proposers=2, Learners=1, Values=2,
 |   Rounds=1 (within bounds: 536 steps cut)
 |   298 product states · 899 steps of the code · 0.0 s
@@ -25,7 +25,7 @@ process Learner {
 }
 --
 
-$ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default --fault restart.total=0
+$ COLUMNS=110 check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
 | ✗ the code takes a step that the model does not allow    9 steps, shortest
 |   #  who, what happens, what changed, messages
 |   1  p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
@@ -70,7 +70,7 @@ process Proposer {
 }
 --
 
-$ COLUMNS=110 check lockstep paxos --model stubborn.spec --config default --fault restart.total=0
+$ COLUMNS=110 check compare paxos --model stubborn.spec --config default --fault restart.total=0
 | ✗ the code takes a step that the model does not allow    11 steps, shortest
 |   #   who, what happens, what changed, messages
 |   1   p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing

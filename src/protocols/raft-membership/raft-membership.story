@@ -1,6 +1,6 @@
 # The verdict says when `within` has restricted the search.
 
-$ check lockstep raft-membership --search small --set MaxLog=1
+$ check compare raft-membership --search small --set MaxLog=1
 | ✓ raft-membership conforms to RaftMembership for Servers=2, MaxTerm=2, MaxLog=1,
 |   Values=1, MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False,
 |   AskOnce=False, BatchSize=64, SingleSteps=16, Founders=2, method=SingleServer,

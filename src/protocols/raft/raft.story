@@ -1,7 +1,7 @@
 # Compares the Raft implementation with its model, covering an election, the replication of an entry and a server crash.
 # The code conforms.
 
-$ check lockstep raft --set MaxElections=1
+$ check compare raft --set MaxElections=1
 | ✓ raft conforms to Raft (small) for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
 |   MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False,
 |   BatchSize=64, SingleSteps=16, restart ≤ 1, loss, network ≤ 1 (within bounds:
@@ -29,7 +29,7 @@ process Server {
 }
 --
 
-$ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
+$ COLUMNS=110 check compare raft --model nobody-leads.spec --config default
 | ✗ the code takes a step that the model does not allow    4 steps, shortest
 |   #  who  what happens                           model                   what changed, messages
 |   1  s1   input timeout                          timeout                 currentTerm: 0 → 1
@@ -71,7 +71,7 @@ process Server {
 }
 --
 
-$ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config default
+$ COLUMNS=110 check compare raft --model nothing-is-committed.spec --config default
 | ✗ the code takes a step that the model does not allow    8 steps, shortest
 |   #  who, what happens, what changed, messages
 |   1  s1  input timeout  model: timeout · currentTerm: 0 → 1 · votedFor: None → Some(s1)
@@ -117,7 +117,7 @@ process Server {
 }
 --
 
-$ COLUMNS=110 check lockstep raft --model forgotten-vote.spec --config default
+$ COLUMNS=110 check compare raft --model forgotten-vote.spec --config default
 | ✗ the code takes a step that the model does not allow    3 steps, shortest
 |   #  who  what happens   model    what changed, messages
 |   1  s1   input timeout  timeout  currentTerm: 0 → 1

@@ -1,6 +1,6 @@
 # The two-phase commit implementation conforms to its model, even when processes crash in the middle of a step.
 
-$ check lockstep two-phase-commit --set Managers=1
+$ check compare two-phase-commit --set Managers=1
 | ✓ two-phase-commit conforms to TwoPhase (recovers) for Managers=1, crash ≤ 2
 |   100 product states · 220 steps of the code · 0.0 s
 |   the design satisfies Atomicity, Consent, Durability, OverTheLinks,
@@ -49,7 +49,7 @@ process ResourceManager as r[1..Managers] {
 terminal when True
 --
 
-$ check lockstep two-phase-commit --model patient.spec --config default --set Managers=2 --test-out again.test.ts
+$ check compare two-phase-commit --model patient.spec --config default --set Managers=2 --test-out again.test.ts
 | ✗ the code takes a step that the model does not allow    4 steps, shortest
 |   #  who          what happens            model     what changed, messages
 |   1  coordinator  starts                  –
@@ -162,7 +162,7 @@ fault crash { of: ResourceManager, total: 1 }
 terminal when True
 --
 
-$ check lockstep two-phase-commit --model forgetful.spec --config default
+$ check compare two-phase-commit --model forgetful.spec --config default
 | ✗ the code takes a step that the model does not allow    1 step, shortest
 |   #  who  what happens                model            what changed, messages
 |   1  r1   input prepare, crashes      prepare · crash  vote: Working → Prepared
@@ -196,7 +196,7 @@ process ResourceManager as r[1..1] {
 }
 --
 
-$ check lockstep two-phase-commit --model timed.spec --config default
+$ check compare two-phase-commit --model timed.spec --config default
 | ✗ the code starts in a state that the model does not allow    0 steps, shortest
 |   in the initial state
 |   differ
@@ -214,7 +214,7 @@ exit 12
 
 # Other runs that end without a verdict.
 
-$ check lockstep two-phase-commit --config partitioned
+$ check compare two-phase-commit --config partitioned
 | ✓ two-phase-commit conforms to TwoPhase (partitioned) for Managers=3, partition
 |   ≤ 1
 |   2,754 product states · 11,148 steps of the code · 0.0 s
@@ -223,7 +223,7 @@ $ check lockstep two-phase-commit --config partitioned
 |     TCommit
 |   not checked: Termination, TCommit: temporal, so check the model itself
 exit 0
-$ check lockstep two-phase-commit --search small --max-states 100 --quiet
+$ check compare two-phase-commit --search small --max-states 100 --quiet
 | ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive for
 |   Managers=3, crash ≤ 2: the `--max-states` limit on product states was reached;
 |   no violation found so far
@@ -237,7 +237,7 @@ $ check lockstep two-phase-commit --search small --max-states 100 --quiet
 |   undecided: reaches its goal: the `--max-states` limit on product states was
 |     reached
 exit 3
-$ check lockstep two-phase
+$ check compare two-phase
 ! error[usage] cannot find the protocol `two-phase`
 !   hint     name the folder of a protocol, or a bundled protocol:
 !            byzantine-generals, chain-replication, channel, conflict-resolution,
@@ -248,10 +248,10 @@ $ check lockstep two-phase
 !            sharded-store, stream, three-phase-commit, two-phase-commit,
 !            vector-clocks, zab
 exit 151
-$ check lockstep two-phase-commit --model nowhere.spec
+$ check compare two-phase-commit --model nowhere.spec
 ! error[usage] `nowhere.spec` has no model
 exit 151
-$ check lockstep two-phase-commit --set Foo=1
+$ check compare two-phase-commit --set Foo=1
 ! command line error[unknown-parameter] unknown parameter `Foo`
 !   --set Foo=1
 !         ^^^^^

@@ -31,10 +31,10 @@ export default { model: "wide.spec", processes: { P: { recover: ({ n = 0 }) => (
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 
 it.each([
-  ["lockstep", "busy.mjs"],
+  ["compare", "busy.mjs"],
   ["explore", "busy.mjs"],
   ["simulate", "waiting.mjs"],
-  ["lockstep", "wide.mjs"],
+  ["compare", "wide.mjs"],
   ["simulate", "wide.mjs"],
 ])("%s %s is undecided at the limit", async (command, file) => {
   const { code, stdout } = await new Promise<{ code: unknown; stdout: string }>((resolve) =>

@@ -21,7 +21,7 @@ export const twoPhase = [
   resolve("bench/models/two-phase-commit.spec"),
   "--set=Managers=7",
   "--symmetry=off",
-  "--memory=1MiB",
+  "--max-memory=1MiB",
 ];
 /** TLC's counts for TwoPhase.tla with seven managers. */
 export const counts = { verdict: "holds", states: 6 ** 7 + 4 ** 7 + 2 ** 7, transitions: 2_744_706, depth: 23 };

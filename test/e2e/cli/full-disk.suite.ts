@@ -170,7 +170,7 @@ function edgeCaseTests(): void {
 
   it.each([
     ["fill 4; lockstep fmt dense.spec > out", 0],
-    ["lockstep counter.spec --json > /dev/full", 12],
+    ["compare counter.spec --json > /dev/full", 12],
   ])("`%s` says that its output is incomplete", (script, exit) => {
     const text = expect.stringMatching(new RegExp(`standard output: ${full}.*instead of ${exit}\\.`, "s"));
     expect(run(script)).toMatchObject({ status: 70, text });

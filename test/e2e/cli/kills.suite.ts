@@ -41,7 +41,11 @@ export function randomKillTests(sample: Sample): void {
       for (let killed = 0, runs = 0; killed < kills; runs++) {
         expect(runs, "most runs are killed").toBeLessThan(3 * kills);
         const [moment, maxSkip, interval] = moments[runs % moments.length]!;
-        const limits = [`--workers=${1 + below(2)}`, `--memory=${1 + below(2)}MiB`, `--checkpoint-every=${interval}`];
+        const limits = [
+          `--workers=${1 + below(2)}`,
+          `--max-memory=${1 + below(2)}MiB`,
+          `--checkpoint-every=${interval}`,
+        ];
         const args = [...onDisk(folder), "--resume", ...limits, "--json"];
         const ran = await run(args, { fault: "SIGKILL", ...moment, skip: below(maxSkip) });
         if (ran.signal === "SIGKILL") killed++;

@@ -34,7 +34,7 @@ describe.skipIf(process.platform === "win32")("a search on disk", () => {
         "invariant Below: sum(p.x for p in Dial) < 30\n",
     );
     const { trace, states, transitions, depth } = resultOf(await run([path, "--workers=1", "--json"]));
-    const args = [path, "--memory=1MiB", "--disk", newFolder(), "--json"];
+    const args = [path, "--max-memory=1MiB", "--disk", newFolder(), "--json"];
     expect((await run([...args, "--checkpoint-every=0"], atCommit(9))).signal).toBe("SIGKILL");
     const atEnd = { fault: "SIGKILL", call: "rename", file: "manifest" };
     expect((await run([...args, "--resume"], atEnd)).signal).toBe("SIGKILL");
@@ -57,7 +57,15 @@ describe.skipIf(process.platform === "win32")("a search on disk", () => {
 
   test("continues after --max-time", async () => {
     const folder = newFolder();
-    const large = [twoPhase[0]!, "--set=Managers=20", "--symmetry=off", "--memory=64MiB", "--disk", folder, "--json"];
+    const large = [
+      twoPhase[0]!,
+      "--set=Managers=20",
+      "--symmetry=off",
+      "--max-memory=64MiB",
+      "--disk",
+      folder,
+      "--json",
+    ];
     let saved = 0;
     // On a busy machine, the time may run out before the search starts.
     for (let seconds = 0.5, resume: string[] = []; saved === 0; seconds *= 2) {

@@ -8,7 +8,7 @@ import { documentation } from "./documentation.ts";
 const pages = documentation();
 const upgradePage = "docs/migration/upgrading.md";
 const pagesWith = (pattern: RegExp) => pages.filter((page) => pattern.test(readFileSync(page, "utf8")));
-const commands = ["check", ...subcommands.keys()].map((name) => (name === "lockstep" ? "compare" : name));
+const commands = ["check", ...subcommands.keys()];
 
 it.each(commands)("has one page named after `%s`", (name) => {
   expect(pages.filter((page) => page.endsWith(`/${name}.md`) && !page.includes("/internals/"))).toHaveLength(1);

@@ -223,7 +223,7 @@ export default { model: "counter.spec", processes: { P: { shows, recover, step: 
 });
 
 it("reports a bundled protocol in its sources, and marks a search that ended early", async () => {
-  const coverage = await coverageOf("two-phase-commit", "--set", "Managers=1", "--max-pairs", "20", "--coverage");
+  const coverage = await coverageOf("two-phase-commit", "--set", "Managers=1", "--max-states", "20", "--coverage");
   expect(coverage.partial).toBe(true);
   const folder = "../node_modules/lockstep/src/protocols/two-phase-commit";
   expect(coverage.files).toEqual(expect.arrayContaining([`${folder}/coordinator.ts`, `${folder}/resource-manager.ts`]));

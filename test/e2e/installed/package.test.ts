@@ -175,7 +175,7 @@ it("runs every command with nothing else installed", async () => {
     [0, "answers compared: login", "compare", "door", "--strict"],
     [0, "✓ run.jsonl conforms to OneWriter", "conform", "mine.spec", "run.jsonl"],
     [0, "export const OneWriter", "types", "mine.spec"],
-    [0, "✓ two-phase-commit conforms to", "lockstep", "two-phase-commit", "--set", "Managers=1"],
+    [0, "✓ two-phase-commit conforms to", "compare", "two-phase-commit", "--set", "Managers=1"],
     [151, 'npm install --save-dev "ts-morph@', "code", "main.ts", "--model", "mine.spec"],
     [151, "--peers", "node", "raft", "--node", "1"],
     [0, 'r1: outcome outcome="Prepared"', "cluster", "two-phase-commit", ...patient, "--do", "prepare r1"],
@@ -216,7 +216,7 @@ it("does not report a verdict when a mapping exits the process", { tags: "slow" 
 
 it("writes tests that find the protocols in the package", { tags: "slow" }, async () => {
   const folder = folderWith({ "patient.spec": readFileSync("test/e2e/installed/patient.spec", "utf8") });
-  const args = ["lockstep", "two-phase-commit", "--config", "default", "--set", "Managers=2"];
+  const args = ["compare", "two-phase-commit", "--config", "default", "--set", "Managers=2"];
   const out = ["--model", "patient.spec", "--test-out", "tests/again.test.mjs"];
   expect((await program.run(folder, [...args, ...out])).code).toBe(12);
   const ran = spawnSync(process.execPath, ["--test", "tests/again.test.mjs"], { cwd: folder, encoding: "utf8" });

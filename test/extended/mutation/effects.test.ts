@@ -14,11 +14,11 @@ import { subjects } from "../../unit/protocols/subjects.ts";
  */
 function detectorOf(protocol: Protocol, name: string) {
   const searches = searchesOf(protocol, name, false);
-  const attempts = [300, 5000].flatMap((pairs) => searches.map((search) => ({ search, pairs })));
+  const attempts = [300, 5000].flatMap((maxStates) => searches.map((search) => ({ search, maxStates })));
   return async ({ processes }: EffectMutant): Promise<string> => {
-    for (const [at, { search, pairs }] of attempts.entries())
+    for (const [at, { search, maxStates }] of attempts.entries())
       try {
-        await lockstep({ ...search, goal: undefined }, processes, { pairs, partial: true });
+        await lockstep({ ...search, goal: undefined }, processes, { maxStates, partial: true });
       } catch (problem) {
         attempts.unshift(...attempts.splice(at, 1));
         return (problem as Error).message;

@@ -116,7 +116,7 @@ const lockStep: Detector = {
   async examine(protocol, name, { pairs }) {
     for (const search of searchesOf(protocol, name))
       try {
-        await lockstep(search, {}, { pairs, partial: true });
+        await lockstep(search, {}, { maxStates: pairs, partial: true });
       } catch (problem) {
         return (problem as Error).message.split("\n")[0];
       }
@@ -143,7 +143,7 @@ export async function isDetected(load: () => Promise<Protocol>, name: string): P
     const runs = simulationDetector("", "properties", "goal", "output", "contract", "timing");
     if ((await runs.examine(protocol, name, quickPassOf(defaultEffort))) !== undefined) return true;
     // The smallest search is cheaper than the remaining seeds. It throws if it finds a bug.
-    await lockstep(searchesOf(protocol, name)[0]!, {}, { pairs: defaultEffort.pairs, partial: true });
+    await lockstep(searchesOf(protocol, name)[0]!, {}, { maxStates: defaultEffort.pairs, partial: true });
     for (const { examine } of [runs, lockStep, traces])
       if ((await examine(protocol, name, defaultEffort)) !== undefined) return true;
     return false;

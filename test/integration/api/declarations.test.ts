@@ -50,34 +50,6 @@ it("compile with `exactOptionalPropertyTypes`", () => {
   expect(compileErrors(file, readFileSync(file, "utf8"), { exactOptionalPropertyTypes: true })).toEqual([]);
 });
 
-it("keep `Mistake`, `Me`, `Own` and `Some` as aliases of the renamed types", { tags: "slow" }, () => {
-  const text = `
-import type { Diagnostic, Extensions, Kind, Me, Mistake, NodeContext, OneOrMany, Own, Process, Some } from "lockstep";
-
-type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
-interface Server extends Kind { readonly name: "server" }
-export const same: [
-  Same<Mistake, Diagnostic>,
-  Same<Me, NodeContext>,
-  Same<Me<Server>, NodeContext<Server>>,
-  Same<Own, Extensions>,
-  Same<Some<string>, OneOrMany<string>>,
-] = [true, true, true, true, true];
-export const different: Same<Me<Server>, NodeContext> = false;
-
-// Programs may extend the old names, and mix them with the new ones.
-interface Located extends Mistake { readonly line: number }
-interface Old extends Own { readonly sends: { readonly type: "Pong"; readonly to: Some<string> } }
-export const diagnostic: Diagnostic = { rule: "usage", message: "", line: 1 } satisfies Located;
-export const extensions: Extensions = {} as Old;
-export const node: Process = {
-  recover: (_disk, me: Me) => ({ name: me.name }),
-  step: (_state, _input, me: NodeContext) => ({ send: { type: "Pong", to: me.peers satisfies Some<string> } }),
-};
-`;
-  expect(compileErrors("aliases.ts", text)).toEqual([]);
-});
-
 it("give the nodes of `explore` typed stores, and its checks typed results", { tags: "slow" }, () => {
   const name = "test/unit/explore/typed-use.ts";
   expect(compileErrors(name, readFileSync(name, "utf8"))).toEqual([]);

@@ -4,7 +4,6 @@ import { objectFiles } from "../../../src/api/internal/objects.ts";
 import { main } from "../../../src/apps/cli/main.ts";
 import { commandTools } from "../../../src/apps/mcp/tools.ts";
 import { againLine, optionsOf, optionTable, validateOptions } from "../../../src/base/options/index.ts";
-import { byzantineCodeOf } from "../../../src/conformance/protocol/definition/index.ts";
 import { check, explore, lockstep, type Protocol, simulate } from "../../../src/index.ts";
 import { defaultLimits } from "../../../src/traces/logs/index.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
@@ -14,8 +13,7 @@ const lock: Protocol = { ...(await import(example.href)).default, model: new URL
 const counter = { file: "m.spec", text: "model M state x: 0..9 = 0 action up { x := (x + 1) mod 10 }" };
 const calls = {
   async check(options: object) {
-    const { report, card } = await check(counter, { workers: 1, ...options });
-    expect(card).toBe(report);
+    const { report } = await check(counter, { workers: 1, ...options });
     if (report) throw new Error(report);
   },
   lockstep: (options: object) => lockstep(lock, {}, options),
@@ -29,8 +27,7 @@ afterEach(() => void vi.restoreAllMocks());
 describe("the library", () => {
   it.each(["check", "lockstep", "explore"] as const)("has the same limits in `%s`", async (name) => {
     await expect(calls[name]({ maxStates: 1, maxMemory: 2 ** 30, maxTime: 600 })).rejects.toThrow("inconclusive");
-    await expect(calls[name]({ memory: "1GB" })).rejects.toThrow('`memory` is "1GB"; expected a number of bytes');
-    await expect(calls[name]({ memory: 2 ** 29, maxMemory: 2 ** 30 })).rejects.toThrow("give only `maxMemory`");
+    await expect(calls[name]({ maxMemory: "1GB" })).rejects.toThrow('`maxMemory` is "1GB"; expected a number of bytes');
   });
 
   it("rejects a value that no release accepted", async () => {
@@ -43,7 +40,7 @@ describe("the library", () => {
     ["check", { maxStates: "many" }, "It is ignored"],
     ["check", { maxTime: "600" }, "It is read as 600"],
     ["check", { symmetry: false }, 'expected "off" or "auto". It is read as "auto"'],
-    ["lockstep", { pairs: "many" }, '`pairs` is "many"'],
+    ["lockstep", { maxStates: "many" }, '`maxStates` is "many"'],
     ["simulate", { seed: "abc" }, "It is ignored"],
     ["simulate", { seeds: [2] }, "It is read as 2"],
   ] as const)("warns about %s(%j), which a release accepted", async (name, options, message) => {
@@ -62,13 +59,11 @@ describe("the library", () => {
     await expect(calls.check({ maxMemory: 2 ** 20 })).rejects.toThrow("use `maxMemory`");
   });
 
-  it("lets either name override the other in a definition", { tags: "slow" }, async () => {
+  it("lets an option or a search override a definition's limit", { tags: "slow" }, async () => {
     await expect(lockstep({ ...lock, maxStates: 5 })).rejects.toThrow("`maxStates`");
-    expect((await lockstep({ ...lock, maxStates: 5 }, {}, { pairs: 1000 })).pairs).toBe(129);
+    expect((await lockstep({ ...lock, maxStates: 5 }, {}, { maxStates: 1000 })).pairs).toBe(129);
     const searches = { whole: { maxStates: 1000 } };
-    expect((await lockstep({ ...lock, pairs: 5, searches }, {}, { search: "whole" })).pairs).toBe(129);
-    await expect(lockstep({ ...lock, maxStates: 5, pairs: 6 })).rejects.toThrow("give only `maxStates`");
-    expect(byzantineCodeOf({ ...lock, byzantine: {}, liars: lock.processes })).toBe(lock.processes);
+    expect((await lockstep({ ...lock, maxStates: 5, searches }, {}, { search: "whole" })).pairs).toBe(129);
   });
 });
 
@@ -85,7 +80,7 @@ describe("the command line", () => {
     expect(optionTable.history.object.help).toContain(objectFiles.join(", "));
   });
 
-  it.each(["--memory", "--max-memory", "--max-pairs", "--max-states"])("names %s as it was typed", async (flag) => {
+  it.each(["--max-memory", "--max-states"])("names %s if its value is invalid", async (flag) => {
     expect(await run("compare", "x", `${flag}=y`)).toContain(`invalid value \`y\` for \`${flag}\``);
   });
 
@@ -102,13 +97,8 @@ describe("the command line", () => {
   });
 });
 
-it("MCP takes the same limits, and their aliases", () => {
+it("MCP takes the same limits", () => {
   const { input, use } = commandTools.lockstep!;
   const line = (limits: object) => use(input.parse({ protocol: "p", maxMemory: 2e6, ...limits })).args.join(" ");
-  for (const limits of [
-    { maxStates: 5, maxTime: 9 },
-    { maxPairs: 5, seconds: 9 },
-  ])
-    expect(line(limits)).toBe("compare --max-states=5 --max-time=9 --max-memory=2000000 -- p");
-  expect(() => line({ maxTime: 1, seconds: 2 })).toThrow("give only `maxTime`");
+  expect(line({ maxStates: 5, maxTime: 9 })).toBe("compare --max-states=5 --max-time=9 --max-memory=2000000 -- p");
 });

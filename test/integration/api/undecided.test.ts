@@ -49,14 +49,14 @@ describe("lockstep", () => {
   });
 
   it("lists what `partial` excludes, and still requires one step", async () => {
-    expect(await verdicts(lockstep(protocolOf(lamp), {}, { pairs: 3, partial: true }))).toEqual([
+    expect(await verdicts(lockstep(protocolOf(lamp), {}, { maxStates: 3, partial: true }))).toEqual([
       "holds",
       "not requested",
     ]);
-    expect((await rejected(lockstep(protocolOf(lamp), {}, { pairs: 1, partial: true })))[0]).toMatch(
+    expect((await rejected(lockstep(protocolOf(lamp), {}, { maxStates: 1, partial: true })))[0]).toMatch(
       /undecided: .* no step/,
     );
-    expect(await rejected(lockstep(protocolOf(lamp, { goal }), {}, { pairs: 3 }))).toEqual([
+    expect(await rejected(lockstep(protocolOf(lamp, { goal }), {}, { maxStates: 3 }))).toEqual([
       expect.stringContaining("undecided: more product states remain"),
       expect.stringContaining("undecided: more product states remain"),
     ]);

@@ -48,20 +48,20 @@ describe("check", () => {
     const result = await check(model);
     expect(result).toMatchObject({ verdict: "violated", property: "Small", config: "default", within: "Most=3" });
     expect(result.trace?.steps.at(-1)?.next.nodes).toMatchObject({ p1: { x: 4 } });
-    expect(result.card).toContain("✗ invariant Small violated    2 steps, shortest    counter.spec:7");
+    expect(result.report).toContain("✗ invariant Small violated    2 steps, shortest    counter.spec:7");
     expect(JSON.parse(JSON.stringify(result))).toEqual(result);
   });
 
   it("returns a report whenever a test should fail", async () => {
-    expect((await check(model, { set: { Most: 2 } })).card).toBe("");
+    expect((await check(model, { set: { Most: 2 } })).report).toBe("");
     const limited = await check(model, { set: { Most: 2 }, maxStates: 2 });
-    expect([limited.verdict, limited.limit, limited.card]).toEqual([
+    expect([limited.verdict, limited.limit, limited.report]).toEqual([
       "inconclusive",
       "states",
       expect.stringMatching(/^\?/),
     ]);
     const counted = { ...model, text: `${model.text}check default { Most = 2 } expect states 1\n` };
-    expect((await check(counted)).card).toContain("expected states 1; found holds, states 16");
+    expect((await check(counted)).report).toContain("expected states 1; found holds, states 16");
   });
 
   it("rejects with the command line's message, and the same diagnostics as data", async () => {

@@ -47,7 +47,7 @@ function flagsOf(command: string): readonly Flag[] {
       const meaning = flagDescription(spec).replace(/`[^`]*`|(--[\w-]+)/g, (text, flag) =>
         flag ? `\`${flag}\`` : text,
       );
-      const note = `${spec.isRequired ? " (required)" : ""}${group === "Deprecated" ? " (deprecated)" : ""}`;
+      const note = `${spec.isRequired ? " (required)" : ""}`;
       return { command, name: /--\S+/.exec(spec.flag)![0], group, row: rowOf(`\`${spec.flag}\``, meaning + note) };
     }),
   );

@@ -111,6 +111,3 @@ export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
     },
   }),
 );
-
-/** The second name of a subcommand, by its key in `subcommands`. Its own help lists both names; hints use the key. */
-export const subcommandAliases: ReadonlyMap<string, string> = new Map([["compare", "lockstep"]]);

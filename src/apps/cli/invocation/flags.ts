@@ -28,14 +28,12 @@ export const givenOptions = (command: Command): GivenOptions =>
   Object.fromEntries(Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === "cli"));
 
 function optionOf(flag: string, spec: OptionSpec): Option {
-  const { type, help, aliases, group, conflicts = [], isRequired = false } = spec;
+  const { type, help, group, conflicts = [], isRequired = false } = spec;
   const option = new Option(flag, flagDescription(spec))
     .default(spec.default)
     .conflicts([...conflicts])
     .makeOptionMandatory(isRequired)
     .hideHelp(help === undefined);
-  // Commander keeps a second long flag in `short`.
-  option.short ??= aliases?.flag;
   if (group) option.helpGroup(`${group}:`);
   if (!type?.parse) return option;
   return option.argParser((text, before) => {

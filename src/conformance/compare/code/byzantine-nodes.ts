@@ -5,7 +5,6 @@
 import { createMachine, type ImmutableSet } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
-import { byzantineCodeOf } from "../../protocol/definition/index.ts";
 import type { Code, ModelNames, Self, TypedData } from "../../protocol/runtime/index.ts";
 import { nodesOf } from "./membership.ts";
 
@@ -15,7 +14,7 @@ import { nodesOf } from "./membership.ts";
  */
 export function byzantineSetsOf(model: Model, protocol: Protocol): readonly (readonly string[])[] {
   const { processes } = protocol;
-  const implementations = byzantineCodeOf(protocol) ?? {};
+  const implementations = protocol.byzantine ?? {};
   const { byzantine } = model;
   if (!byzantine) return [[]];
   const candidates = nodesOf(model, processes).flatMap(({ code, me }) => (implementations[code] ? [me] : []));
@@ -39,7 +38,7 @@ export function withByzantineImplementation<
   Node extends { readonly me: Self; readonly code: Code; readonly names: ModelNames },
 >(node: Node, protocol: Protocol, seed: number): Node {
   const { processes } = protocol;
-  const implementations = byzantineCodeOf(protocol) ?? {};
+  const implementations = protocol.byzantine ?? {};
   const isOwn = (kind: string) => [kind, ...(processes[kind]?.also ?? [])].some((one) => one in node.me.names);
   const byzantineCode = implementations[Object.keys(implementations).find(isOwn)!]!;
   const code: Code = {
@@ -53,14 +52,13 @@ export function withByzantineImplementation<
 
 /** Returns an error message if no run can have the Byzantine processes that the model requires. */
 export function validateByzantineImplementations(model: Model, protocol: Protocol): string | undefined {
-  const implementations = byzantineCodeOf(protocol);
-  const property = protocol.liars ? "liars" : "byzantine";
+  const implementations = protocol.byzantine;
   if (!implementations) return undefined;
   const unknownKind = Object.keys(implementations).find((kind) => !protocol.processes[kind]);
-  if (unknownKind !== undefined) return `\`${property}\` has an entry for ${unknownKind}, but \`processes\` does not`;
+  if (unknownKind !== undefined) return `\`byzantine\` has an entry for ${unknownKind}, but \`processes\` does not`;
   if (byzantineSetsOf(model, protocol).length > 0) return undefined;
   const [failure] = createMachine(model).initialStates().failures;
   if (failure)
     return `cannot determine the Byzantine nodes, because ${model.name} has no initial state: ${failure.message}`;
-  return `\`${property}\` has no implementation for the processes that are Byzantine in ${model.name}`;
+  return `\`byzantine\` has no implementation for the processes that are Byzantine in ${model.name}`;
 }

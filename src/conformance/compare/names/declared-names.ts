@@ -4,7 +4,7 @@
  */
 import { isPlainObject } from "../../../base/support/index.ts";
 import { type Model, symmetricTypesIn } from "../../../language/ir/index.ts";
-import { byzantineCodeOf, type Processes, type Protocol, processProperties } from "../../protocol/definition/index.ts";
+import { type Processes, type Protocol, processProperties } from "../../protocol/definition/index.ts";
 import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
 import { comparedVariables } from "../code/compared-fields.ts";
 import { nodesOf } from "../code/membership.ts";
@@ -22,7 +22,7 @@ export function unknownNameWarnings(model: Model, protocol: Definition): readonl
       : []),
     ...Object.entries(processes).flatMap(([name, process]) => showsWarnings(model, name, process)),
     ...Object.keys(processes).flatMap((name) => replacementWarnings(model, name, processes)),
-    ...Object.entries(byzantineCodeOf(protocol) ?? {}).flatMap(([name, process]) =>
+    ...Object.entries(protocol.byzantine ?? {}).flatMap(([name, process]) =>
       ignoredKeys(process, processProperties, `the Byzantine code of ${name}`),
     ),
     ...ignoredKeys(values, types, "`values`", `a symmetric type that ${model.name} uses`),

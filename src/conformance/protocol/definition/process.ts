@@ -152,8 +152,6 @@ export interface Options {
    * 100,000 distinct states. At the limit, the result is inconclusive and the promise rejects, unless `partial` is set.
    */
   readonly maxStates?: number;
-  /** An alias of `maxStates`. */
-  readonly pairs?: number;
   /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**

@@ -28,8 +28,6 @@ export interface Protocol<Kinds = UntypedKinds>
    * a `seed` for choosing how to misbehave.
    */
   readonly byzantine?: ProcessesOf<NoInfer<Kinds>>;
-  /** An alias of `byzantine`. It takes precedence, so that it can replace the `byzantine` of a spread definition. */
-  readonly liars?: ProcessesOf<NoInfer<Kinds>>;
   /**
    * For each message type that carries more data than in the model: a function that returns the fields that the model
    * sees. The recipient still gets the whole message.
@@ -162,7 +160,7 @@ export interface Capacity {
  * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
  * other property replaces the definition's, and an absent one is inherited.
  */
-export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "pairs" | "partial"> {
+export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "partial"> {
   /** Replaces the definition's `unchecked`. */
   readonly unchecked?: Protocol["unchecked"];
   /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */

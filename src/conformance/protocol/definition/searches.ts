@@ -9,12 +9,11 @@ export const allSearches = "all";
 export function withSearch(protocol: Protocol, search: Search): Protocol {
   const { config = protocol.config, partial = protocol.partial } = search;
   const { within = protocol.within, unchecked = protocol.unchecked } = search;
-  const maxStates = search.maxStates ?? search.pairs ?? protocol.maxStates ?? protocol.pairs;
+  const maxStates = search.maxStates ?? protocol.maxStates;
   return {
     ...protocol,
     config,
     maxStates,
-    pairs: undefined,
     partial,
     unchecked,
     set: { ...protocol.set, ...search.set },

@@ -53,7 +53,7 @@ const theoryRow = (topic: Topic) =>
   );
 const codeRow = (topic: Topic, sketch: string, command: string) =>
   row(topic, modelCell(topic), implementationCell(topic), sketch, `\`check ${command}\``);
-const systemRow = (topic: Topic) => codeRow(topic, sketchCell(topic) ?? "–", `lockstep ${topic.implementation}`);
+const systemRow = (topic: Topic) => codeRow(topic, sketchCell(topic) ?? "–", `compare ${topic.implementation}`);
 const sketchRow = (topic: Topic) => codeRow(topic, sketchCell(topic) ?? missing, sketchFile(topic.sketches![0]));
 const otherRow = (topic: Topic) => row(topic, `not covered: ${topic.reason}`, "–", "–", "–");
 const heading = (title: string) => `| **${title}** | | | | | |`;

@@ -119,12 +119,12 @@ describe.each(endings)("%s", (ending) => {
   }, async () => {
     const globals = () => [Date, Date.now, Math.random, setTimeout, performance.now];
     const before = globals();
-    const whole = await run(["lockstep", right], ending, never);
+    const whole = await run(["compare", right], ending, never);
     expect([whole.exit, whole.verdicts]).toEqual([0, ["holds", "holds", "holds"]]);
     // The first calls come from the trial run. The last calls before the goal check repeat earlier calls.
     const last = whole.places.indexOf("goal");
     for (const call of [1, 2, 3, 4, last >> 2, last >> 1, last - 1, last]) {
-      const { exit, verdicts } = await run(["lockstep", right], ending, atCall(call));
+      const { exit, verdicts } = await run(["compare", right], ending, atCall(call));
       expect([exit, verdicts.at(-1)], `call ${call}`).toEqual([exitOf(ending), "undecided"]);
       if (isForced && call <= last >> 1) expect(verdicts).toEqual(["undecided", "undecided", "undecided"]);
       expect(globals()).toEqual(before);
@@ -132,7 +132,7 @@ describe.each(endings)("%s", (ending) => {
   });
 
   it("leaves only the goal undecided during the goal check", async () => {
-    const { exit, verdicts, reasons, json } = await run(["lockstep", right], ending, inGoal);
+    const { exit, verdicts, reasons, json } = await run(["compare", right], ending, inGoal);
     expect([exit, verdicts, json.lockstep.verdict]).toEqual([
       exitOf(ending),
       ["holds", "holds", "undecided"],
@@ -142,8 +142,8 @@ describe.each(endings)("%s", (ending) => {
   });
 
   it("reports a conformance violation that was found before the calls were repeated", { tags: "slow" }, async () => {
-    const { places } = await run(["lockstep", wrong], ending, never);
-    const { exit, verdicts } = await run(["lockstep", wrong], ending, atCall(places.length));
+    const { places } = await run(["compare", wrong], ending, never);
+    const { exit, verdicts } = await run(["compare", wrong], ending, atCall(places.length));
     expect([exit, verdicts]).toEqual([12, ["violated"]]);
   });
 
@@ -184,7 +184,7 @@ it("passes with as many runs as fit in the time limit, unless a step never retur
   expect([validated.exit, validated.json.simulated.sizes[0].validated.length > 0]).toEqual([0, true]);
 });
 
-it.each(["lockstep", "simulate"])("%s stops waiting for an unresponsive program, and kills it", async (command) => {
+it.each(["compare", "simulate"])("%s stops waiting for an unresponsive program, and kills it", async (command) => {
   const pids = path.join(home, `${command}.pids`);
   const script = write("silent.sh", `echo $$ >> "$1"; read -r question; kill -s INT ${process.pid}; exec sleep 600\n`);
   const { exit } = await run([command, model, "--run", `Knob=sh ${script} ${pids}`], "time inside a step", never);

@@ -29,7 +29,7 @@ const forgetful = definition(
 
 async function run(args: readonly string[], settings: FakeSettings = {}) {
   const host = { ...createFakeHost(new Map(), settings), ...disk };
-  const exit = await main(["lockstep", ...args], host);
+  const exit = await main(["compare", ...args], host);
   return { exit, text: host.written.map(({ text }) => text).join("") };
 }
 
@@ -55,7 +55,7 @@ it("shows the first step that the model does not allow, and the command that rep
 });
 
 it("is inconclusive when stopped, even if the definition allows a partial search", async () => {
-  const enough = definition("enough", "server", "pairs: 40, partial: true");
+  const enough = definition("enough", "server", "maxStates: 40, partial: true");
   expect(await run([enough])).toMatchObject({
     exit: 0,
     text: expect.stringContaining("the `--max-states` limit on product states was reached"),
@@ -65,7 +65,7 @@ it("is inconclusive when stopped, even if the definition allows a partial search
     text: expect.stringContaining("time limit"),
   });
   expect(await run([enough], { interruptAfter: 1 })).toMatchObject({ exit: 130 });
-  expect(await run([right, "--max-pairs", "40"])).toMatchObject({ exit: 3 });
+  expect(await run([right, "--max-states", "40"])).toMatchObject({ exit: 3 });
 });
 
 it("saves the counterexample as a test with the same settings", async () => {

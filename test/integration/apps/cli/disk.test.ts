@@ -69,7 +69,7 @@ describe("resuming", { tags: "slow" }, () => {
     const expected = outcomesOf(await plain("--all", "--json"));
     const stopped = await run("--all", "--json", "--max-states", "50");
     expect([stopped.code, JSON.parse(stopped.output).resume]).toEqual([3, expect.stringMatching(/--json --resume$/)]);
-    expect(outcomesOf(await run("--all", "--json", "--resume", "--memory", "1GiB"))).toEqual(expected);
+    expect(outcomesOf(await run("--all", "--json", "--resume", "--max-memory", "1GiB"))).toEqual(expected);
     const again = await run("--all", "--json", "--resume");
     expect(outcomesOf(again)).toEqual(expected);
     for (const { verdict, disk, states } of resultsOf(again))
@@ -168,9 +168,9 @@ describe("refusals", () => {
 
 test("running out of memory suggests --disk", async () => {
   const { plain } = setUp();
-  expect((await plain("--memory", "1MiB")).output).toContain("or `--disk FOLDER` to search on disk");
-  expect((await plain("--memory", "1MiB", "--exact")).output).toContain("`--disk FOLDER` instead of `--exact`");
-  expect(resultsOf(await plain("--memory", "1MiB", "--json"))[0]!.hint).toContain("--disk");
+  expect((await plain("--max-memory", "1MiB")).output).toContain("or `--disk FOLDER` to search on disk");
+  expect((await plain("--max-memory", "1MiB", "--exact")).output).toContain("`--disk FOLDER` instead of `--exact`");
+  expect(resultsOf(await plain("--max-memory", "1MiB", "--json"))[0]!.hint).toContain("--disk");
 });
 
 describe("the library", () => {
@@ -183,14 +183,14 @@ describe("the library", () => {
     await expect(check(text, { disk, resume: true, set: { N: 2 } })).rejects.toMatchObject({
       diagnostics: [{ rule: "checkpoint" }],
     });
-    const result = await check(text, { disk: pathToFileURL(disk), resume: true, memory: 2 ** 28 });
+    const result = await check(text, { disk: pathToFileURL(disk), resume: true, maxMemory: 2 ** 28 });
     expect(result).toMatchObject({ verdict: "holds", states: 125, disk: { resumedFrom: expect.any(Number) } });
   });
 
   test.each([
     [{ resume: true }, "`resume` requires `disk`"],
     [{ disk: "" }, '`disk` is ""; expected a path'],
-    [{ memory: "2GiB" as never }, '`memory` is "2GiB"; expected a number'],
+    [{ maxMemory: "2GiB" as never }, '`maxMemory` is "2GiB"; expected a number'],
   ])("rejects %j", (options, message) => expect(check(text, options)).rejects.toThrow(message));
 });
 
@@ -203,7 +203,7 @@ test("a temporal property is decided after a search on disk, or is undecided if 
     "model Up\nstate x: 0..299 = 0\nstate y: 0..299 = 0\naction up when x < 299 { x += 1 }\naction right when y < 299 { y += 1 }\n" +
       "fair weak up\nproperty Ends: ◇ (x = 299)\nterminal when True\n",
   );
-  const { code, output } = await run("--memory", "1MiB");
+  const { code, output } = await run("--max-memory", "1MiB");
   expect([code, output]).toEqual([3, expect.stringMatching(/undecided: Ends\n.*need the state graph in memory/)]);
   expect((await run("--resume")).code).toBe(0);
 });

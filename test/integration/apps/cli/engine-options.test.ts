@@ -47,13 +47,13 @@ test("JSON includes the collision probability", async () => {
 });
 
 test("running out of memory is inconclusive", async () => {
-  const { code, output } = await run("--memory", "1MiB");
+  const { code, output } = await run("--max-memory", "1MiB");
   expect(code).toBe(3);
   expect(output).toContain("inconclusive: the memory limit was reached");
 });
 
-test.each(["x", "10", "3 TB", "-1MiB", "1KiB"])("`--memory %s` is rejected", async (size) => {
-  const { code, errors } = await run(`--memory=${size}`);
+test.each(["x", "10", "3 TB", "-1MiB", "1KiB"])("`--max-memory %s` is rejected", async (size) => {
+  const { code, errors } = await run(`--max-memory=${size}`);
   expect(code).toBe(151);
   expect(errors).toContain("expected at least 1MiB, such as `2GiB` or `500MB`");
 });

@@ -157,7 +157,7 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
   });
 
   it("goes on after an inconclusive search, and a later violation prevails", async () => {
-    const searches = "set: { Last: 5 }, searches: { short: { pairs: 3 }, whole: {} }";
+    const searches = "set: { Last: 5 }, searches: { short: { maxStates: 3 }, whole: {} }";
     const undecided = await run([definition("limited", searches)]);
     expect([undecided.exit, undecided.text]).toEqual([3, expect.stringContaining("1 of 2 searches passed")]);
     expect((await run([definition("limited-wrong", searches, 3)])).exit).toBe(12);
@@ -185,7 +185,7 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
   it("stops a search at the memory limit, and has that memory again for the next", { tags: "slow" }, async () => {
     const searches = "searches: { endless: { set: { Last: 10_000_000 } }, short: {} }";
     // Memory is measured between time slices, so the clock must advance.
-    const { text } = await run([definition("huge", searches), "--memory", "8MiB", "--json"], { tick: 1 });
+    const { text } = await run([definition("huge", searches), "--max-memory", "8MiB", "--json"], { tick: 1 });
     expect(JSON.parse(text).lockstep).toMatchObject({
       verdict: "inconclusive",
       limit: "the memory limit was reached",
@@ -217,7 +217,7 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
   });
 });
 
-it("fails a strict comparison that skips an inherited search", async () => {
+it("fails if an inherited search sets a parameter that the model lacks", async () => {
   // The mark makes these the searches of the bundled Raft, whose `BatchSize` the dial lacks.
   const file = write(
     "inherited.mjs",
@@ -226,12 +226,8 @@ const searches = { small: { config: "resetting" }, batches: { set: { BatchSize: 
 const bundled = { model: "models/raft.spec", searches };
 export default { ...dial, searches: { ...searches }, [Symbol.for("lockstep.bundledProtocol")]: bundled };`,
   );
-  expect((await run([file])).exit).toBe(0);
-  expect(await run([file, "--strict"])).toMatchObject({
-    exit: 15,
-    text: expect.stringContaining("batches was skipped"),
-  });
-  await expect(lockstep(await load(file), {}, { search: "all", strict: true })).rejects.toThrow("batches was skipped");
+  expect(await run([file])).toMatchObject({ exit: 151, text: expect.stringContaining("BatchSize") });
+  await expect(lockstep(await load(file), {}, { search: "all" })).rejects.toThrow("BatchSize");
 });
 
 describe("the function", () => {

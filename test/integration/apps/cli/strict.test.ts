@@ -40,7 +40,9 @@ const files = {
 const lines = {
   check: [model, `${model} --scenario once`, `${clean} --max-states 8 --max-states 9`],
   prove: [`prove ${model}`],
-  compare: [...definitions, `${definition("clean", clean)} --left-out`].map((one) => `compare ${one}`),
+  compare: [...definitions, `${definition("clean", clean)} --max-states 800 --max-states 900`].map(
+    (one) => `compare ${one}`,
+  ),
   simulate: definitions.map((one) => `simulate ${one} --seed 1`),
   code: [`code lamp.js --model ${model}`],
   history: ["history run.edn --object object.spec"],
@@ -88,7 +90,7 @@ it.each(
   expect(JSON.parse(reported.output)).toMatchObject({ exit: 15 });
   expect(reported.files["out.xml"]).toContain('failures="1"');
   const [{ results, invocations }] = JSON.parse(String(reported.files["out.sarif"])).runs;
-  const hasLocation = !/--max-states|--left-out/.test(line);
+  const hasLocation = !/--max-states/.test(line);
   expect(hasLocation ? results : invocations[0].toolExecutionNotifications).toMatchObject([{ level: "error" }]);
 });
 

@@ -69,7 +69,7 @@ describe("an expectation that is out of date", () => {
     const { exit, verdicts } = await run({ "m.spec": model }, ["m.spec"]);
     expect(exit).toBe(1);
     expect(verdicts).toMatchObject({ "no deadlock": "holds", [`expect ${expectation}`]: "violated" });
-    expect((await check({ file: "m.spec", text: model })).card).toContain(`expected ${expectation}; found holds`);
+    expect((await check({ file: "m.spec", text: model })).report).toContain(`expected ${expectation}; found holds`);
   });
 
   it("does not hide another violation from random walks", async () => {
@@ -245,7 +245,7 @@ terminal when True
 `;
 
   it("reports the restart, the time of both attempts, and the highest state count", async () => {
-    const args = ["m.spec", "--workers", "1", "--memory", "5MB"];
+    const args = ["m.spec", "--workers", "1", "--max-memory", "5MB"];
     const clock = { readings: 0 };
     const whole = await run({ "m.spec": grid }, args, {}, () => ({ now: () => ++clock.readings }));
     const [{ restart, states, seconds }] = whole.json.results;

@@ -12,7 +12,7 @@ import { bank, dedup, forks, lock, peterson } from "./models.ts";
 
 const implementation = readFileSync("examples/lock/index.mjs", "utf8");
 const seconds = 3000;
-const patient = { seconds, suggestSeconds: seconds };
+const patient = { maxTime: seconds, suggestSeconds: seconds };
 
 let folder: string;
 let agent: Awaited<ReturnType<typeof connect>>;
@@ -160,7 +160,7 @@ describe("the other tools", () => {
   it("simulate models and protocols, and claim no proof", async () => {
     write("index.mjs", implementation);
     for (const what of [{ text: lock }, { protocol: "." }])
-      expect(await agent.ask("simulate", { ...what, runs: 2, seconds })).toMatchObject({
+      expect(await agent.ask("simulate", { ...what, runs: 2, maxTime: seconds })).toMatchObject({
         verdict: "inconclusive",
         next: expect.stringContaining("proves nothing"),
       });
@@ -176,7 +176,9 @@ describe("the other tools", () => {
 
   it("name the input that an implementation did not expect", async () => {
     write("index.mjs", implementation.replace('if (input.type !== "Request") return undefined;', ""));
-    expect((await agent.ask("lockstep", { protocol: ".", seconds, suggestSeconds: 0 })).next).toContain('"start"');
+    expect((await agent.ask("lockstep", { protocol: ".", maxTime: seconds, suggestSeconds: 0 })).next).toContain(
+      '"start"',
+    );
   });
 
   it("name the line of a log", async () => {
@@ -185,7 +187,11 @@ describe("the other tools", () => {
       "run.jsonl",
       `${lines.slice(0, 5).join("\n").replace('"timeout"', '"requestVote"')}\n{"end":{"s1":0,"s2":1,"s3":0}}\n`,
     );
-    const answer = await agent.ask("conform", { model: resolve("models/raft.spec"), log: "run.jsonl", seconds });
+    const answer = await agent.ask("conform", {
+      model: resolve("models/raft.spec"),
+      log: "run.jsonl",
+      maxTime: seconds,
+    });
     expect([answer.verdict, answer.places?.[0]]).toMatchObject(["violated", { file: "run.jsonl", line: 5 }]);
   });
 
@@ -195,12 +201,14 @@ describe("the other tools", () => {
       "async.mjs",
       `export const a = { ...${system("db.get(1)")}, seeds: 2 };\nexport const b = ${system("(await db.get(1)).x")};\n`,
     );
-    expect(await agent.ask("explore", { path: "async.mjs", seconds })).toMatchObject({
+    expect(await agent.ask("explore", { path: "async.mjs", maxTime: seconds })).toMatchObject({
       verdict: "violated",
       places: [{ file: "async.mjs", line: 2 }],
     });
-    expect((await agent.ask("explore", { path: "async.mjs", only: "a", seconds })).verdict).toBe("inconclusive");
-    expect(await agent.ask("explore", { path: "async.mjs", only: "a", delays: 1, seconds })).toMatchObject({
+    expect((await agent.ask("explore", { path: "async.mjs", only: "a", maxTime: seconds })).verdict).toBe(
+      "inconclusive",
+    );
+    expect(await agent.ask("explore", { path: "async.mjs", only: "a", delays: 1, maxTime: seconds })).toMatchObject({
       verdict: "holds",
       results: [{ within: "without faults, delays ≤ 1" }],
     });
@@ -209,7 +217,7 @@ describe("the other tools", () => {
   it("name the operation of a history", async () => {
     const events = ["invoke :f :write :value 1", "ok :f :write :value 1", "invoke :f :read", "ok :f :read :value 2"];
     write("seen.edn", events.map((event) => `{:process 0 :type :${event}}\n`).join(""));
-    expect(await agent.ask("history", { path: "seen.edn", seconds })).toMatchObject({
+    expect(await agent.ask("history", { path: "seen.edn", maxTime: seconds })).toMatchObject({
       verdict: "violated",
       places: [{ line: 4 }],
     });
@@ -243,7 +251,7 @@ describe("the server survives", () => {
   it("code that exits or hangs", async () => {
     expect((await run("process.exit(0);", patient)).verdict).toBe("failed");
     const asleep = "for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
-    expect((await run(asleep, { seconds: 0.1 })).verdict).toBe("inconclusive");
+    expect((await run(asleep, { maxTime: 0.1 })).verdict).toBe("inconclusive");
   });
 
   it("a cancelled call, and kills its process", async () => {
@@ -264,7 +272,7 @@ describe("the server survives", () => {
     const text = "model Long state x: 0..2000000000 = 0 action up { x += 1 }";
     const call = agent.ask(
       "check",
-      { text, seconds },
+      { text, maxTime: seconds },
       { signal: cancel.signal, onprogress: ({ message }) => cancel.abort(message) },
     );
     await expect(call).rejects.toThrow(/Long, searching/);

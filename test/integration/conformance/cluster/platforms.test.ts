@@ -55,7 +55,7 @@ describe("on Windows", () => {
   it("a program in another language is started without a shell", { tags: "slow" }, async () => {
     writeFileSync(path.join(cwd, "program.cjs"), "process.exit(42);");
     const run = async (command: string) => {
-      const args = ["lockstep", path.join(lock, "lock.spec"), "--run", `Server=${command}`];
+      const args = ["compare", path.join(lock, "lock.spec"), "--run", `Server=${command}`];
       const { output, errors } = await runProgram(args, { cwd, preload: windows });
       return output + errors;
     };

@@ -73,7 +73,7 @@ async function observe(protocol: Protocol, engine: "tables" | "interpreter") {
 describe("the goal check follows the steps of the plain search", { tags: "slow" }, () => {
   it.each<[string, Protocol, string]>([
     ["in correct code", correct, '"pairs":261'],
-    ["in a partial search", { ...correct, pairs: 150, partial: true }, '"pairs":15'],
+    ["in a partial search", { ...correct, maxStates: 150, partial: true }, '"pairs":15'],
     ["to a livelock", forgetful, "not flushed"],
   ])("%s", async (_name, protocol, text) => {
     const plain = await observe(protocol, "interpreter");

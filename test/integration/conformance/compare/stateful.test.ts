@@ -80,7 +80,7 @@ describe("lock-step", () => {
   it("finds it by history too, and bounds the live nodes of a search that cannot end", { tags: "slow" }, async () => {
     expect(await failure(Tiring, { identity: "history" })).toContain("does not conform");
     const { process, usage } = serverOf(Server, { identity: "history" });
-    expect(await failureOf(lockModel, { Server: process }, { pairs: 3000 })).toContain("is inconclusive");
+    expect(await failureOf(lockModel, { Server: process }, { maxStates: 3000 })).toContain("is inconclusive");
     expect(usage.boots).toBeGreaterThan(300);
     expect(usage.maxHandles).toBeLessThanOrEqual(66);
   });
@@ -118,7 +118,7 @@ describe("lock-step", () => {
       }
     }
     const { process } = serverOf(Lying, { identity: "history" });
-    expect(await failureOf(lockModel, { Server: process }, { pairs: 100, partial: true })).toContain(
+    expect(await failureOf(lockModel, { Server: process }, { maxStates: 100, partial: true })).toContain(
       "merged because an input was reported as",
     );
   });

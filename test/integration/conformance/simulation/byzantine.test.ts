@@ -65,8 +65,8 @@ it("does not enumerate all messages that a Byzantine node could have sent", () =
 });
 
 it("rejects a Byzantine implementation for an unknown process type", () => {
-  expect(() => simulatorOf({ ...rumour(2), liars: { Sever: byzantineServer } })).toThrow(
-    "`liars` has an entry for Sever",
+  expect(() => simulatorOf({ ...rumour(2), byzantine: { Sever: byzantineServer } })).toThrow(
+    "`byzantine` has an entry for Sever",
   );
 });
 

@@ -17,7 +17,7 @@ session.files.set(
   invariant NotLast: x ≠ 8191 terminal when True`,
 );
 const run = (path: string, ...args: readonly string[]) =>
-  session.run(["tree.spec", "--disk", path, "--memory", "1MiB", "--checkpoint-every", "1000", ...args]);
+  session.run(["tree.spec", "--disk", path, "--max-memory", "1MiB", "--checkpoint-every", "1000", ...args]);
 const right = { code: 12, text: expect.stringContaining("8,191 states · 8,191 transitions") };
 
 function restore(): void {

@@ -105,7 +105,7 @@ test("a history shows its operations as intervals", async () => {
 
 test("the last step shows the divergence between code and model, with the code's values", async () => {
   const { results } = await drawn(
-    "lockstep two-phase-commit --model patient.spec --config default --set Managers=2",
+    "compare two-phase-commit --model patient.spec --config default --set Managers=2",
     filesOf(stories.at(-1)!),
   );
   const { steps, messages, remarks } = results[0]!.runs[0]!;

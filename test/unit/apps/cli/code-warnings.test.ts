@@ -33,7 +33,7 @@ export default { model: ${JSON.stringify(path.resolve("test/unit/api/switch.spec
 }
 
 it.each([
-  ["lockstep", "lockstep", ""],
+  ["compare", "lockstep", ""],
   ["simulate", "simulated", ""],
   ["simulate", "simulated", "properties: () => ({})"],
 ])("%s warns about reading a clock, even with --quiet", async (command, field, more) => {

@@ -99,13 +99,9 @@ it.each([
 });
 
 it.each([
-  [
-    "docs/tools/view.md",
-    ["view", "web-ui", "docs/web-ui.md", "tools/web-ui", "docs/tools/web-ui.md", "page", "docs/page.md"],
-  ],
-  ["CONTRIBUTING.md", ["contributing", "CONTRIBUTING.md", "changing-lockstep", "docs/changing-lockstep.md"]],
-  ["docs/code/compare.md", ["lockstep", "compare", "code/compare", "docs/lockstep.md", "code-coverage"]],
-  ["docs/models/large-models.md", ["simulation", "docs/simulation.md"]],
+  ["docs/tools/view.md", ["view", "tools/view", "docs/tools/view.md"]],
+  ["CONTRIBUTING.md", ["contributing", "CONTRIBUTING.md"]],
+  ["docs/code/compare.md", ["compare", "code/compare"]],
 ])("finds %s under each of its names", async (path, names) => {
   for (const name of names) {
     const host = newHost();

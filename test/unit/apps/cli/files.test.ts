@@ -1,7 +1,7 @@
 /** Tests files that are not UTF-8 text, and the suggestions for misspelled paths and subcommands. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { subcommandAliases, subcommands } from "../../../../src/apps/cli/commands/index.ts";
+import { subcommands } from "../../../../src/apps/cli/commands/index.ts";
 import { expandPaths, readSource, subcommandNames } from "../../../../src/host/files.ts";
 import { createFakeHost } from "./fake-host.ts";
 
@@ -42,5 +42,5 @@ test.each(["a", "long".repeat(8), "long".repeat(20)])("a suggestion does not dep
 });
 
 test("every subcommand name is a candidate for spelling suggestions", () => {
-  expect([...subcommandNames].sort()).toEqual([...subcommands.keys(), ...subcommandAliases.values()].sort());
+  expect([...subcommandNames].sort()).toEqual([...subcommands.keys()].sort());
 });

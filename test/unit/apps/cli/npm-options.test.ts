@@ -24,10 +24,10 @@ function recover(line: string, environment: Texts, files: Texts = {}): [line: st
 it.each<[string, Texts, string]>([
   ["-- a", { all: "true" }, "--all -- a"],
   ["a", { set: "N=1\n\nM=2", max_states: "5" }, "a --set=N=1 --set=M=2 --max-states=5"],
-  ["a", { coverage: "true", memory: "1G" }, "a --memory=1G --coverage"],
+  ["a", { coverage: "true", max_memory: "1G" }, "a --max-memory=1G --coverage"],
   ["prove a", { search: "" }, "prove a --no-search"],
   ["history a", { keyed: "" }, "history a --no-keyed"],
-  ["lockstep a", { search: "small" }, "lockstep a --search=small"],
+  ["compare a", { search: "small" }, "compare a --search=small"],
 ])("recovers the options of `%s` from %j, once", (line, settings, expected) => {
   const environment = environmentWith(settings);
   expect(recover(line, environment)).toEqual([expected, expect.stringContaining("has recovered")]);

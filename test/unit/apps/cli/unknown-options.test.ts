@@ -16,6 +16,6 @@ it.each(["compare", "simulate", "conform", "history"])("says that --symmetry is 
 });
 
 it("suggests only options of the command itself", async () => {
-  expect(await errorOf("lockstep", "a", "--max-pair", "1")).toContain("did you mean `--max-pairs`?");
+  expect(await errorOf("compare", "a", "--max-state", "1")).toContain("did you mean `--max-states`?");
   expect(await errorOf("simulate", "a", "--symetry", "off")).toContain("see `check simulate --help-all`");
 });

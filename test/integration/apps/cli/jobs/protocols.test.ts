@@ -86,7 +86,7 @@ describe("queued searches equal local ones", () => {
     ["a violation in the first search", [forgetful, "--test-out", "again.test.mjs", ...reports], 12, "not conform"],
     ["a violation in the last search", [third, "--json"], 12, "too many"],
     ["warnings with locations", [clocked, "--search", "one"], 0, "client/lib/clocked-server.mjs:4"],
-    ["a limit in one search", [right, "--max-pairs", "30", "--json"], 3, "--max-states"],
+    ["a limit in one search", [right, "--max-states", "30", "--json"], 3, "--max-states"],
     ["one search with settings", [right, "--set", "Clients=1", "--engine", "interpreter"], 0, "conforms"],
   ])("with %s", async (_, args, exit, text) => {
     const local = await expectSame(["compare", ...args]);

@@ -1,8 +1,5 @@
-/**
- * Tests the options and JSON fields that `check lockstep` had in release 0f38c42, on a model small enough to count by
- * hand.
- */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** Tests the statistics in the JSON report of `compare`, on a model small enough to count by hand. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -48,17 +45,15 @@ export default {
 `,
   );
 const right = definition("right.mjs", "() => undefined");
-/** Misses the goal only from the second product state, where one more step leads to 2. */
-const stuck = definition("stuck.mjs", `(states) => (states.get("walker").n === 2 ? "it is stuck" : undefined)`);
 
 async function run(...args: readonly string[]) {
   const host = { ...createFakeHost(new Map()), ...disk };
-  const exit = await main(["lockstep", ...args], host);
+  const exit = await main(["compare", ...args], host);
   const textOf = (wanted: string) => host.written.map(({ stream, text }) => (stream === wanted ? text : "")).join("");
   return { exit, output: textOf("output"), errors: textOf("errors") };
 }
 
-it("keeps the old fields in its JSON output", async () => {
+it("counts the states, steps and actions", async () => {
   const { output, errors } = await run(right, "--json");
   expect(errors).toBe("");
   expect(JSON.parse(output).lockstep).toMatchObject({
@@ -69,34 +64,4 @@ it("keeps the old fields in its JSON output", async () => {
     ],
     outside: [{ name: "climbed" }],
   });
-});
-
-it("counts the model steps that the code never takes", async () => {
-  const { exit, output, errors } = await run(right, "--left-out");
-  expect([exit, errors]).toEqual([0, expect.stringContaining("`--left-out` is deprecated")]);
-  expect(output).toContain("model steps that the code never takes: Walker.down 3 of 3\n");
-});
-
-it("checks the goal from every n-th product state, and reports it as not requested", async () => {
-  for (const [progress, exit, settled] of [
-    ["1", 13, 1],
-    ["2", 0, 2],
-    ["0", 0, 0],
-  ] as const) {
-    const found = await run(stuck, "--progress", progress, "--json");
-    const { lockstep, checks } = JSON.parse(found.output);
-    expect([found.exit, lockstep.settled, checks.at(-1).verdict]).toEqual([
-      exit,
-      settled,
-      exit ? "violated" : "not requested",
-    ]);
-    expect(found.errors).toContain("`--progress` is deprecated");
-  }
-});
-
-it("uses the default configuration of a `--model` that lacks the definition's configuration", async () => {
-  const saved = path.join(home, "again.test.mjs");
-  const { exit } = await run(right, "--model", write("lower.spec", stairs(2)), "--test-out", saved);
-  expect(exit).toBe(12);
-  expect(readFileSync(saved, "utf8")).toContain('config: "default"');
 });
