@@ -336,10 +336,11 @@ check crashes { Managed = False, Backends = 1, InFlight = 2, MaxSequence = 2, Ma
   expect holds
 /// A backend is stopped and started again while the answer to an old health check is in flight.
 check restarted { Backends = 1, Sessions = 1, InFlight = 3, crash.total = 0 } checks Drained expect holds
-/// The operator's number of backends is restored after a crash or an ejection.
-check instances { Resizable = True, Sessions = 1, MaxId = 2 } checks KeepsInstances, Resized expect holds
+/// The operator changes the number of backends. Here and in `replacement`, the bounds can stop a backend from starting,
+/// so `guarded/gateway.spec` checks KeepsInstances.
+check instances { Resizable = True, Sessions = 1, MaxId = 2 } checks Resized expect holds
 /// A backend whose breaker has opened is replaced.
-check replacement { MinScale = 1, Sessions = 1, crash.total = 0 } checks KeepsInstances, Bypassed expect holds
+check replacement { MinScale = 1, Sessions = 1, crash.total = 0 } checks Bypassed expect holds
 /// The access policy changes between requests, and outlives a crash.
 check access { Restrictable = True, Managed = False, Backends = 1, Sessions = 1, MaxId = 1 }
   checks OnlyAllowedCallers, Restricted

@@ -368,7 +368,8 @@ fair weak deliver Assign, deliver Fetch, deliver Data, deliver Done, deliver Los
 fair weak deliver Heartbeat for each from, to
 
 /// Every job ends, and the workers free its output. Without `Steady`, false suspicions can prevent that forever.
-/// A graph job is assumed to need at most `Stages` supersteps.
+/// A graph job is assumed to need at most `Stages` supersteps. Heartbeats can fill the network of this model, which cuts
+/// the steps that end a job, so `guarded/jobs.spec` checks this property.
 property Ends: Steady → ◇ □ (master.live = {} ∧ ∀ w ∈ Worker: w.outputs = {})
 
 reachable Succeeds: ∃ j ∈ master.jobs: j.status = Succeeded
@@ -421,10 +422,6 @@ check lateMessage {
 }
   checks ExactInput, CommittedOnce
   expect holds
-/// A job ends although a message is lost and either node restarts.
-check progress { Steady = True, Workers = 1, Tasks = 1, MasterCrashes = True, loss.total = 1 } checks Ends expect holds
-/// A job ends although one of two workers crashes.
-check failover { Steady = True, Tasks = 1, InFlight = 1, crash.restart = False }
-  checks Ends, StrongCompleteness
-  expect holds
+/// One of two workers crashes, and the master notices.
+check failover { Steady = True, Tasks = 1, InFlight = 1, crash.restart = False } checks StrongCompleteness expect holds
 check deep { InFlight = 3 } checks ExactInput, CompleteInput, CommittedOnce, Dependencies, AvoidsSuspects expect holds

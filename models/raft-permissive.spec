@@ -7,6 +7,7 @@ use "raft.spec"
 /// * Empty entries: a leader may append at any time. The no-op entry of §8 is one of the values, like any other command.
 /// * Heartbeats: they are empty AppendEntries, or messages of their own that skip the consistency check.
 /// * Ignored messages: a server may ignore any message, refuse any vote, and resign as candidate or leader.
+/// * Low acknowledgements: with `LowAcks`, a follower may acknowledge any part of what it has stored.
 ///
 /// The rules for granting a vote, changing a log and committing are those of `raft.spec`, as are all safety properties
 /// and the refinement. The model has no pre-vote, snapshots or membership changes.
@@ -18,6 +19,8 @@ model PermissiveRaft from Raft
 replace param Heartbeats = True
 /// Whether servers send the replies that need no cause, `refuseVote` and `respond`. False only reduces the number of states.
 param FreeReplies = True
+/// Whether a follower may acknowledge fewer entries than it has stored, as PySyncObj does. That only delays their commitment.
+param LowAcks = False
 remove Prompt because "a leader may send at any time"
 
 /// How much of a message a server acts on.
@@ -109,7 +112,10 @@ process Server {
       }
       let lastNewIndex = msg.prevLogIndex + len(msg.entries)
       commitUpTo(min(msg.leaderCommit, lastNewIndex))  // rule 5
-      reply AppendEntriesResponse { term: currentTerm, success: True, matchIndex: lastNewIndex, hint: 0 }
+      if LowAcks {
+        pick acknowledged in 0..lastNewIndex
+        reply AppendEntriesResponse { term: currentTerm, success: True, matchIndex: acknowledged, hint: 0 }
+      } else { reply AppendEntriesResponse { term: currentTerm, success: True, matchIndex: lastNewIndex, hint: 0 } }
     }
   }
 

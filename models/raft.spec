@@ -472,6 +472,19 @@ run onlyTheUpToDateAreElected {
   deliver RequestVoteResponse { voteGranted: False } from s2 to s3
 }
 
+/// §5.1: a leader ignores an acknowledgement from an earlier term, because either log may have been overwritten since.
+/// With five servers, counting it can lose a committed entry.
+run staleAcknowledgement {
+  s1.timeout; s1.requestVote(s2); deliver RequestVote; deliver RequestVoteResponse
+  s1.clientRequest(v1)
+  s1.appendEntries(s2); deliver AppendEntries
+  restart s1
+  s1.timeout; s1.requestVote(s3); deliver RequestVote; deliver RequestVoteResponse
+  expect s1.role = Leader ∧ s1.currentTerm = 2
+  deliver AppendEntriesResponse { term: 1, success: True } from s2 to s1
+  expect s1.matchIndex[s2] = 0
+}
+
 check default { InFlight = 2 } expect holds
 /// Longer logs without restarts: followers can lack several entries, and logs can differ in more than one entry.
 check logs { MaxLog = 2, restart.total = 0 } expect holds
@@ -509,4 +522,5 @@ check four { Servers = 4, MaxTerm = 1, restart.total = 0, loss.total = 0 } check
 /// With five servers, an entry that only the leader and one follower store is not yet committed.
 check fiveCommit { Servers = 5, restart.total = 0, loss.total = 0 } checks LeaderCompleteness expect holds
 /// A leader sends batches of one entry, and doubles its distance from the end of its log as early as it can.
-check batches { Servers = 2, MaxLog = 3, BatchSize = 1, SingleSteps = 1, restart.total = 0, loss.total = 0 } expect holds
+check batches { Servers = 2, MaxLog = 3, BatchSize = 1, SingleSteps = 1, restart.total = 0, loss.total = 0 }
+  expect holds

@@ -1,8 +1,8 @@
 use "recovery.spec"
 use "recovery-phases.spec"
 
-/// The unchanged steps of `recovery.spec`, under the assumptions of `recovery-timed.spec`: one of two members is replaced by an
-/// empty replica, and nothing else fails.
+/// The steps of `recovery.spec`, under the assumptions of `recovery-timed.spec`: one of two members is replaced by an empty
+/// replica, and nothing else fails. Each assumption is a guard of the step that could break it.
 model Failover from Recovery
   cites "06-软件架构理论体系-分布式系统理论", "§3.2"
 
@@ -13,17 +13,44 @@ define survivor = if emptied = r1 then r2 else r1
 define isAdmitted = survivor.config.members[emptied] = emptied.disk
 define isFollowing = emptied.epoch = survivor.epoch ∧ emptied.verified
 
-/// Only a failed member is suspected.
-constraint emptied.proposal = None ∧ (wipes = 0 → survivor.proposal = None)
-/// The failure hits a member. By the time it is detected, its acknowledgements have arrived and the log has been truncated.
-constraint
-  wipes > 0
-    → ∧ survivor.epoch > 0 ∧ (survivor.epoch = 1 → ¬isAdmitted)
-      ∧ survivor.truncated = survivor.checkpointed
-      ∧ isAdmitted
-        ∨ ∀ p ∈ Position:
-            sent(Ack { epoch: survivor.epoch, disk: survivor.config.members[emptied].value, position: p })
-              → p ≤ survivor.acked[emptied]
+/// Whether `lost` may lose the disk `id`: `other` is a member, has truncated its log, and has all its acknowledgements.
+define canSurvive(other: Replica, lost: Replica, id: Disk) =
+  ∧ other.epoch > 0 ∧ other.truncated = other.checkpointed
+  ∧ ∀ p ∈ Position: sent(Ack { epoch: other.epoch, disk: id, position: p }) → p ≤ other.acked[lost]
+
+process Replica {
+  // Only `canSurvive` reads these from another replica. No replica restarts, so it does not matter which are durable.
+  replace shared config: Configuration = unconfigured
+  replace shared checkpointed: Position = 0
+  replace shared truncated: Position = 0
+  replace shared acked: Map<Replica, Position> = { r: 0 for r in Replica }
+
+  replace action format(id in Disk)
+      when isUnused(id)
+        ∧ (disk = None ∨ wipes < Wipes ∧ ∀ other ∈ Replica ∖ {self}: canSurvive(other, self, disk.value)) {
+    disk := Some(id)
+    config := unconfigured
+    proposal := None
+    checkpointed := 0
+    truncated := 0
+    log := []
+    committed := 0
+    verified := True
+    staged := []
+    acked := { r: 0 for r in Replica }
+    image := []
+    store := []
+    send Register { disk: id } to manager
+  }
+
+  replace action checkpoint when checkpointed < committed ∧ (wipes = 0 ∨ self = emptied) { save() }
+
+  /// Neither member can be spared, so only a standby suspects its peer.
+  replace action suspect(peer in Replica)
+      when wipes > 0 ∧ peer = emptied ∧ peer = config.primary ∧ isMember ∧ ¬isPrimary ∧ proposal = None {
+    propose(config.members)
+  }
+}
 
 type Phase = Serving | Promoting | Copying(parts: 1..Parts) | Fetching | Replaying | Admitting | Verifying | Recovered
 

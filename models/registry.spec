@@ -529,7 +529,8 @@ fair strong deliver Changes for each from, to
 fair strong deliver Reset for each from, to
 
 /// Under a stable leader, an agent that stays silent is marked as failed, unless it has left. That includes an agent
-/// whose registration only an earlier leader has applied.
+/// whose registration only an earlier leader has applied. A full log cuts the step that records the failure, so
+/// `guarded/registry.spec` checks this property.
 property DeadMembersFail: ∀ s ∈ Server, a ∈ Agent:
   ◇ □ (s.role = Leader ∧ ¬inFlight(Heartbeat from a))
     → ◇ □ (memberAt(latest, a).service = None ∨ memberAt(latest, a).failed)
@@ -578,10 +579,6 @@ check registrations { MaxLog = 3, MaxGeneration = 3, HeartbeatsInFlight = 2, Wat
 /// The leader changes twice while a lease runs.
 check newLeaders { MaxTerm = 3, MaxElections = 3, MaxLog = 2, MaxGeneration = 1, Watches = False, Snapshots = False }
   checks OneSequence, ChangesOnce, RenewingStay, ElectionSafety, LeaderCompleteness, StateMachineSafety, TwoLeaders
-  expect holds
-/// A new leader finishes what its predecessor began.
-check expiry { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False }
-  checks DeadMembersFail
   expect holds
 /// A follower's view arrives after the leader's newer one.
 check lagging { MaxLog = 3, MaxGeneration = 1, Snapshots = False } checks NoSilentGap, WatchesAdvance expect holds

@@ -223,6 +223,9 @@ check gone { crash.total = 2, crash.restart = False }
   expect holds
 /// Total failure: all three sites crash, and after restarting they wait for a decision that none of them knows.
 check everybodyFails { crash.total = 3 } expect deadlocks
+/// Total failure is safe all the same: a restarted site does not decide for the others, even if they are all down,
+/// because they may have decided without it.
+check staysSafe { crash.total = 3 } checks Atomicity, Consent, Durability, NobodyIsAhead expect holds
 /// Each side of a partition believes that the other has failed, so one side commits and the other aborts.
 check partitioned { crash.total = 0, partition.total = 1 } expect violates Atomicity
 /// Four sites and three crashes.

@@ -1,3 +1,4 @@
+// lockstep-ignore never-enabled: `deleteIfAnother` needs two objects, and the only check that holds has one
 use "../optimistic-transactions.spec"
 
 /// Optimistic transactions (`optimistic-transactions.spec`) with the first-committer-wins validation of snapshot

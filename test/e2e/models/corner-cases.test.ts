@@ -1,13 +1,9 @@
-/** Tests that each variant in `models/corner-cases` catches the unsafe edits that the checks of its base miss. */
-import { basename } from "node:path";
-import { describe, expect, it } from "vitest";
-import { runScenario } from "../../../src/checker/counterexample/index.ts";
+/** Tests that the bundled models catch the unsafe edits that only a scenario or a special configuration reveals. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
 import { runLine } from "../../integration/apps/cli/option-effects.ts";
-import { specs } from "./expectations.ts";
-import { configurationsOf, type Edit, machineOf } from "./model.ts";
-import { judge } from "./verdicts.ts";
 
-/** `caughtBy` is a scenario that fails, or else the verdict of the search. */
+/** `caughtBy` is the scenario or the configuration that fails. */
 type Row = readonly [caughtBy: string, before: string, after: string];
 
 const unsafeEdits: Readonly<Record<string, readonly Row[]>> = {
@@ -32,28 +28,21 @@ const unsafeEdits: Readonly<Record<string, readonly Row[]>> = {
     ["requestInAGap", "x = NullRequest ∧ ", ""],
   ],
   "three-phase-commit": [
-    ["violates Atomicity", "self = s1 ∧ leads ∧ everybodyElse", "self = s1 ∧ everybodyElse"],
-    ["violates Atomicity", "self ≠ s1 ∧ leads", "self ≠ s1"],
+    ["staysSafe", "self = s1 ∧ leads ∧ everybodyElse", "self = s1 ∧ everybodyElse"],
+    ["staysSafe", "self ≠ s1 ∧ leads", "self ≠ s1"],
   ],
 };
 
-async function objectionsTo(path: string, edit: Edit): Promise<readonly string[]> {
-  const machine = machineOf(path, { edits: [edit] });
-  const failed = machine.model.runs.filter((run) => runScenario(machine, run).failure).map(({ name }) => name);
-  return failed.length > 0 ? failed : [await judge(machine.model, { only: configurationsOf(path)[0]!.checks })];
-}
-
-describe.each(specs("models/corner-cases"))("%s", (path) => {
-  it("passes --all --strict", { tags: "slow" }, async () => {
-    const { exit, output } = await runLine(`${path} --all --strict`, {});
-    expect(exit, output).toBe(0);
-  });
-
-  it.each(unsafeEdits[basename(path, ".spec")]!)(
-    "%s: catches %j replaced by %j",
-    { tags: "slow" },
-    async (caughtBy, before, after) => {
-      expect(await objectionsTo(path, [before, after])).toContain(caughtBy);
-    },
-  );
-});
+it.each(Object.entries(unsafeEdits).flatMap(([name, rows]) => rows.map((row) => [name, ...row] as const)))(
+  "%s: %s catches %j replaced by %j",
+  { tags: "slow" },
+  async (name, caughtBy, before, after) => {
+    const path = `models/${name}.spec`;
+    const text = readFileSync(path, "utf8");
+    expect(text).toContain(before);
+    const line = caughtBy === "staysSafe" ? `--config ${caughtBy}` : `--scenario ${caughtBy}`;
+    const run = (edited: string) => runLine(`models/edited.spec ${line}`, { "models/edited.spec": edited });
+    expect(await run(text)).toMatchObject({ exit: 0 });
+    expect(await run(text.replace(before, after))).toMatchObject({ exit: caughtBy === "staysSafe" ? 12 : 1 });
+  },
+);

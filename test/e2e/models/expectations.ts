@@ -11,7 +11,7 @@ export const specs = (folder: string) =>
   readdirSync(join(root, folder))
     .filter((name) => name.endsWith(".spec"))
     .map((name) => `${folder}/${name}`);
-const folders = ["models", "models/as-written", "models/backend", "models/corner-cases", "models/guarded"];
+const folders = ["models", "models/as-written", "models/backend", "models/guarded"];
 export const models = folders.flatMap(specs);
 
 const minDeepStates = 1_000_000;

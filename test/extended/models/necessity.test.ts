@@ -2,7 +2,7 @@
  * Checks that every part of every model is needed. If an action is disabled or a variable keeps its initial value, some
  * configuration must no longer have its expected verdict.
  */
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
@@ -52,11 +52,20 @@ async function difference(path: string, { unit }: Reduced, maxStates: number): P
   return undefined;
 }
 
+/** The same reduction of the variant in `models/guarded`, which checks the claims of progress that the model's bounds cut. */
+async function guardedDifference(path: string, { what }: Reduced): Promise<string | undefined> {
+  const guarded = path.replace("models/", "models/guarded/");
+  const reduced = existsSync(join(root, guarded)) && reductions(unitOf(guarded)).find((one) => one.what === what);
+  return reduced ? difference(guarded, reduced, manyStates) : undefined;
+}
+
 describe.each(models)("%s", (path) => {
   for (const reduced of reductions(unitOf(path))) {
     it(`${reduced.what}: changes a verdict`, async () =>
       expect(
-        (await difference(path, reduced, fewStates)) ?? (await difference(path, reduced, manyStates)),
+        (await difference(path, reduced, fewStates)) ??
+          (await guardedDifference(path, reduced)) ??
+          (await difference(path, reduced, manyStates)),
       ).toBeDefined());
   }
 });

@@ -1,5 +1,4 @@
-/** Tests that the bundled models pass `--all --strict`, except for the warnings that `models/README.md` explains. */
-import { basename } from "node:path";
+/** Tests that the bundled models pass `--all --strict`. */
 import { expect, it } from "vitest";
 import { models } from "../../e2e/models/expectations.ts";
 import { runLine } from "../../integration/apps/cli/option-effects.ts";
@@ -7,7 +6,5 @@ import { runLine } from "../../integration/apps/cli/option-effects.ts";
 it.each(models)("%s", async (path) => {
   const { checks } = JSON.parse((await runLine(`${path} --all --strict --json`, {})).output);
   const failed = checks.filter(({ verdict }) => verdict !== "holds").map(({ rule }) => rule);
-  const name = basename(path);
-  const hasGuardedVariant = path === `models/${name}` && models.includes(`models/guarded/${name}`);
-  expect([...new Set(failed)]).toEqual(hasGuardedVariant ? ["held-up"] : []);
+  expect(failed).toEqual([]);
 });

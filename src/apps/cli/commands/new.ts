@@ -105,16 +105,6 @@ function createSkeleton(wanted: string, path: string, context: CommandContext): 
   return exitCodes.holds;
 }
 
-const noLockout = `// From every state, each client can still get the lock.
-invariant NoLockout: ∀ c ∈ Client: canReach(c.phase = Holding)
-`;
-
-/** The released `lock.spec` is frozen. Its copy gets room for more clients, and a further property. */
-const withLockAmendments = (text: string): string =>
-  text
-    .replace("network unordered capacity 4", "network unordered capacity 2 * Clients")
-    .replace(/^check \w+ \{/m, (check) => `${noLockout}\n${check}`);
-
 /** The folder in `examples` that each starter copies, and its files of code. */
 const examples = {
   protocol: { example: "lock", code: ["index.mjs"] },
@@ -148,7 +138,7 @@ function copyExample(kind: keyof typeof examples, wanted: string, context: Comma
         folder,
         part.replace(new RegExp(stem), () => file),
       ),
-      part === "lock.spec" ? withLockAmendments(text) : text,
+      text,
     );
   }
   const failure = saveTexts(texts, host);

@@ -27,16 +27,6 @@ brokenRules("guarded/jobs", [
   ],
 ]);
 
-brokenRules("guarded/recovery-failover", [
-  ["parts of a checkpoint need not arrive", "  deliver Chunk,\n", "", "RecoveryPhases"],
-  [
-    "the new disk is never admitted",
-    "propose(config.members with { [replica]: Some(msg.disk) })",
-    "",
-    "does not reach Recovers",
-  ],
-]);
-
 brokenRules("guarded/registry", [
   ["a new leader waits for a client", "fair weak Server.commitEarlierTerms\n", "", "DeadMembersFail"],
   ["a lease expires only once", "silent := live", "silent := if lastLogIndex < 3 then live else {}", "DeadMembersFail"],

@@ -47,7 +47,6 @@ brokenRules("jobs", [
     "Dependencies",
     "lostOutput",
   ],
-  ["a restarted worker does not report lost output", "send Lost { work: msg.work } to master", "", "Ends", "progress"],
   [
     "the output of running jobs is released",
     "if ¬(msg.held ⊆ live) { reply Release { ended: msg.held ∖ live } }",

@@ -169,8 +169,15 @@ brokenRules("recovery-timed", [
 brokenRules("recovery-failover", [
   [
     "the source writes checkpoints during the transfer",
-    "∧ survivor.truncated = survivor.checkpointed",
-    "∧ True",
+    " ∧ (wipes = 0 ∨ self = emptied)",
+    "",
     "RecoveryPhases",
+  ],
+  ["parts of a checkpoint need not arrive", "  deliver Chunk,\n", "", "RecoveryPhases"],
+  [
+    "the new disk is never admitted",
+    "propose(config.members with { [replica]: Some(msg.disk) })",
+    "",
+    "does not reach Recovers",
   ],
 ]);

@@ -21,7 +21,6 @@ brokenRules("registry", [
     "NewestRegistration",
     "registrations",
   ],
-  ["a new leader waits for a client", "fair weak Server.commitEarlierTerms\n", "", "DeadMembersFail", "expiry"],
   [
     "a retry is executed again",
     "s.sequence ≥ request.sequence",
