@@ -87,8 +87,6 @@ export interface CheckOptions extends ModelOptions {
   readonly seed?: number;
   /** Memory limit of the search in bytes (default: 70% of free memory). */
   readonly maxMemory?: number;
-  /** An alias of `maxMemory`. */
-  readonly memory?: number;
   /**
    * A folder to which the search spills when memory is short, and in which it saves checkpoints. A relative path is
    * resolved against the working directory. The promise rejects if another search is using the folder, or if it holds an
@@ -240,8 +238,6 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */
   readonly report: string;
-  /** An alias of `report`. */
-  readonly card: string;
 }
 /**
  * Explores every reachable state of a model and checks its properties.
@@ -423,8 +419,6 @@ export interface Diagnostic {
     readonly edits: readonly Readonly<Record<"file" | "oldText" | "newText", string> & Record<"line" | "column" | "endLine" | "endColumn", number>>[];
   };
 }
-/** @deprecated Use {@link Diagnostic}. */
-export type Mistake = Diagnostic;
 /** The argument of `always`, `atEnd`, `atUntil` and `as`: each store, and what each node has returned since its last start. */
 export type ExploredWorld<Stores, Results, Shown = unknown> = {
   readonly [Name in keyof Stores]: ViewOf<Stores[Name]>;
@@ -894,8 +888,6 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
   }[];
   /** What the walks of a `system` have covered at the last size. The property is not enumerable. */
   readonly system?: SystemCoverage;
-  /** @deprecated Never set: if a history is undecided, the promise rejects. */
-  readonly undecided?: number;
   /** The warnings, any of which would fail a strict check. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
@@ -1184,8 +1176,6 @@ export interface Kind {
   readonly actions: string;
   readonly nodes: object;
 }
-/** @deprecated Use {@link NodeContext}. */
-export type Me<K extends Kind = Untyped> = NodeContext<K>;
 /** How a protocol adds and removes nodes, for the shell commands `join NODE` and `leave NODE`. */
 export interface Membership {
   /** The nodes that start with a new cluster (default: all). The others have no process until they join. */
@@ -1270,8 +1260,6 @@ export interface Options {
    * 100,000 distinct states. At the limit, the result is inconclusive and the promise rejects, unless `partial` is set.
    */
   readonly maxStates?: number;
-  /** An alias of `maxStates`. */
-  readonly pairs?: number;
   /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
@@ -1319,8 +1307,6 @@ export interface Options {
   /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
-/** @deprecated Use {@link Extensions}. */
-export type Own = Extensions;
 /**
  * The implementation of a process type, as a deterministic state machine. Its functions must be pure and synchronous:
  * they return their effects as data and do not mutate their arguments.
@@ -1434,8 +1420,6 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
    * a `seed` for choosing how to misbehave.
    */
   readonly byzantine?: ProcessesOf<NoInfer<Kinds>>;
-  /** An alias of `byzantine`. It takes precedence, so that it can replace the `byzantine` of a spread definition. */
-  readonly liars?: ProcessesOf<NoInfer<Kinds>>;
   /**
    * For each message type that carries more data than in the model: a function that returns the fields that the model
    * sees. The recipient still gets the whole message.
@@ -1656,14 +1640,12 @@ export declare function rules<K extends Kind = Untyped, O extends Extensions = o
  * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
  * other property replaces the definition's, and an absent one is inherited.
  */
-export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "pairs" | "partial"> {
+export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "partial"> {
   /** Replaces the definition's `unchecked`. */
   readonly unchecked?: Protocol["unchecked"];
   /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
   readonly within?: Protocol["within"] | null;
 }
-/** @deprecated Use {@link OneOrMany}. */
-export type Some<T> = OneOrMany<T>;
 /**
  * The effects of handling an input, applied in the order of these fields. A crash may occur between any two of them,
  * and between any two messages.

@@ -4,7 +4,7 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import { type Action, allCodeIn, type Code, type Expr, recordSize, type Type } from "../../../language/ir/index.ts";
-import { codeOfRuns } from "../legacy/resized-types.ts";
+import { codeOfRuns } from "../guessed-sizes/resized-types.ts";
 import { rolesOf } from "../model/larger-sizes.ts";
 import { actionNamesOf } from "../model/mapping.ts";
 import type { Excess, RaisedBounds } from "../model/raised-bounds.ts";

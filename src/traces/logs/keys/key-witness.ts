@@ -1,8 +1,8 @@
 /** Replays the path of one key. A short path is replayed only once the key is known to conform, and a long one in parts. */
 import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
-import type { GuessWarning } from "../legacy/guess-test.ts";
-import { GuessedRun } from "../legacy/guessed-run.ts";
+import type { GuessWarning } from "../guessed-sizes/guess-test.ts";
+import { GuessedRun } from "../guessed-sizes/guessed-run.ts";
 import { guessTestOf, replayerOf, witnessMove } from "../log-witness.ts";
 import { isBoundsError, OutOfBounds } from "../model/out-of-bounds.ts";
 import { OmittedArguments } from "../omitted-arguments.ts";

@@ -5,7 +5,7 @@
 import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
 import { type Action, allCodeIn, type Code, type Expr, type Model, type Property } from "../../../language/ir/index.ts";
-import { codeOfRuns } from "../legacy/resized-types.ts";
+import { codeOfRuns } from "../guessed-sizes/resized-types.ts";
 import { choiceDomainsOf, countedNames, iteratedDomainsOf, variesWith } from "../sizes/dimensions.ts";
 import { sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
 import type { ModelSource } from "../witness/instance.ts";

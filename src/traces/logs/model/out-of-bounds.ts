@@ -10,7 +10,7 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import { declaredSizeOf, placeKey, type Type } from "../../../language/ir/index.ts";
 import type { OpenModel } from "../../matching/index.ts";
-import { isRule } from "../legacy/range-rules.ts";
+import { isRule } from "../guessed-sizes/range-rules.ts";
 import { ruleText } from "../sizes/sized-types.ts";
 
 const exceededEnd = ({ exceeded, excessiveValue }: Failure): "low" | "high" =>

@@ -167,12 +167,7 @@ brokenRules("recovery-timed", [
 ]);
 
 brokenRules("recovery-failover", [
-  [
-    "the source writes checkpoints during the transfer",
-    " ∧ (wipes = 0 ∨ self = emptied)",
-    "",
-    "RecoveryPhases",
-  ],
+  ["the source writes checkpoints during the transfer", " ∧ (wipes = 0 ∨ self = emptied)", "", "RecoveryPhases"],
   ["parts of a checkpoint need not arrive", "  deliver Chunk,\n", "", "RecoveryPhases"],
   [
     "the new disk is never admitted",
