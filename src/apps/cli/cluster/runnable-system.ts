@@ -8,8 +8,8 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import {
   createSystemShell,
   type Failure,
-  type LegacyProtocol,
   type ProcessNode,
+  type ProtocolMigration,
   type Range,
   type RequestKind,
   type Shell,
@@ -27,7 +27,7 @@ import { bundledOriginalOf } from "../../../host/model-path.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { isAnsweredInModel } from "./answered-messages.ts";
-import { asSingleNode, loadLegacy } from "./legacy.ts";
+import { asSingleNode, loadMigration } from "./stored-systems.ts";
 
 /** The options that select a system. */
 export interface SystemRequest {
@@ -55,7 +55,7 @@ export interface RunnableSystem {
   /** Processes of the model that have no implementation. */
   readonly clients: readonly string[];
   readonly waits: { readonly [timer: string]: Range };
-  readonly legacy: LegacyProtocol | undefined;
+  readonly migration: ProtocolMigration | undefined;
   /** The options with which `check node` runs a node of the same system. */
   readonly options: readonly string[];
   /** The model to send to such a node, so that it need not read the file. */
@@ -83,9 +83,9 @@ export async function loadSystem(
     const message = `\`${wanted}\` has a \`system\`, and only \`processes\` can run as nodes`;
     return { diagnostics: [{ rule: "usage", message, hint: "check it with `compare` or `simulate`" }] };
   }
-  const legacy = await loadLegacy(loaded, context.host);
+  const migration = await loadMigration(loaded, context.host);
   const isSingle = (request.addresses ?? request.nodes) === 1;
-  const { definition, host } = asSingleNode(loaded, context.host, isSingle ? legacy : undefined);
+  const { definition, host } = asSingleNode(loaded, context.host, isSingle ? migration : undefined);
   const { protocol } = definition;
   const found = request.sent ?? modelOf(definition, request, host);
   if ("diagnostics" in found) return found;
@@ -119,7 +119,7 @@ export async function loadSystem(
     spare,
     clients,
     waits: system.waits,
-    legacy,
+    migration,
     options: [
       ...byzantine.flatMap((node) => ["--byzantine", node]),
       ...(request.config === undefined ? [] : ["--config", request.config]),
@@ -127,7 +127,7 @@ export async function loadSystem(
     ],
     modelToSend: () => sendable(found),
     async start(settings) {
-      const node = await startNode(system, { ...settings, legacy });
+      const node = await startNode(system, { ...settings, migration });
       const end = () => {
         for (const process of Object.values(protocol.processes)) endProgram(process);
       };

@@ -1,7 +1,6 @@
 /** The interface through which users and scripts send text commands to a cluster. Each protocol has its own shell. */
 
 import type { OperationLine } from "../../../base/log/index.ts";
-import type { TypedData } from "../../protocol/runtime/index.ts";
 import type { NodeControl } from "./node-control.ts";
 import type { ConnectionSettings } from "./node-links.ts";
 
@@ -18,8 +17,6 @@ export interface Shell {
   readonly control: NodeControl;
   /** Runs the protocol's `join` or `leave`. Undefined if its membership is fixed. */
   readonly changeMembership: ((change: "join" | "leave", node: string) => Promise<Feedback>) | undefined;
-  /** Sends a request without fields to a node, and returns the answer that comes at once, without printing it. */
-  query(node: string, type: string): Promise<TypedData | undefined>;
   /** Waits for the answers that may still come, and returns the requests that have failed after `perform` had returned. */
   finish(): Promise<readonly FailedRequest[]>;
   /** Whether a request still waits for an answer that it needs. */

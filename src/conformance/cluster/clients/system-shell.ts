@@ -5,7 +5,7 @@
 
 import type { Json } from "../../../base/log/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
-import type { ObjectOperation, Outgoing, TypedData } from "../../protocol/runtime/index.ts";
+import type { ObjectOperation, Outgoing } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import type { NoEffectNotice } from "./attempts.ts";
@@ -67,8 +67,6 @@ class SystemShell implements Shell {
   readonly #commands: ProtocolCommands;
   /** The clients outside the pool, which run commands under a name that the user gave, or anonymously. */
   #commandWorkers: readonly Worker[] = [];
-  /** For each node that `query` has asked: the client used, and the last answer. */
-  readonly #queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
   /** Set if the definition has an `output`. */
   readonly #verifier: OutputVerifier | undefined;
   #written = 0;
@@ -164,13 +162,6 @@ class SystemShell implements Shell {
     const { object } = this.#system;
     if (this.#protocol.workload && object && operationOf(words, object)) return true;
     return typeof requestOf(words, this.#system, "") === "object";
-  }
-
-  async query(node: string, type: string): Promise<TypedData | undefined> {
-    const query = { client: this.#queries.get(node)?.client ?? this.#names.anonymous(), answer: undefined };
-    this.#queries.set(node, query);
-    await this.#transport.ask({ to: node, message: { type, from: query.client } }, () => {});
-    return query.answer;
   }
 
   async finish(): Promise<readonly FailedRequest[]> {
@@ -317,7 +308,6 @@ class SystemShell implements Shell {
     this.#verifier?.record("responses", outgoing);
     this.#workers.find(to)?.hear(outgoing);
     for (const worker of this.#commandWorkers) if (!worker.isRetired) worker.hear(outgoing);
-    for (const query of this.#queries.values()) if (query.client === to) query.answer = message;
     if (!this.#typedSenders.has(to)) return;
     this.#requests.noteAnswer(to);
     const { type, from, ...fields } = message;

@@ -21,9 +21,9 @@ import {
 import { checkParameters, type DataParameters, recordParameters } from "../disk/parameters-file.ts";
 import { createForgetfulStorage, openFile, type Storage } from "../disk/storage.ts";
 import { SyncMarker } from "../disk/sync-marker.ts";
-import { migrateJournal } from "../legacy/journal.ts";
-import type { LegacyProtocol } from "../legacy/protocol.ts";
-import { migrateTrace } from "../legacy/traces.ts";
+import { migrateJournal } from "../migration/journal.ts";
+import type { ProtocolMigration } from "../migration/protocol.ts";
+import { migrateTrace } from "../migration/traces.ts";
 import { attempt, type Failure, isFailure } from "../outside/failure.ts";
 import type { Shape } from "../outside/shape.ts";
 import { NodeTrace } from "../traces/node-trace.ts";
@@ -41,7 +41,7 @@ export interface NodeFileOptions {
   /** For tests: makes a crash also lose unsynced writes, as a power failure would. */
   readonly loseUnsynced?: boolean | undefined;
   /** If given, files of release 0f38c42 are migrated. */
-  readonly legacy?: LegacyProtocol | undefined;
+  readonly migration?: ProtocolMigration | undefined;
   /** Receives status lines for the user. */
   printLine(line: string): void;
 }
@@ -86,7 +86,7 @@ export function openNodeFiles<R>(
 }
 
 function open<R>(
-  { folder, dataParameters = {}, trace: traceFile, loseUnsynced, legacy, printLine }: NodeFileOptions,
+  { folder, dataParameters = {}, trace: traceFile, loseUnsynced, migration, printLine }: NodeFileOptions,
   identity: Identity,
   shape: Shape<R>,
   processes: readonly string[],
@@ -95,12 +95,12 @@ function open<R>(
   const path = join(folder, "log");
   const loss = attempt("data", `cannot use \`${folder}\``, () => prepareFolder(folder, printLine));
   if (loss) return loss;
-  const migration =
-    legacy && attempt("data", `cannot migrate \`${path}\``, () => migrateJournal(path, identity, legacy));
-  if (isFailure(migration)) return migration;
-  if (migration)
+  const migrated =
+    migration && attempt("data", `cannot migrate \`${path}\``, () => migrateJournal(path, identity, migration));
+  if (isFailure(migrated)) return migrated;
+  if (migrated)
     printLine(
-      `has migrated its log to ${identity.lockstep}; the original is ${migration.original}${tornText(migration.torn)}`,
+      `has migrated its log to ${identity.lockstep}; the original is ${migrated.original}${tornText(migrated.torn)}`,
     );
   const log = attempt("data", `cannot use \`${path}\``, () => {
     const file = openFile(path);
@@ -129,7 +129,7 @@ function open<R>(
     const file = process === identity.node ? traceFile : join(dirname(traceFile), `${process}.jsonl`);
     const own = { ...past, events: events.filter(({ node }) => node === process) };
     const trace = attempt("trace", `cannot write \`${file}\``, () => {
-      if (legacy) migrateTrace(file, header(process), legacy);
+      if (migration) migrateTrace(file, header(process), migration);
       const storage = openFile(file);
       return openOrClose(storage, () => NodeTrace.open(storage, file, process, header(process), own));
     });

@@ -12,24 +12,24 @@ import { encodeRecord, encodeRecords, scanRecords } from "../../../../src/confor
 import {
   findFreeAddresses,
   isFailure,
-  type LegacyProtocol,
   openFile,
   openKey,
+  type ProtocolMigration,
 } from "../../../../src/conformance/cluster/index.ts";
-import { migrateJournal } from "../../../../src/conformance/cluster/legacy/journal.ts";
+import { migrateJournal } from "../../../../src/conformance/cluster/migration/journal.ts";
 import { DurableData, writtenShape } from "../../../../src/conformance/cluster/node/durable-data.ts";
 import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
 import { disk } from "../../../../src/host/host.ts";
-import raftLegacy from "../../../../src/protocols/raft/legacy.ts";
-import commitLegacy from "../../../../src/protocols/two-phase-commit/legacy.ts";
+import raftMigration from "../../../../src/protocols/raft/migration.ts";
+import commitMigration from "../../../../src/protocols/two-phase-commit/migration.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 const root = mkdtempSync(path.join(tmpdir(), "lockstep-versions-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-const raft: LegacyProtocol = raftLegacy;
-const commit: LegacyProtocol = commitLegacy;
+const raft: ProtocolMigration = raftMigration;
+const commit: ProtocolMigration = commitMigration;
 const identity: Identity = { lockstep: logVersion, protocol: "Raft", node: "s1", nodes: ["s1", "s2"] };
 const oldIdentity = { ...identity, lockstep: "log/1", protocol: "raft" };
 const start = { start: { boot: "boot", traced: true } };

@@ -1,11 +1,5 @@
-/**
- * Compatibility with the Raft of release 0f38c42: its journal records, and single-server clusters. Only `cluster` and
- * `node` load this file.
- */
-import { advanceCommitIndex } from "./commitment.ts";
-import { becomeLeader } from "./election.ts";
-import { baseServer, serverOf } from "./server.ts";
-import type { Rules } from "./types.ts";
+/** Converts the journals and logs of release 0f38c42. Only `cluster` and `node` load this file. */
+import { singleServer } from "./single-server.ts";
 
 /** The record of one step: the first `keep` entries of the log are kept, and `entries` are appended. */
 interface OldRecord {
@@ -52,25 +46,4 @@ function convertValues(data: object): object {
   return JSON.parse(JSON.stringify(data), convert);
 }
 
-/** A single server is its own majority. It gets no responses, so it counts its own vote and log immediately. */
-const alone: Rules = {
-  timeout(turn, input) {
-    baseServer.rules.timeout!(turn, input);
-    if (turn.state.role === "Candidate") becomeLeader(turn);
-  },
-  clientRequest(turn, input) {
-    baseServer.rules.clientRequest!(turn, input);
-    if (turn.state.role === "Leader") advanceCommitIndex(turn);
-  },
-};
-
-export default {
-  name: "raft",
-  restore,
-  convertLine: convertValues,
-  removedTimers: ["now"],
-  singleNode: {
-    assumption: "assume Servers > 1",
-    processes: { Server: serverOf({ ...baseServer, rules: { ...baseServer.rules, ...alone } }) },
-  },
-};
+export default { name: "raft", restore, convertLine: convertValues, singleNode: singleServer };

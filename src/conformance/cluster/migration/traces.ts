@@ -9,19 +9,19 @@ import { replaceFile } from "../../../files/index.ts";
 import { isRecord } from "../../protocol/runtime/index.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
 import { keepOriginal } from "./original.ts";
-import type { LegacyProtocol } from "./protocol.ts";
+import type { ProtocolMigration } from "./protocol.ts";
 
 /** Does nothing unless the file is an old trace with the same owner and nodes as `header`. Returns whether it was. */
-export function migrateTrace(path: string, header: HeaderLine, legacy: LegacyProtocol): boolean {
+export function migrateTrace(path: string, header: HeaderLine, migration: ProtocolMigration): boolean {
   if (!existsSync(path)) return false;
   const bytes = readFileSync(path);
   const old = parseLine(bytes.toString("utf8", 0, Math.max(0, bytes.indexOf("\n"))));
-  if (old?.source !== `${legacy.name}, ${header.source}` || String(old.nodes) !== String(header.nodes)) return false;
+  if (old?.source !== `${migration.name}, ${header.source}` || String(old.nodes) !== String(header.nodes)) return false;
   const [, ...lines] = bytes.toString().split("\n");
   const converted = lines.map((text) => {
     const line = parseLine(text);
     // A torn or damaged line stays as it is, for the reader of the file to cut off or report.
-    return line ? JSON.stringify(legacy.convertLine(line)) : text;
+    return line ? JSON.stringify(migration.convertLine(line)) : text;
   });
   keepOriginal(path);
   replaceFile(path, Buffer.from([JSON.stringify(header), ...converted].join("\n")), "output");
@@ -29,10 +29,10 @@ export function migrateTrace(path: string, header: HeaderLine, legacy: LegacyPro
 }
 
 /** Migrates `clients.jsonl`. Also keeps the old merged trace, which the run will overwrite. */
-export function migrateHistory(folder: string, header: HeaderLine, legacy: LegacyProtocol): Failure | undefined {
+export function migrateHistory(folder: string, header: HeaderLine, migration: ProtocolMigration): Failure | undefined {
   const [path, merged] = [join(folder, "clients.jsonl"), join(folder, "trace.jsonl")];
   return attempt("trace", `cannot migrate \`${path}\``, () => {
-    if (migrateTrace(path, header, legacy) && existsSync(merged)) keepOriginal(merged);
+    if (migrateTrace(path, header, migration) && existsSync(merged)) keepOriginal(merged);
     return undefined;
   });
 }

@@ -9,9 +9,9 @@ import { type Identity, identityIn, readNodeLog } from "../disk/node-log.ts";
 import { encodeRecords } from "../disk/record-format.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
 import { keepOriginal } from "./original.ts";
-import type { LegacyProtocol } from "./protocol.ts";
+import type { ProtocolMigration } from "./protocol.ts";
 
-export interface Migration {
+export interface MigratedJournal {
   /** Where the original is kept. */
   readonly original: string;
   /** The number of bytes of a torn final write, which were discarded. */
@@ -22,21 +22,21 @@ export interface Migration {
 export function migrateJournal(
   path: string,
   identity: Identity,
-  legacy: LegacyProtocol,
-): Migration | Failure | undefined {
+  migration: ProtocolMigration,
+): MigratedJournal | Failure | undefined {
   if (!existsSync(path)) return undefined;
   const bytes = readFileSync(path);
-  const old: Identity = { ...identity, lockstep: "log/1", protocol: legacy.name };
-  if (identityIn(bytes)?.protocol !== legacy.name) return undefined;
+  const old: Identity = { ...identity, lockstep: "log/1", protocol: migration.name };
+  if (identityIn(bytes)?.protocol !== migration.name) return undefined;
   const log = readNodeLog(bytes, old, (record) => record as Json | undefined, path);
   if (isFailure(log)) return log;
-  const disk = legacy.restore(log.entries.map(({ record }) => record));
+  const disk = migration.restore(log.entries.map(({ record }) => record));
   if (!disk) {
     const hint = "restore the file from a backup; it was not changed";
-    return { about: "data", failure: `\`${path}\` has a record that is not valid for ${legacy.name}`, hint };
+    return { about: "data", failure: `\`${path}\` has a record that is not valid for ${migration.name}`, hint };
   }
   // These events restore the missing lines of a trace that was cut off by a kill.
-  const events = log.entries.flatMap((entry) => entry.events.map(legacy.convertLine));
+  const events = log.entries.flatMap((entry) => entry.events.map(migration.convertLine));
   const starts = log.starts.map((start) => ({ start }));
   const original = keepOriginal(path);
   // The starts come last, because corruption can be distinguished from a torn write only if a later record follows it.
