@@ -151,20 +151,11 @@ const foreignValues: Readonly<Record<string, string>> = {
   next: "there are no primed variables: `x := e` sets the next value, and `old(x)` is the value before the step",
 };
 
-/** Built-in functions that have been removed from the language. */
-const removedFunctions: Readonly<Record<string, string>> = {
-  pending: "write `not idle(ops, c)`",
-  sequential: 'weaker consistency models are theories; see `use "lockstep/causality"` for an example',
-  readyourwrites: 'this is now a theory: `use "lockstep/sessions"`',
-  monotonicreads: 'this is now a theory: `use "lockstep/sessions"`',
-  causal: 'this is now a theory: `use "lockstep/causality"`',
-};
-
 const tables = {
   declaration: foreignDeclarations,
   statement: foreignStatements,
   type: foreignTypes,
-  value: { ...foreignValues, ...removedFunctions },
+  value: foreignValues,
 };
 
 /**

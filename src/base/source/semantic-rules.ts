@@ -44,7 +44,7 @@ export const semanticRules = {
   "duplicate-name": {
     title: "A name is declared twice",
     explanation:
-      "Names must be unique within their scope: variables, parameters, definitions and members in a model; fields and definitions in a process; fields in a record.",
+      "Names must be unique within their scope: variables, parameters, definitions and members in a model; fields and definitions in a process; fields in a record. A property cannot be named `deadlock`, and an action cannot have the name of a step of the environment, such as `tick`.",
   },
   "empty-type": {
     title: "A type has no values",
@@ -217,7 +217,7 @@ export const semanticRules = {
   "shadowed-name": {
     title: "A name shadows another declaration",
     explanation:
-      "A local name that hides a field or a definition is easy to misread, so the language does not allow shadowing. Choose another name.",
+      "A name that hides another, such as a local with the name of a field, or a variable with the name of a case or a type, is easy to misread. So the language does not allow shadowing. Choose another name.",
   },
   "state-size": {
     title: "A variable is too large",

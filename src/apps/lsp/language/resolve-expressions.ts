@@ -82,7 +82,6 @@ export class ExpressionResolver {
     const imported = theories.flatMap(({ parts = [] }) => parts);
     this.types = [...withRole([...this.symbols, ...imported], "type", "process"), ...builtIn.bool];
     const hasRounds = whole.declarations.some((node) => node.kind === "network" && node.discipline === "synchronous");
-    // In order of precedence, for the deprecated case in which one name shadows another.
     const own = [
       ...withRole(this.symbols, "variable", "timer", "define", "param"),
       ...withRole(this.symbols, "member", "members", "case"),

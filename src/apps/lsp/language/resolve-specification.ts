@@ -65,8 +65,7 @@ export class SpecificationResolver extends StatementResolver {
   readonly implicitMappings: ImplicitMapping[] = [];
 
   protected inside(process: SpecSymbol | undefined): LexicalScope {
-    // A field named `self` (deprecated) is accessible only as `p.self`.
-    const own = withRole(process?.parts, "variable", "timer", "define").filter(({ name }) => name !== "self");
+    const own = withRole(process?.parts, "variable", "timer", "define");
     return { process, values: [...own, ...builtIn.self, ...this.top.values] };
   }
 

@@ -38,11 +38,11 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   const home = own || isExpectedCase ? undefined : scope.names.imports.homeOf(name, callee.span);
   const define = findLocal(scope, name) ? undefined : (own ?? home?.defines.get(name));
   const builtin = builtins[name];
-  const isEarly = builtin !== undefined && earlyBuiltins.has(name);
+  const isUnhidden = builtin !== undefined && unhiddenBuiltins.has(name);
   // A definition without parameters is a value, so it leaves `max(a, b)` its meaning, as a variable does.
-  if (define && (define.node.parameters || !isEarly || node.arguments.length === 0))
+  if (define && (define.node.parameters || !isUnhidden || node.arguments.length === 0))
     return defineExpression(context, scope, define, undefined, node.arguments, span, home);
-  if (isEarly) return builtin(context, scope, node);
+  if (isUnhidden) return builtin(context, scope, node);
   if (name === "Some") {
     const hint = expected?.kind === "option" ? expected.item : undefined;
     const [only] = node.arguments;
@@ -439,11 +439,8 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
 
 export const builtinNames: ReadonlySet<string> = new Set(Object.keys(builtins));
 
-/**
- * The functions that were released with precedence over a case, and over a definition without parameters. Models rely on
- * that, so this list never changes.
- */
-const earlyBuiltins: ReadonlySet<string> = new Set(
+/** The functions that a case, or a definition without parameters, does not hide. */
+const unhiddenBuiltins: ReadonlySet<string> = new Set(
   `len count sum min max abs subsets isQuorum index head last tail toSet indexOf bitAnd bitOr bitXor old up paused byzantine
    correct partitioned running expired inbox idle linearizable taken enabled canReach`.split(/\s+/),
 );

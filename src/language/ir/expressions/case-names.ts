@@ -1,28 +1,30 @@
 /** Rejects a bound name that is spelled like a case, as in `exists (_, Yes) in votes`, where it would match every value. */
+import { closest, didYouMean } from "../../../base/source/index.ts";
 import type { Name } from "../../syntax/tree.ts";
 import type { Local } from "../model/model.ts";
+import { showType } from "../model/relations.ts";
 import { caseIndicesOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import type { Scope } from "../names/scope.ts";
+import { bindHidden, declareLocal, type Scope } from "../names/scope.ts";
 
 export const isCapitalized = ({ text }: Name): boolean => /^\p{Lu}/u.test(text);
 
 /**
- * Checks `name`, which binds `local` in a pattern or as a plain binder. In a pattern, a case of the local's own type is
- * always an error. Any other case name is an error unless the model reads it as a variable, which is only deprecated.
- * A pattern that hides an imported value, or is a value of its type in other capitalization, gets a warning unless the
- * model reads the name.
+ * Returns a scope in which `name` binds `local`, in a pattern or as a plain binder. A name that is a case is an
+ * error, and so is a capitalized one in a pattern for a value that has cases, since it may be a misspelled case.
  */
-export function rejectCaseName(
+export function declareBound(
   context: Context,
-  { names, self }: Scope,
+  scope: Scope,
   name: Name,
   local: Local,
   place: "pattern" | "binder",
-): void {
+): Scope {
   const { text, span } = name;
-  const isOwnCase = caseIndicesOf(local.type)?.has(text) ?? false;
+  const cases = caseIndicesOf(local.type);
+  const isOwnCase = cases?.has(text) ?? false;
+  const looksLikeCase = place === "pattern" && isCapitalized(name);
   const reject = () =>
     context.report(
       "shadowed-name",
@@ -34,25 +36,53 @@ export function rejectCaseName(
           : `the type of this value has no case \`${text}\`; bind a lowercase name and test that, or write \`_\``,
       },
     );
-  if (isOwnCase && place === "pattern") reject();
-  else if (isOwnCase || (place === "pattern" && isCapitalized(name) && names.isCase(text)))
-    context.postpone(() => {
-      if (!context.readLocals.has(local)) reject();
-    });
-  else if (place === "pattern" && !names.isTaken(text, self) && !names.isCase(text)) {
-    const meant = names.imports.hasValue(text) ? text : caseSpelledLike(text, local.type);
-    if (meant === undefined) return;
-    const test = meant !== text && local.type.kind !== "bool" ? "is" : "=";
-    context.postpone(() => {
-      if (!context.readLocals.has(local))
-        context.warn({
-          rule: "shadowed-name",
-          span,
-          message: `\`${text}\` binds a name here and matches every value, not only ${meant === text ? "the imported " : ""}\`${meant}\``,
-          hint: `bind a name such as \`value\`, and test it with \`value ${test} ${meant}\`; to match every value, write \`_\``,
-        });
-    });
+  const isCase = isOwnCase || (looksLikeCase && scope.names.isCase(text));
+  const mayMatch = place === "pattern" && (isOwnCase || (looksLikeCase && cases !== undefined));
+  if (!mayMatch && !(isCase && scope.names.describeShadowed(text))) {
+    // A local may hide an imported case, as it may hide any imported name. If nothing reads it, the case was meant.
+    if (isCase)
+      context.postpone(() => {
+        if (!context.readLocals.has(local)) reject();
+      });
+    else if (place === "pattern") warnOfUnreadValue(context, scope, name, local);
+    return declareLocal(context, scope, name, local);
   }
+  if (isCase) reject();
+  else reportUnknownCase(context, local.type, name, lowercaseHint);
+  // Bind the name anyway, to avoid follow-on errors.
+  return bindHidden(scope, text, local);
+}
+
+export const lowercaseHint = "to bind a variable in a pattern, start its name with a lowercase letter";
+
+/** Reports a name that is not a case of `type`. `otherwise` is the hint if no case is spelled like it. */
+export function reportUnknownCase(context: Context, type: Type, { text, span }: Name, otherwise?: string): void {
+  const cases = [...(caseIndicesOf(type)?.keys() ?? [])];
+  context.report("unknown-case", span, `${showType(type)} has no case \`${text}\``, {
+    expected: cases.join(", ") || undefined,
+    hint: otherwise,
+    ...didYouMean(closest(text, cases), span),
+  });
+}
+
+/**
+ * Warns of a name in a pattern that hides an imported value, or is a value of its type in other capitalization, unless
+ * the model reads the name.
+ */
+function warnOfUnreadValue(context: Context, { names, self }: Scope, { text, span }: Name, local: Local): void {
+  if (names.isTaken(text, self) || names.isCase(text)) return;
+  const meant = names.imports.hasValue(text) ? text : caseSpelledLike(text, local.type);
+  if (meant === undefined) return;
+  const test = meant !== text && local.type.kind !== "bool" ? "is" : "=";
+  context.postpone(() => {
+    if (!context.readLocals.has(local))
+      context.warn({
+        rule: "shadowed-name",
+        span,
+        message: `\`${text}\` binds a name here and matches every value, not only ${meant === text ? "the imported " : ""}\`${meant}\``,
+        hint: `bind a name such as \`value\`, and test it with \`value ${test} ${meant}\`; to match every value, write \`_\``,
+      });
+  });
 }
 
 /** The case or Boolean of `type` that differs from `text` only in capitalization, as `True` does from `true`. */

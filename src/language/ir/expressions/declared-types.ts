@@ -1,8 +1,6 @@
 /**
  * Finds the declared types from which the elements of a set come. The type of an expression cannot tell, because its
  * ranges are only bounds, which depend on how the expression is written.
- *
- * Add no rules: released models depend on these, and the verdict names the result for a computed set.
  */
 import { cached, unreachable } from "../../../base/support/index.ts";
 import { localOf } from "../model/builders.ts";

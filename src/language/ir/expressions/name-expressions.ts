@@ -18,7 +18,6 @@ import { bool, never, type ProcessKind, type Type, type VariantType } from "../m
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { findLocal, localNames, readGhost, reportRestrictedRead, type Scope } from "../names/scope.ts";
-import { worstPrivate } from "../names/usage.ts";
 import { defineExpression } from "./defines.ts";
 import { howToShare } from "./sharing.ts";
 
@@ -165,7 +164,7 @@ export function variableExpression(context: Context, scope: Scope, variable: Var
   } else if (variable.process && variable.storage !== "shared") {
     const own = owner?.kind === "self";
     const whose = own ? "ownPrivate" : "otherPrivate";
-    if (usage) usage[whose] = worstPrivate(usage[whose], variable);
+    if (usage) usage[whose] ??= variable;
     if (!own && scope.reads === "own") {
       reportRestrictedRead(context, scope, {
         rule: "private-field",

@@ -29,13 +29,6 @@ export const noUsage = (): Usage => ({
   variables: new Set(),
 });
 
-/**
- * The first field in `reads`, or else the first task. Reading a private field is an error, while reading a task is only
- * deprecated.
- */
-export const worstPrivate = (...reads: readonly (Variable | undefined)[]): Variable | undefined =>
-  reads.find((one) => one && one.role !== "control") ?? reads.find(Boolean);
-
 /** Adds what a called definition uses. `isOnOther` says that it is called on another process. */
 export function addUsage(caller: Usage, called: Usage, isOnOther: boolean): void {
   caller.ghosts ||= called.ghosts;
@@ -44,11 +37,7 @@ export function addUsage(caller: Usage, called: Usage, isOnOther: boolean): void
   caller.old ||= called.old;
   caller.temporal ||= called.temporal;
   caller.reaching ||= called.reaching;
-  caller.otherPrivate = worstPrivate(
-    caller.otherPrivate,
-    called.otherPrivate,
-    isOnOther ? called.ownPrivate : undefined,
-  );
-  if (!isOnOther) caller.ownPrivate = worstPrivate(caller.ownPrivate, called.ownPrivate);
+  caller.otherPrivate ??= called.otherPrivate ?? (isOnOther ? called.ownPrivate : undefined);
+  if (!isOnOther) caller.ownPrivate ??= called.ownPrivate;
   for (const variable of called.variables) caller.variables.add(variable);
 }

@@ -1,5 +1,5 @@
 /** Resolves the settings from a configuration and the command line: parameter values and fault budgets. */
-import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
+import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Declaration, Expression, Setting } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 
@@ -20,12 +20,6 @@ export type FaultKind = keyof typeof settingsOfFaults;
 export type FaultSetting = (typeof settingsOfFaults)[FaultKind][number];
 
 export const faultKinds = Object.keys(settingsOfFaults) as readonly FaultKind[];
-
-/** Earlier releases accepted these for every fault but the attacker, so they cause only a warning where they do not apply. */
-const toleratedSettings: readonly FaultSetting[] = ["atOnce", "who", "forges", "restart"];
-
-export const hasSetting = (kind: FaultKind, name: FaultSetting): boolean =>
-  settingsOfFaults[kind].some((one) => one === name);
 
 export interface FaultSettings {
   readonly span: Span;
@@ -141,18 +135,10 @@ function setFault(
     given ??
     (setting.target.kind === "path" && setting.target.names.length === 1 ? (setting.target.names[0]?.text ?? "") : "");
   const allowed: readonly FaultSetting[] = settingsOfFaults[kind];
-  const known = [...allowed, ...(kind === "attacker" ? [] : toleratedSettings)].find((one) => one === name);
+  const known = allowed.find((one) => one === name);
   if (known) {
     values.delete(known);
     values.set(known, setting.value);
-    // `atOnce: 0` turns any fault off, and `any` is the default.
-    if (allowed.includes(known) || (known === "atOnce" && ["0", "any"].includes(spanText(setting.value.span)))) return;
-    reporter.warn({
-      rule: "no-effect",
-      span: setting.span,
-      message: `\`${name}\` has no effect on \`fault ${kind}\`${known === "atOnce" ? ", unless it is 0" : ""}`,
-      hint: `remove it; the settings of this fault are ${allowed.join(", ")}`,
-    });
     return;
   }
   const near = closest(name, allowed);

@@ -6,7 +6,7 @@ import type { IToken } from "chevrotain";
 import { mayStartDeclaration } from "../lexer/balance.ts";
 
 const clauseWords: readonly string[] = ["when", "for", "as"];
-const startsEntry = (word: string): boolean => mayStartDeclaration(word) || ["remove", "liveness"].includes(word);
+const startsEntry = (word: string): boolean => mayStartDeclaration(word) || word === "remove";
 const followsTarget = (word: string): boolean => [...clauseWords, ",", "|", ")"].includes(word) || startsEntry(word);
 
 /** Whether the token at index `at` is a `deliver` without a type. `startsLine` takes a distance from that token. */

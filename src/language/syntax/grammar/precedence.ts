@@ -34,44 +34,46 @@ type OperatorItem = Extract<InfixPart, { kind: "operator" }>;
  * or a test.
  */
 export class PrecedenceParser {
-  protected at = 0;
+  readonly #items: readonly InfixPart[];
+  #at = 0;
   /** The offset where the expression visually starts. For the body of a quantifier, this is the quantifier. */
   readonly #head: number;
   readonly #columns: Columns;
   readonly #reportError: (diagnostic: Diagnostic) => void;
 
   constructor(
-    protected readonly items: readonly InfixPart[],
+    items: readonly InfixPart[],
     head: number,
     columns: Columns,
     reportError: (diagnostic: Diagnostic) => void,
   ) {
+    this.#items = items;
     this.#head = head;
     this.#columns = columns;
     this.#reportError = reportError;
   }
 
   parse(): Expression {
-    let expression = this.connective();
-    while (this.at < this.items.length) {
-      const item = this.items[this.at];
+    let expression = this.#connective();
+    while (this.#at < this.#items.length) {
+      const item = this.#items[this.#at];
       if (item?.kind === "operator") this.#reject(item);
-      this.at++;
-      if (this.items[this.at]) expression = this.connective();
+      this.#at++;
+      if (this.#items[this.#at]) expression = this.#connective();
     }
     return expression;
   }
 
   /** Consumes and returns the next item if it is an operator of the `wanted` level. */
-  protected take(wanted: number): OperatorItem | undefined {
-    const item = this.items[this.at];
+  #take(wanted: number): OperatorItem | undefined {
+    const item = this.#items[this.#at];
     if (item?.kind !== "operator" || item.operator.level !== wanted) return undefined;
-    this.at++;
+    this.#at++;
     return item;
   }
 
-  protected binary(operator: OperatorItem, left: Expression, right: Expression): Expression {
-    this.checkLayout(operator, left);
+  #binary(operator: OperatorItem, left: Expression, right: Expression): Expression {
+    this.#checkLayout(operator, left);
     return {
       kind: "binary",
       operator: operator.operator.name as BinaryOperator,
@@ -89,52 +91,52 @@ export class PrecedenceParser {
   #nonAssociative(wanted: number, next: () => Expression): Expression {
     let left = next.call(this);
     let last = left;
-    let operator = this.take(wanted);
+    let operator = this.#take(wanted);
     for (let count = 1; operator; count++) {
       if (count === 2) this.#rejectChain(operator);
       const right = next.call(this);
       if (count >= 2 && wanted === level.relation) {
-        const items = [left, this.binary(operator, last, right)];
+        const items = [left, this.#binary(operator, last, right)];
         const span = cover(left.span, right.span);
         left = { kind: "junction", operator: "and", symbol: "and", leading: false, items, span };
-      } else left = this.binary(operator, left, right);
+      } else left = this.#binary(operator, left, right);
       last = right;
-      operator = this.take(wanted);
+      operator = this.#take(wanted);
     }
     return left;
   }
 
-  protected connective(): Expression {
-    const parts = [this.disjunction()];
+  #connective(): Expression {
+    const parts = [this.#disjunction()];
     const signs: OperatorItem[] = [];
-    for (let sign = this.take(level.connective); sign; sign = this.take(level.connective)) {
+    for (let sign = this.#take(level.connective); sign; sign = this.#take(level.connective)) {
       const before = signs.at(-1);
       signs.push(sign);
-      parts.push(this.disjunction());
+      parts.push(this.#disjunction());
       if (before && before.operator !== sign.operator) this.#rejectMixedOperators(before, sign, parts.slice(-3));
       else if (before && !sign.operator.chains) this.#rejectChain(sign);
     }
     return parts.reduceRight((right, left, index) => {
       const sign = signs[index];
-      return sign ? this.binary(sign, left, right) : right;
+      return sign ? this.#binary(sign, left, right) : right;
     });
   }
 
-  protected disjunction(): Expression {
-    return this.junction("or", level.or, this.#conjunction);
+  #disjunction(): Expression {
+    return this.#junction("or", level.or, this.#conjunction);
   }
 
   #conjunction(): Expression {
-    return this.junction("and", level.and, this.#test);
+    return this.#junction("and", level.and, this.#test);
   }
 
-  protected junction(operator: "and" | "or", wanted: number, next: () => Expression): Expression {
+  #junction(operator: "and" | "or", wanted: number, next: () => Expression): Expression {
     const first = next.call(this);
     const items = [first];
     let symbol: string | undefined;
-    for (let sign = this.take(wanted); sign; sign = this.take(wanted)) {
+    for (let sign = this.#take(wanted); sign; sign = this.#take(wanted)) {
       symbol ??= sign.symbol;
-      this.checkLayout(sign, first);
+      this.#checkLayout(sign, first);
       items.push(next.call(this));
     }
     if (symbol === undefined) return first;
@@ -143,18 +145,18 @@ export class PrecedenceParser {
   }
 
   #test(): Expression {
-    const item = this.items[this.at];
+    const item = this.#items[this.#at];
     if (item?.kind === "operator" && item.operator.level === undefined) {
-      this.at++;
+      this.#at++;
       const operand = this.#test();
       const operator = item.operator.name as UnaryOperator;
       return { kind: "unary", operator, symbol: item.symbol, operand, span: cover(item.span, operand.span) };
     }
-    const start = this.at;
+    const start = this.#at;
     let left = this.#nonAssociative(level.relation, this.#range);
-    let relations = this.items.slice(start, this.at).some(isRelation) ? 1 : 0;
-    for (let tested = this.items[this.at]; tested?.kind === "test"; tested = this.items[this.at]) {
-      this.at++;
+    let relations = this.#items.slice(start, this.#at).some(isRelation) ? 1 : 0;
+    for (let tested = this.#items[this.#at]; tested?.kind === "test"; tested = this.#items[this.#at]) {
+      this.#at++;
       if (++relations === 2) this.#rejectTest(tested);
       const span = cover(left.span, tested.name.span);
       left =
@@ -179,28 +181,28 @@ export class PrecedenceParser {
 
   #leftAssociative(wanted: number, next: () => Expression): Expression {
     let left = next.call(this);
-    for (let operator = this.take(wanted); operator; operator = this.take(wanted)) {
-      left = this.binary(operator, left, next.call(this));
+    for (let operator = this.#take(wanted); operator; operator = this.#take(wanted)) {
+      left = this.#binary(operator, left, next.call(this));
     }
     return left;
   }
 
   #operand(): Expression {
-    const item = this.items[this.at];
+    const item = this.#items[this.#at];
     assert(item, "an operator is followed by an operand");
     if (item.kind === "operand") {
-      this.at++;
+      this.#at++;
       return item.operand;
     }
     if (item.kind === "operator" && item.operator.name === "-") {
-      this.at++;
+      this.#at++;
       const operand = this.#operand();
       const span = cover(item.span, operand.span);
       return { kind: "unary", operator: "negate", symbol: item.symbol, operand, span };
     }
     // A prefix operator in a position where it needs parentheses, as in `x + not y`.
     if (item.kind === "operator") this.#reject(item);
-    this.at++;
+    this.#at++;
     return item.kind === "operator" && item.operator.level === undefined ? this.#test() : this.#operand();
   }
 
@@ -209,7 +211,7 @@ export class PrecedenceParser {
    * indented further. Its left operand must not start in the middle of such a line, unless the whole expression does,
    * and `∨` must not be indented further than an `∧` in its left operand.
    */
-  protected checkLayout({ operator, span, symbol }: OperatorItem, left: Expression): void {
+  #checkLayout({ operator, span, symbol }: OperatorItem, left: Expression): void {
     const { source, start } = span;
     const from = left.span.start;
     if (!startsLine(source, start)) return;
@@ -233,7 +235,7 @@ export class PrecedenceParser {
         `applies only to \`${shorten(left)}\``,
         "add parentheses to show the grouping, or move the left operand to its own line",
       );
-    } else if (operator.name === "or" && this.items.some(further)) {
+    } else if (operator.name === "or" && this.#items.some(further)) {
       report("applies to more than the line above", "add parentheses to show the grouping");
     }
   }
