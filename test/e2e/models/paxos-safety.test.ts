@@ -31,7 +31,7 @@ satisfies PaxosSafety only { AXIOM } with {
 
 async function verdictWith(axiom: string): Promise<string> {
   const session = createSession();
-  const [theory] = readFileSync(join(root, "spec/paxos-safety.spec"), "utf8").split("/// Deprecated");
+  const theory = readFileSync(join(root, "spec/paxos-safety.spec"), "utf8");
   const theorem = "axiom Theorem: (NumbersAreUnique ∧ ∀ p ∈ proposed: P2c(p)) → ∀ p, q ∈ Chosen: p.value = q.value";
   session.files.set("theorem.spec", `${theory}\n${theorem}\n${anything.replace("AXIOM", axiom)}`);
   return (await session.run(["theorem.spec"])).output;

@@ -168,29 +168,6 @@ export const theoryBehaviours: readonly TheoryBehaviours[] = [
     },
   },
   {
-    file: "paxos-safety",
-    theory: "LegacyPaxosSafety",
-    types: { Acceptor: "a1", Number: "b1 | b2", Value: "v1 | v2" },
-    good: [
-      { proposed: none, accepted: "{ a: {} for a in Acceptor }" },
-      { proposed: "{{ number: b1, value: v1 }}", accepted: "{ a: {{ number: b1, value: v1 }} for a in Acceptor }" },
-    ],
-    bad: {
-      ValidProposer: [{ proposed: "{{ number: b1, value: v1 }, { number: b1, value: v2 }}" }],
-      ValidAcceptor: [{ accepted: "{ a: {{ number: b1, value: v1 }} for a in Acceptor }" }],
-      Safety: [
-        {
-          proposed: "{{ number: b1, value: v1 }, { number: b2, value: v2 }}",
-          accepted: "{ a: {{ number: b1, value: v1 }, { number: b2, value: v2 }} for a in Acceptor }",
-        },
-      ],
-      ChosenForEver: [
-        { proposed: "{{ number: b1, value: v1 }}", accepted: "{ a: {{ number: b1, value: v1 }} for a in Acceptor }" },
-        { accepted: "{ a: {} for a in Acceptor }" },
-      ],
-    },
-  },
-  {
     file: "storage",
     theory: "Storage",
     types: { Data: "d1", Shard: "s1 | s2", Replica: "r1 | r2 | r3", Content: "c1 | c2" },

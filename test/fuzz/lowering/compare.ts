@@ -32,8 +32,6 @@ async function resultsOf(text: string, maxStates: number, checker: Checker): Pro
   try {
     const request = { ...usualRequest, deadlock: true, maxStates, maxMemory: 2 ** 26, audit: "off" } as const;
     const model = verified(unverifiedModelIn(text, checker));
-    const clash = model.warnings.find(({ rename }) => rename !== undefined);
-    if (clash) return ["rejected", clash.message];
     const verdict = await checker.checkModel(
       checker.createMachine(model),
       request,

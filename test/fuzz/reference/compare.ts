@@ -93,11 +93,13 @@ async function check(lowered: () => Job, mode: Mode): Promise<Verdict> {
   return checkModel(createMachine(model), request, new Supervisor(createFakeHost(new Map())));
 }
 
-/** Loss is invalid on a `set` network, where sent messages stay forever. Duplication is only deprecated there. */
+/** Loss and duplication are invalid on a `set` network, where sent messages stay forever. */
 function mustRefuse({ twin }: TwinModel): boolean {
   const { networks, faults } = twin.gen.world;
   return faults.some(
-    ({ kind, messages }) => kind === "loss" && messages.some(({ network }) => networks[network]!.discipline === "set"),
+    ({ kind, messages }) =>
+      (kind === "loss" || kind === "duplication") &&
+      messages.some(({ network }) => networks[network]!.discipline === "set"),
   );
 }
 

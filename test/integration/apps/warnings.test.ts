@@ -38,12 +38,6 @@ const sources = [
     reaches: ["conform"],
   },
   {
-    name: "deprecated syntax",
-    rule: "deprecated",
-    model: "theory Old\nstate done: Bool\nliveness axiom Done: ◇ done",
-    passes: ["conform", "explore"],
-  },
-  {
     name: "a malformed comment",
     rule: "invalid-ignore",
     model: "// lockstep-ignore held-up",

@@ -56,11 +56,11 @@ describe("before the induction", () => {
   });
 
   it("has the warnings in its JSON", async () => {
-    const model = `${broken}\ndefine valueOf(one: Option<0..3>) = match one { Some(V): V, None: 0 }`;
+    const model = `${broken}\ndefine both(a: Bool, b: Bool) = a => b and b => a`;
     const { text } = await run({ "a.spec": model }, "prove", "a.spec", "--json");
     const [errors, json] = text.split(/^(?=\{$)/m);
-    expect(errors).toContain("warning[deprecated]");
-    expect(JSON.parse(json).results).toMatchObject([{ warnings: [{ rule: "deprecated" }] }]);
+    expect(errors).toContain("warning[misleading-precedence]");
+    expect(JSON.parse(json).results).toMatchObject([{ warnings: [{ rule: "misleading-precedence" }] }]);
   });
 
   it.each([

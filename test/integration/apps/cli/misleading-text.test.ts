@@ -67,9 +67,12 @@ it("`fmt` does not move such a division to where it is no longer reported", () =
   expect(opened(`${variant}define share = (Rows // 2\n, 1)`).file.format()).toEqual(refusal);
 });
 
-it("`fmt` reports a grouping that it rewrites", async () => {
-  const result = await sessionWith({ "m.spec": model("a => b <=> c") }).run(["fmt", "--write", "m.spec"]);
-  expect(result).toMatchObject({ code: 0, text: expect.stringContaining("formatted as `(a => b) <=> c`") });
+it("`fmt` does not choose a grouping for mixed connectives", async () => {
+  const text = model("a => b <=> c");
+  const session = sessionWith({ "m.spec": text });
+  const result = await session.run(["fmt", "--write", "m.spec"]);
+  expect(result).toMatchObject({ code: 150, text: expect.stringContaining("error[operator-chain]") });
+  expect(session.files.get("m.spec")).toBe(text);
 });
 
 it("warns of a misleading precedence, which fails --strict, also through an import", async () => {

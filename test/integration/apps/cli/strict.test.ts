@@ -16,8 +16,8 @@ function write(name: string, text: string): string {
   return join(home, name);
 }
 
-/** The upper-case pattern variable gets a warning. */
-const warned = "\ndefine valueOf(one: Option<0..3>) = match one { Some(V): V, None: 0 }";
+/** `count` ignores what it is given to count, which gets a warning. */
+const warned = "\ndefine lamps = count(one.lit for one in Lamp)";
 const lamp = `model Light
 process Lamp as lamp { volatile lit: Bool = False  action toggle { lit := not lit } }
 invariant Defined: lamp.lit or not lamp.lit
@@ -32,7 +32,7 @@ const definition = (name: string, path: string, statement = "", more = ""): stri
 const definitions = [definition("model", model), definition("clock", clean, "Date.now()")];
 const files = {
   "lamp.js": 'export function toggle() { trace("toggle"); }',
-  "object.spec": `${readFileSync("spec/objects/register.spec", "utf8")}\ntheory Old\nstate done: Bool\nliveness axiom Done: ◇ done`,
+  "object.spec": `${readFileSync("spec/objects/register.spec", "utf8")}\ntheory Unclear\nstate a: Bool\naxiom Both: a => True and a => True`,
   "run.edn": "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n",
 };
 
@@ -116,7 +116,7 @@ const calls: Record<string, (path: string, options: { strict: boolean }) => Prom
 it.each(Object.entries(calls))("%s() rejects a warning only if it is strict", { tags: "slow" }, async (_name, call) => {
   await call(model, { strict: false });
   await call(clean, { strict: true });
-  await expect(call(model, { strict: true })).rejects.toThrow(/because of 1 warning\n.* warning\[deprecated/);
+  await expect(call(model, { strict: true })).rejects.toThrow(/because of 1 warning\n.* warning\[type-mismatch/);
 });
 
 it.each(Object.entries(commandTools))("the MCP tool %s passes `strict` on", (name, tool) => {

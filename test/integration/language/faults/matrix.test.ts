@@ -66,7 +66,7 @@ const rows: Readonly<Record<FaultKind, Row>> = {
     settings: "of: Data",
     claim: claims.once,
     changesMessages: true,
-    except: { set: [holds, "deprecated"], synchronous: noEffect, handshake: noEffect },
+    except: { set: [invalid, "fault-on-set"], synchronous: noEffect, handshake: noEffect },
   },
   disconnect: {
     settings: "",

@@ -82,7 +82,7 @@ export function listLayoutTests(sample: Sample): void {
         const laidOut = layOut(dice, meant);
         const tree = parse(source(laidOut));
         // A few random layouts already have a diagnostic. Skip those.
-        if (tree.diagnostics.length > 0 || !tree.value || tree.value.deprecations) {
+        if (tree.diagnostics.length > 0 || !tree.value) {
           seen.unread++;
           continue;
         }
@@ -94,8 +94,7 @@ export function listLayoutTests(sample: Sample): void {
         const line = lines[at] ?? "";
         const by = dice.one([-2, -1, 1, 2]);
         lines[at] = by > 0 ? " ".repeat(by) + line : line.replace(/^ {1,2}/, (space) => space.slice(-by));
-        const moved = parse(source(lines.join("\n")));
-        const diagnostics = [...moved.diagnostics, ...(moved.value?.deprecations ?? [])];
+        const { diagnostics } = parse(source(lines.join("\n")));
         seen[diagnostics.length > 0 ? "refused" : "same"]++;
         if (diagnostics.length === 0) {
           expectSame(meaning(formulaOf(lines.join("\n"))), meaning(meant), seed, lines.join("\n"));

@@ -64,7 +64,7 @@ export function roundTripTests(sample: Sample): void {
             commented = `${commented.slice(0, at)}${comment}\n${" ".repeat(column)}${commented.slice(at)}`;
           }
           const { value, diagnostics } = parse(source(commented));
-          fc.pre(!value?.deprecations && !value?.warnings);
+          fc.pre(!value?.warnings);
           fc.pre(!diagnostics.some(({ rule }) => rule === "misleading-layout"));
           const tree = parseCleanly(commented);
           const printed = print(tree);

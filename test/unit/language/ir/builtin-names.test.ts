@@ -1,10 +1,10 @@
-/** Tests that a new built-in function cannot break a model that already uses its name. */
+/** Tests which names of a model hide a built-in function. */
 import { expect, it } from "vitest";
 import { builtinNames } from "../../../../src/language/ir/expressions/calls.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 
-/** These were released with precedence over a case. Never add a name: that would break models. */
-const early =
+/** A case does not hide these functions. */
+const unhidden =
   `len count sum min max abs subsets isQuorum index head last tail toSet indexOf bitAnd bitOr bitXor old up paused
   byzantine correct partitioned running expired inbox idle linearizable taken enabled canReach`.split(/\s+/);
 
@@ -39,7 +39,7 @@ function check(name: string, body: string, theory?: string) {
 }
 
 // `unused` shows that the models hold with an ordinary name.
-it.each(["unused", ...[...builtinNames].filter((name) => !early.includes(name))])(
+it.each(["unused", ...[...builtinNames].filter((name) => !unhidden.includes(name))])(
   "a model can use the name `%s`",
   async (name) => {
     for (const [use, body] of Object.entries(uses)) {
@@ -49,9 +49,9 @@ it.each(["unused", ...[...builtinNames].filter((name) => !early.includes(name))]
   },
 );
 
-it("the early functions keep their precedence over a case and a define without parameters", async () => {
-  expect(early.filter((name) => !builtinNames.has(name))).toEqual([]);
-  for (const name of early)
+it("the other functions take precedence over a case and a define without parameters", async () => {
+  expect(unhidden.filter((name) => !builtinNames.has(name))).toEqual([]);
+  for (const name of unhidden)
     expect((await check(name, "type T = $(n: 0..3) | Off  state t: T = $(1)")).code, name).toBe(150);
   const { code, text } = await check(
     "max",

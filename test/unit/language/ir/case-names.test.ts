@@ -7,7 +7,7 @@ const types = "type Vote = Yes | No | maybe  type Other = Left | Right";
 describe.each([
   ["declared", `model M ${types}`],
   ["imported", `theory T ${types} model M`],
-])("a %s case", (_how, head) => {
+])("a %s case", (how, head) => {
   const text = (body: string) => `${head} state votes: Set<(1..2, Vote)> = {} state last: Option<Vote> = None ${body}`;
 
   it.each([
@@ -23,7 +23,6 @@ describe.each([
     "invariant I: fold(t = 0 for (k, Yes) in votes: t + k) = 0",
     "invariant I: (choose (_, Yes) in votes) in votes",
     "invariant I: exists Yes in { v for (_, v) in votes }: True",
-    "invariant I: match last { Some(Left): True, _: False }",
     "action a((k, Yes) in votes) { last := None }",
     "action a { for (_, Yes) in votes { last := None } }",
     "action a { pick (_, Yes) in votes { last := None } }",
@@ -33,13 +32,22 @@ describe.each([
     ]);
   });
 
-  it("can still name a variable of another type", () => {
-    expect(diagnose(text("invariant I: forall (Left, _) in votes: Left > 0"))).toEqual([]);
+  it("can name a variable of another type only if it is imported", () => {
+    expect(diagnose(text("invariant I: forall (Left, _) in votes: Left > 0"))).toMatchObject(
+      how === "imported" ? [] : [{ rule: "shadowed-name" }],
+    );
   });
 
-  it("gets a warning if it is misspelled", () => {
-    const { warnings } = modelOf(text("invariant I: exists (_, Yess) in votes: True"));
-    expect(warnings).toMatchObject([{ message: expect.stringContaining("matches any value") }]);
+  it.each([
+    ["exists (_, Yess) in votes: True", "did you mean `Yes`?"],
+    ["exists (_, Ballot) in votes: Ballot = Yes", "start its name with a lowercase letter"],
+    ["match last { Some(Yess): True, _: False }", "did you mean `Yes`?"],
+    ["match last { Some(Ballot): Ballot = Yes, None: False }", "start its name with a lowercase letter"],
+    ["match last { Some(Left): True, _: False }", "start its name with a lowercase letter"],
+  ])("is expected for the capitalized name in %s", (formula, hint) => {
+    expect(diagnose(text(`invariant I: ${formula}`))).toMatchObject([
+      { rule: "unknown-case", hint: expect.stringContaining(hint) },
+    ]);
   });
 });
 

@@ -72,14 +72,14 @@ const cases: Readonly<Record<string, string>> = {
     run story { up }
     run story { up }                                        //! duplicate-name`,
 
-  "message loss on a set network": `
+  "message loss and duplication on a set network": `
     model M
     message Ask from P to P
     message Tell from P to P
     network unordered carries Ask capacity 2 overflow block
     network set
     fault loss                                              //! fault-on-set
-    fault duplication { of: {Ask, Tell}, total: 1 }
+    fault duplication { of: {Ask, Tell}, total: 1 }         //! fault-on-set
     process P as p[1..2] { on Ask { } on Tell { } action go { broadcast Ask broadcast Tell } }`,
 
   "valid: loss restricted to the unordered network, and a fault with no budget": `
@@ -310,12 +310,6 @@ describe("semantic errors", () => {
       "a function from another language",
       "invariant A: Cardinality(Node) = 2",
       "write `len(S)`, or `count(x in S where …)`",
-    ],
-    ["a removed function", "invariant A: pending(ops, Node)", "write `not idle(ops, c)`"],
-    [
-      "a consistency level that is now a theory",
-      "invariant A: causal(ops)",
-      'this is now a theory: `use "lockstep/causality"`',
     ],
   ])("%s", (_, line, hint) => {
     const text = `model M\nprocess Node as n[1..2] { durable term: 0..1 = 0 }\nstate Term: 0..1 = 0\n${line}`;

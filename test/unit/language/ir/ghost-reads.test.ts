@@ -1,6 +1,6 @@
 /** Tests where code may read a ghost: only in statements that cannot affect behaviour. */
 import { expect, it } from "vitest";
-import { diagnose, modelOf } from "./program.ts";
+import { diagnose } from "./program.ts";
 
 const withCode = (code: string, more = ""): string => `model M
   message Note { v: 0..2 } from P to P
@@ -111,10 +111,9 @@ it("shows the statement that would depend on the ghost, and how to separate them
   expect(diagnose(withCode("if x > g { g := x }; x := 0"))).toEqual([]);
 });
 
-it("warns if a ghost selects the owner of a field that is assigned", () => {
-  const warningsOf = (field: string) =>
-    modelOf(`model M ghost g: P in P process P as p[1..2] { ${field} x: Bool = False action a { g.x := True } }`)
-      .warnings;
-  expect(warningsOf("shared")).toMatchObject([{ rule: "ghost-read" }]);
-  expect(warningsOf("ghost")).toEqual([]);
+it("a ghost can select the owner of an assigned field only if that is a ghost too", () => {
+  const errorsOf = (field: string) =>
+    diagnose(`model M ghost g: P in P process P as p[1..2] { ${field} x: Bool = False action a { g.x := True } }`);
+  expect(errorsOf("shared")).toMatchObject([{ rule: "ghost-read" }]);
+  expect(errorsOf("ghost")).toEqual([]);
 });

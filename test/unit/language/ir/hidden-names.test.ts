@@ -1,13 +1,13 @@
-/** Tests the warnings for declarations that hide a member or the built-in `round`. */
+/** Tests the diagnostics for declarations that hide a member, a parameter or the built-in `round`. */
 import { expect, it } from "vitest";
-import { modelOf } from "./program.ts";
+import { diagnose, modelOf } from "./program.ts";
 
 it.each(["process Node as n[1..2] ordered { }", "type Node = n[1..2] ordered"])(
-  "warns if a definition hides a member of %s",
+  "a definition cannot hide a member of %s",
   (declaration) => {
-    const warningsOf = (name: string) => modelOf(`model M ${declaration} define ${name} = n2`).warnings;
-    expect(warningsOf("n1")).toMatchObject([{ message: expect.stringContaining("a definition and a member") }]);
-    expect(warningsOf("n3")).toEqual([]);
+    const errorsOf = (name: string) => diagnose(`model M ${declaration} define ${name} = n2`);
+    expect(errorsOf("n1")).toMatchObject([{ message: expect.stringContaining("a definition and a member") }]);
+    expect(errorsOf("n3")).toEqual([]);
   },
 );
 
@@ -25,10 +25,10 @@ it("warns if a variant hides the `round` that its base reads", () => {
 });
 
 it.each(["define Bad = {1}", "state Bad: Set<1..2> = {}", "process P as p { durable Bad: Set<1..2> = {} }"])(
-  "warns if `%s` hides a parameter that is a set",
+  "`%s` cannot hide a parameter that is a set",
   (declaration) => {
-    const warningsOf = (name: string) => modelOf(`model M param ${name} = {1} ${declaration}`).warnings;
-    expect(warningsOf("Bad")).toMatchObject([{ message: expect.stringContaining("and a parameter") }]);
-    expect(warningsOf("Other")).toEqual([]);
+    const errorsOf = (name: string) => diagnose(`model M param ${name} = {1} ${declaration}`);
+    expect(errorsOf("Bad")).toMatchObject([{ message: expect.stringContaining("and a parameter") }]);
+    expect(errorsOf("Other")).toEqual([]);
   },
 );

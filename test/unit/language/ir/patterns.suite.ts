@@ -44,10 +44,7 @@ export function patternTests(sample: Sample): void {
         assert match x { ${arms.map((arm) => arm.join(": "))} } = meant, "expression"
         match x { ${arms.map(([one, result]) => `${one} { x := None assert ${result} = old(meant), "statement" }`).join(" ")} }
       }`;
-      // Earlier releases accepted a redundant `_` after distinct, unnested patterns, so it is only deprecated.
-      const isNested = patterns.some(([, ...parts]) => parts.some(([name]) => /^[A-Z]/.test(name)));
-      const isLegacy = !isNested && new Set(patterns.map(([name]) => name)).size === patterns.length;
-      const unreachable = patterns.filter((_one, at) => !isLegacy && !firsts.includes(at)).map(() => "unreachable");
+      const unreachable = patterns.filter((_one, at) => !firsts.includes(at)).map(() => "unreachable");
       const expectedErrors = [...(firsts.includes(-1) ? ["non-exhaustive"] : []), ...unreachable];
       expect(
         diagnose(model).map(({ message }) => message.split(" ")[0]),

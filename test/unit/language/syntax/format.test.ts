@@ -145,14 +145,11 @@ invariant Long:
     );
   });
 
-  it.each(["", " where x > 0"])(
-    "breaks the set of `choose x in A union B%s` without a deprecated grouping",
-    (where) => {
-      const text = format(`model M define d = choose x in ${"A".repeat(60)} union ${"B".repeat(60)}${where}`);
-      expect(text).toMatch(/^ +union B+$/m);
-      expect(parseCleanly(text).deprecations).toBeUndefined();
-    },
-  );
+  it.each(["", " where x > 0"])("breaks the set of `choose x in A union B%s` in a valid layout", (where) => {
+    const text = format(`model M define d = choose x in ${"A".repeat(60)} union ${"B".repeat(60)}${where}`);
+    expect(text).toMatch(/^ +union B+$/m);
+    expect(parseCleanly(text).warnings).toBeUndefined();
+  });
 
   it("converts between ASCII and Unicode operators on request", () => {
     const file = parseCleanly("model M\nassume ∀ x ∈ S: x ≠ 1 ∧ not (a => b) or □ ◇ p ⇝ q\n");

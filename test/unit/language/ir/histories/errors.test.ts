@@ -22,7 +22,6 @@ it.each([
   ],
   [`${register} action a { respond ops }`, "name the client with `by c`"],
   [`${register} action a when linearizable(ops) { }`, "counts as a ghost"],
-  [`${register} invariant A: monotonicReads()`, "now a theory"],
   [cell("op f(): Bool { if v = 0 { return True } }"), "may end without returning a value"],
   [cell("op f() { pick n in 0..1; v := n }"), "cannot `pick`"],
   [cell("op f() { for c in C { v := 1 } }"), "cannot iterate over unordered members"],
