@@ -1,15 +1,14 @@
 /** Turns the outcome of `explore` into the result or the error of the library call, and writes the files it asks for. */
 
-import { existsSync } from "node:fs";
-import { createRequire } from "node:module";
 import { isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { FileKind } from "../base/options/index.ts";
+import { isUrl } from "../base/support/index.ts";
 import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
 import type { OperationCase } from "../explore/operations/index.ts";
-import { observeReads } from "../host/code-inputs/read-hooks.ts";
 import { readSource } from "../host/files.ts";
 import { disk } from "../host/host.ts";
-import { InputFiles, refusalOfSource } from "../host/input-files.ts";
+import { isSameFile, saveOutput } from "../host/outputs.ts";
 import { isOwnSource } from "../host/own-modules.ts";
 import { pageAlone } from "../host/page-files.ts";
 import {
@@ -31,8 +30,8 @@ export interface ReportOptions {
   readonly name?: string | undefined;
   readonly html?: string | URL | undefined;
   readonly traceOut?: string | URL | undefined;
-  /** The files that `html` and `traceOut` must not replace. */
-  readonly inputs?: InputFiles;
+  /** If it names the file of `traceOut`, that file has the failure already. */
+  readonly replay?: unknown;
   /** What the user's code threw. */
   readonly thrown?: unknown;
   readonly followedModel?: Exploration["model"];
@@ -66,15 +65,6 @@ export function explorationPage(exploration: Exploration): LiveResult {
   };
 }
 
-/** The inputs of a call before it runs, if it has any to lose. `options` have not been validated yet. */
-export function inputsOfCall(options: ReportOptions | undefined, caller: Caller): InputFiles {
-  const inputs = new InputFiles();
-  if (![options?.html, options?.traceOut].some((file) => file !== undefined && existsSync(file))) return inputs;
-  observeReads();
-  for (const file of [caller.file ?? [], Object.keys(createRequire(import.meta.url).cache)].flat()) inputs.add(file);
-  return inputs;
-}
-
 /** Returns the outcome if every check holds, and otherwise throws an error whose message is the report. */
 export function concludeExploration<Outcome extends ExploreOutcome>(
   outcome: Outcome,
@@ -82,7 +72,7 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
     name = "the code",
     html,
     traceOut,
-    inputs,
+    replay: replayed,
     thrown,
     followedModel: model,
     warnings = new WarningCollector(),
@@ -106,9 +96,13 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
     const { data, files: sources } = withWarnings(explorationPage(exploration), warnings.all, failing);
     return pageAlone(files, { results: [data], files: sources });
   };
+  const isReplayed = (path: string) =>
+    (typeof replayed === "string" || isUrl(replayed)) && isSameFile(pathOf(replayed as string | URL), path, disk);
   const saved = [
-    ...(traceOut !== undefined && replay ? [save("trace", traceOut, savedFailureText(replay), inputs)] : []),
-    ...(html === undefined ? [] : [save("HTML report", html, page(), inputs)]),
+    ...(traceOut !== undefined && replay && !isReplayed(pathOf(traceOut))
+      ? [save("failure", "trace", pathOf(traceOut), savedFailureText(replay))]
+      : []),
+    ...(html === undefined ? [] : [save("html", "HTML report", pathOf(html), page())]),
   ];
   if (allHold(checks) && saved.every(({ isWritten }) => isWritten)) {
     for (const warning of outcome.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
@@ -138,22 +132,9 @@ function replayAdvice(outcome: ExploreOutcome, traceOut: ReportOptions["traceOut
   return 'save this trace with `traceOut: "failure.json"`, then run it with `replay: "failure.json"`';
 }
 
-function save(
-  what: string,
-  file: string | URL,
-  text: string,
-  inputs: InputFiles | undefined,
-): { readonly isWritten: boolean; readonly note: string } {
-  try {
-    const path = pathOf(file);
-    const refusal = refusalOfSource(path) ?? inputs?.refusalOf(path);
-    if (refusal) throw new Error(`${refusal.message}; ${refusal.hint}`);
-    const { failure } = disk.write(path, text);
-    if (failure) throw new Error(failure);
-    return { isWritten: true, note: `${what} saved to ${showPath(path)}` };
-  } catch (problem) {
-    return { isWritten: false, note: `cannot write the ${what} to ${file}: ${(problem as Error).message}` };
-  }
+function save(kind: FileKind, what: string, path: string, text: string): { isWritten: boolean; note: string } {
+  const failure = saveOutput(kind, text, path, disk);
+  return { isWritten: !failure, note: failure?.message ?? `${what} saved to ${showPath(path)}` };
 }
 
 /** Removes the frames of Lockstep and Node from the stack of a thrown error, because test runners print a `cause` in full. */

@@ -4,12 +4,14 @@ import { requireNode } from "../base/source/index.ts";
 import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
 import type { OperationResult, OperationsOutcome } from "../explore/operations/index.ts";
 import { preloadFetchClasses } from "../host/fetch-classes.ts";
+import { disk } from "../host/host.ts";
+import { refusedOutputs } from "../host/outputs.ts";
 import { printableLines, WarningCollector } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
 import type { ServerStore } from "./database-stores.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { concludeExploration, inputsOfCall } from "./exploration-report.ts";
+import { concludeExploration } from "./exploration-report.ts";
 import { runExploration } from "./internal/exploration.ts";
 import { exploreHandler } from "./internal/explore-calls.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
@@ -322,16 +324,16 @@ export async function explore<
   signal?.throwIfAborted();
   const handler = exploreHandler();
   if (handler) return concludeExploration(await handler(options, caller.file), {}, caller);
-  const inputs = inputsOfCall(options, caller);
+  const { name, html, traceOut, replay } = options ?? {};
+  const [refusal] = refusedOutputs("explore", { html, traceOut }, [], "options", disk).values();
+  if (refusal) throw diagnosticsError(caller, [refusal]);
   const warnings = new WarningCollector();
   const warn = warnings.add.bind(warnings);
-  const explored = await inputs.record(() =>
-    runExploration(options, { file: caller.file, files, warn, environment: libraryEnvironment(signal) }),
-  );
+  const environment = libraryEnvironment(signal);
+  const explored = await runExploration(options, { file: caller.file, files, warn, environment });
   if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
   if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
   const { outcome, thrown, model } = explored;
   if (outcome.verdict === "inconclusive") signal?.throwIfAborted();
-  const { name, html, traceOut } = options;
-  return concludeExploration(outcome, { name, html, traceOut, inputs, thrown, followedModel: model, warnings }, caller);
+  return concludeExploration(outcome, { name, html, traceOut, replay, thrown, followedModel: model, warnings }, caller);
 }

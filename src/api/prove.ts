@@ -4,9 +4,10 @@ import { valueText } from "../base/options/index.ts";
 import { reportableDiagnostics, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
 import { Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
-import { createLibrary, writeTexts } from "../host/files.ts";
+import { createLibrary } from "../host/files.ts";
 import { disk } from "../host/host.ts";
 import { configOf } from "../host/model-path.ts";
+import { refusedOutputs, saveOutput } from "../host/outputs.ts";
 import { allHold, checkFields, printableLines, WarningCollector, type WithCheckLists } from "../output/report/index.ts";
 import { checksOfProof, type ProofSummary, proofText, savingLines, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
@@ -94,6 +95,8 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   warnings.add(warnOfIgnoredProperties(model));
   const { signal, ...request } = readOptions("prove", options, caller, warnings);
   signal?.throwIfAborted();
+  const [refusal] = refusedOutputs("prove", request, [], "options", disk).values();
+  if (refusal) throw diagnosticsError(caller, [refusal]);
   const job = await proofJobOf(model, request, caller);
   const [{ proveJob }, { findLemmas, queryWriter, solverFor }, { nextRoundOptions, savedFields, saveProof }] =
     await Promise.all([
@@ -105,7 +108,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   if (!solver) throw diagnosticsError(caller, diagnostics);
   let unwritten: SourceDiagnostic | undefined;
   const save = (path: string, text: string) => {
-    unwritten ??= writeTexts(new Map([[path, text]]), "output", disk);
+    unwritten ??= saveOutput("query", text, path, disk);
   };
   const onQuery = request.smt2 === undefined ? undefined : queryWriter(request.smt2, save)(job);
   const watch = new Supervisor(libraryEnvironment(signal), request);

@@ -37,7 +37,7 @@ export function writeWhole(file: number, bytes: Uint8Array, position?: number): 
   }
 }
 
-export function withFile<T>(path: string, flags: string, work: (file: number) => T): T {
+export function withFile<T>(path: string, flags: string | number, work: (file: number) => T): T {
   const file = openSync(path, flags);
   try {
     return work(file);

@@ -11,7 +11,7 @@ import type { Diagnostic } from "../base/source/index.ts";
 import type { CancellableResult } from "../base/support/index.ts";
 import { isError } from "../base/support/index.ts";
 import type { CheckerEnvironment } from "../checker/driver/index.ts";
-import { codeOf, reasonOf, type WriteKind } from "../files/index.ts";
+import { codeOf, destinationOf, reasonOf, type WriteKind } from "../files/index.ts";
 import type { Output } from "../output/report/index.ts";
 import type { JobQueue } from "../queue/job-queue.ts";
 import { cancellable } from "./cancellable.ts";
@@ -19,7 +19,6 @@ import { collectGarbage } from "./collect-garbage.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
-import { type InputFiles, noteInput } from "./input-files.ts";
 import { onInterrupt } from "./interrupts.ts";
 import { addressSpaceLimit, cpuQuota } from "./kernel-limits.ts";
 import { containLeftovers } from "./leftovers.ts";
@@ -60,8 +59,6 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   readonly withTermination?: typeof withTermination;
   /** Reports the use of an older text: a released model, or an outdated build. It may get the same warning repeatedly. */
   readonly onFallback?: ((warning: Diagnostic) => void) | undefined;
-  /** The files that the command has read, which its outputs must not replace. */
-  readonly inputs?: InputFiles;
   /** The script of the processes that use the other cores, and how often to consider starting them. If absent, there are none. */
   readonly localWorkers?: { readonly script: string; readonly intervalMilliseconds: number } | undefined;
   /** Tunes V8 for a conformance check. Call it after loading, because it makes Node's own modules slower to load. */
@@ -70,6 +67,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   connectToQueue?(url: string): Promise<JobQueue>;
   /** The names in a folder, sorted. If it cannot be read, there are none, and `onFailure` receives the reason. */
   list(path: string, onFailure?: (reason: string) => void): readonly string[];
+  /** What a write to a path would replace. Absent in hosts without a real disk. */
+  readonly destinationOf?: typeof destinationOf;
   /** Writes a file, by default as an `output`, and creates its parent folders. A failure changes nothing. */
   write(path: string, text: string, kind?: WriteKind): { readonly failure?: string };
   /** Writes several files, or none of them. Absent in hosts without a real disk. */
@@ -94,7 +93,7 @@ const readFailure = (error: unknown): ReadFailure => ({
 });
 
 /** The real file system. */
-export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | "writeAll"> = {
+export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "destinationOf" | "write" | "writeAll"> = {
   kind(path) {
     try {
       return statSync(path).isDirectory() ? "folder" : "file";
@@ -103,7 +102,6 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | 
     }
   },
   read(path) {
-    noteInput(path);
     try {
       return readFileSync(path);
     } catch (error) {
@@ -127,6 +125,7 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write" | 
       return [];
     }
   },
+  destinationOf,
   write: (path, text, kind) => writeAll(new Map([[path, text]]), kind) ?? {},
   writeAll,
 };

@@ -1,8 +1,8 @@
 /** Finds the paths that match a pattern with `*`, `?`, `[a-z]` or `**`, as a shell does. */
 import { join, parse, sep } from "node:path";
 import type { Diagnostic } from "../base/source/index.ts";
+import { realPathOf } from "../files/index.ts";
 import type { Host } from "./host.ts";
-import { realPathOf } from "./input-files.ts";
 
 export type PatternHost = Pick<Host, "kind" | "list">;
 

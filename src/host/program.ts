@@ -1,10 +1,8 @@
 /** Creates a process from an external command: splits the command into arguments, and sets its folder and timeout. */
 
-import { resolve } from "node:path";
 import { programProcess } from "../conformance/compare/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import { Coprocess } from "./coprocess.ts";
-import { noteInput } from "./input-files.ts";
 
 /** Long enough for a program to start on a busy machine. A slower one is assumed to hang. */
 const answerTimeoutSeconds = 20;
@@ -17,7 +15,6 @@ export function programIn(folder: string, command: string): Process | undefined 
 
 /** `name` stands for the program in messages. */
 export function programOf(name: string, words: readonly [string, ...string[]], folder: string): Process {
-  for (const word of words) noteInput(resolve(folder, word.replace(/^-[\w-]+=/, "")));
   return programProcess(name, (seconds = answerTimeoutSeconds) => new Coprocess(words, folder, seconds));
 }
 

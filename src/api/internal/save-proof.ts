@@ -1,7 +1,8 @@
 /** Names and writes the file that keeps a proof. The only file that it replaces is the partial proof that the run has read. */
 import { type Phase, partialProofSuffix } from "../../base/source/index.ts";
-import { type Files, readSource, writeTexts } from "../../host/files.ts";
+import { type Files, readSource } from "../../host/files.ts";
 import type { Host } from "../../host/host.ts";
+import { writeTexts } from "../../host/outputs.ts";
 import type { ProofFile } from "../../output/report/prover/index.ts";
 import { type ProofResult, variantToSave } from "../../prover/index.ts";
 

@@ -1,11 +1,8 @@
 /** The ways to ask for help: `--help`, which fits on a screen, `--help-all`, and `help COMMAND`. */
 import { type Command, CommanderError, Help, type HelpConfiguration, Option } from "commander";
-import { type CommandName, commonOptionsOf } from "../../base/options/index.ts";
+import { commonOptionsOf } from "../../base/options/index.ts";
+import { tableName } from "./invocation/flags.ts";
 import { fullMainHelp, shortMainHelp } from "./main-help.ts";
-
-/** The command's key in the option table. */
-export const tableName = (command: Command): CommandName =>
-  command.parent ? (command.name() as CommandName) : "check";
 
 /** Returns the options that `--help-all` lists, and `--help-all` itself even where it is not listed. */
 export const documentedOptions = (command: Command): readonly Option[] => new Help().visibleOptions(command);

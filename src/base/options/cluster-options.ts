@@ -59,12 +59,17 @@ export const node = {
     cut: shared.repeatable("--cut <peer>"),
   }),
   ...group("Files", {
-    data: { flag: "--data <folder>", help: "folder for the node's durable state", isRequired: true },
+    data: { flag: "--data <folder>", writes: "state", help: "folder for the node's durable state", isRequired: true },
     key: {
       flag: "--key <file>",
+      reads: true,
       help: "shared secret of nodes and clients, created if missing (default: `key` next to the data folder)",
     },
-    traceFile: { flag: "--trace-file <file>", help: "log the node's transitions to this file as JSON Lines" },
+    traceFile: {
+      flag: "--trace-file <file>",
+      writes: "state",
+      help: "log the node's transitions to this file as JSON Lines",
+    },
   }),
   ...group("Testing", {
     loseUnsynced: { flag: "--lose-unsynced", help: "lose unsynced writes on a crash, as in a power failure" },
@@ -84,14 +89,17 @@ export const cluster = {
   ...group("Files", {
     data: {
       flag: "--data <folder>",
+      writes: "state",
       help: "folder for the nodes' durable state (default: a temporary folder, deleted on exit)",
     },
     key: {
       flag: "--key <file>",
+      reads: true,
       help: "shared secret of nodes and clients, created if missing (default: `key` in the data folder)",
     },
     traceDir: {
       flag: "--trace-dir <folder>",
+      writes: "logs",
       help: "write the logs of nodes and clients to this folder, and merge them into trace.jsonl",
     },
   }),

@@ -165,9 +165,15 @@ export const explore = {
     },
   }),
   ...group("Counterexamples", {
-    traceOut: { flag: "--trace-out <file>", library: types.path, help: "save the first failure as JSON, for --replay" },
+    traceOut: {
+      flag: "--trace-out <file>",
+      writes: "failure",
+      library: types.path,
+      help: "save the first failure as JSON, for --replay",
+    },
     replay: {
       flag: "--replay <file>",
+      reads: true,
       library: savedFailure,
       help: "run only a saved failure; it fails until the code is fixed",
       conflicts: ["seeds", "seed"],

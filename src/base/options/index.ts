@@ -10,7 +10,7 @@ export {
   valueText,
 } from "./format.ts";
 export { type GivenOptions, ignoredOptions } from "./modes.ts";
-export { type OptionSpec, optionGroups } from "./option.ts";
+export { type FileKind, type OptionSpec, optionGroups } from "./option.ts";
 export { localShell, type ShellKind, shellQuote } from "./shell-quote.ts";
 export {
   type CommandName,

@@ -5,7 +5,11 @@ import * as types from "./value-types.ts";
 
 export const conform = {
   ...group("Input", {
-    map: { flag: "--map <file.ts>", help: "module that maps the log's lines or names to the model; it is executed" },
+    map: {
+      flag: "--map <file.ts>",
+      reads: true,
+      help: "module that maps the log's lines or names to the model; it is executed",
+    },
     mapping: { library: types.record("a mapping, such as `{ read, lag }`") },
     set: { ...shared.set, help: "set a parameter that is missing from the log's header" },
     grow: shared.grow,
@@ -54,6 +58,7 @@ export const history = {
   ...group("What to check", {
     object: {
       flag: "-o, --object <name>",
+      reads: true,
       help: "sequential specification of the object: a .spec file, or one of register, store, queue, lock, counter, registers, leased-lock, set, lists, mutex",
     },
     strict: { ...shared.strict, library: undefined },
@@ -100,8 +105,14 @@ export const history = {
   ...shared.reports,
   verbose: shared.verbose("also print the number of configurations searched"),
   ...group("Output", {
-    svg: { flag: "--svg <file>", help: "write an SVG timeline that shows the linearization or the violation" },
+    svg: {
+      flag: "--svg <file>",
+      writes: "svg",
+      help: "write an SVG timeline that shows the linearization or the violation",
+    },
   }),
 };
 
-export const merge = { out: { flag: "--out <file>", help: "output file", isRequired: true } };
+export const merge = {
+  out: { flag: "--out <file>", writes: "merged log" as const, help: "output file", isRequired: true },
+};

@@ -169,6 +169,7 @@ export const check = {
   ...group("Disk and queue", {
     disk: {
       flag: "--disk <folder>",
+      writes: "state",
       library: types.path,
       help: "spill to this folder when memory is short, and save checkpoints there",
     },
@@ -194,10 +195,12 @@ export const check = {
     },
     traceOut: {
       flag: "--trace-out <file>",
+      writes: "counterexample",
       help: "save the counterexample or witness (.itf.json)",
     },
     replay: {
       flag: "--replay <file>",
+      reads: true,
       help: "replay a saved counterexample; exit 0 if it still reproduces, 1 if it is stale (pass the model's path if it has moved)",
       again: true,
     },
@@ -288,7 +291,12 @@ export const prove = {
       help: "run this native Z3 instead of the packaged solver",
       again: true,
     },
-    smt2: { flag: "--smt2 <folder>", library: types.text, help: "write each obligation to this folder as SMT-LIB" },
+    smt2: {
+      flag: "--smt2 <folder>",
+      writes: "queries",
+      library: types.text,
+      help: "write each obligation to this folder as SMT-LIB",
+    },
   }),
   ...shared.reports,
   verbose: shared.verbose("also print the sizes at which searches tested the proof, and counterexamples in full"),
@@ -307,11 +315,15 @@ export const view = {
     help: "port on localhost (default: 5625, or any free port if that is in use)",
   },
   noOpen: { flag: "--no-open", help: "print the URL without opening a browser" },
-  out: { flag: "--out <folder>", help: "export the web UI as a static site instead of serving it" },
+  out: {
+    flag: "--out <folder>",
+    writes: "site" as const,
+    help: "export the web UI as a static site instead of serving it",
+  },
 };
 
 export const evaluate = {
-  trace: { flag: "--trace <file>", help: "use a trace that --trace-out saved, with its configuration" },
+  trace: { flag: "--trace <file>", reads: true, help: "use a trace that --trace-out saved, with its configuration" },
   step: {
     flag: "--step <n>",
     type: types.integer(0),

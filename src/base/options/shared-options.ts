@@ -90,6 +90,7 @@ export const processes = (work: string): OptionSpec => ({
 
 export const coverage = (what: string): OptionSpec => ({
   flag: "--coverage [file.lcov]",
+  writes: "lcov",
   help: `report ${what}; also write LCOV if a .lcov or .info file is given`,
   group: "Output",
 });
@@ -102,7 +103,11 @@ export const verbose = (help: string): OptionSpec => ({
 });
 
 export const pictures = group("Counterexamples", {
-  html: { flag: "--html <file>", help: "save the result as a standalone HTML page with interactive traces" },
+  html: {
+    flag: "--html <file>",
+    writes: "html",
+    help: "save the result as a standalone HTML page with interactive traces",
+  },
   mermaid: {
     flag: "--mermaid",
     help: "print the trace as a Mermaid sequence diagram; other output goes to stderr",
@@ -113,6 +118,10 @@ export const pictures = group("Counterexamples", {
 export const reports = group("Output", {
   json: { flag: "--json", help: "print one JSON document instead of text" },
   quiet: { flag: "-q, --quiet", help: "print only violations and errors" },
-  junit: { flag: "--junit <file>", help: "write a JUnit XML report with one test case per check" },
-  sarif: { flag: "--sarif <file>", help: "write the problems found as SARIF 2.1.0, for code scanning" },
+  junit: { flag: "--junit <file>", writes: "junit", help: "write a JUnit XML report with one test case per check" },
+  sarif: {
+    flag: "--sarif <file>",
+    writes: "sarif",
+    help: "write the problems found as SARIF 2.1.0, for code scanning",
+  },
 });

@@ -3,12 +3,12 @@ import { repeatable, set } from "./shared-options.ts";
 import { count } from "./value-types.ts";
 
 export const starter = {
-  model: { flag: "-m, --model <file>", help: "for `new system`: write a skeleton for this model" },
+  model: { flag: "-m, --model <file>", reads: true, help: "for `new system`: write a skeleton for this model" },
 };
 
 export const types = {
   mapping: { flag: "--mapping", help: "generate types for a `conform` mapping instead" },
-  out: { flag: "-o, --out <file.ts>", help: "write to this file instead of stdout" },
+  out: { flag: "-o, --out <file.ts>", writes: "types" as const, help: "write to this file instead of stdout" },
   set: { ...set, group: undefined },
 };
 

@@ -5,10 +5,9 @@ import {
   bindingOf,
   ioFunctions,
   methodsOf,
-  PropertyPatches,
+  type PropertyPatches,
   usesFiles,
 } from "../../instrumentation/interception/index.ts";
-import { noteInput } from "../input-files.ts";
 import type { FileInput } from "./file-inputs.ts";
 
 /** What the file functions of `ioFunctions` read at their first argument. The others write, or use an open file. */
@@ -66,15 +65,4 @@ export function watchReads(
         notice({ kind: Object(options).recursive ? "tree" : kind, path: pathOf(target) }, key, hook);
     });
   }
-}
-
-let isObserving = false;
-
-/** Passes each file whose content is read to `noteInput`. The hooks stay, because others are installed on top of them. */
-export function observeReads(): void {
-  if (isObserving) return;
-  isObserving = true;
-  watchReads(new PropertyPatches(), ({ kind, path }) => {
-    if (kind === "file") noteInput(path);
-  });
 }

@@ -292,7 +292,7 @@ function discardUncommitted(folder: string, checkpoint: Checkpoint | undefined):
     const [path, bytes] = [join(folder, name), lengths.get(name)];
     if (bytes !== undefined) {
       if (statSync(path).size > bytes) truncateSync(path, bytes);
-    } else if (dataName.test(name) || name === `${checkpointName}.new`) rmSync(path, { force: true });
+    } else if (dataName.test(name) || name.startsWith(`${checkpointName}.`)) rmSync(path, { force: true });
   }
 }
 

@@ -30,10 +30,11 @@ action keep when b { a := True }\ninvariant Off: ¬b\n`,
 await explore({ nodes: { a: async () => {} }, atEnd: () => false, html: "old.html", traceOut: "old.json" });`,
   "log.jsonl": `{"trace":"lockstep/1","model":"One","constants":{},"nodes":["p"],"logged":{"variables":[],"args":false,"msg":false,"pre":false,"faults":false},"order":["lines"]}\n{"node":"p","i":1,"action":"go"}\n`,
   "history.jsonl": `{"operation":"invoke","client":"c1","id":1,"call":{"kind":"write","value":1}}\n`,
+  // A blank line counts as an empty file, but a failed write could lose it.
   ...Object.fromEntries(
     "old.xml old.sarif old.html old.json old.lcov old.svg old.ts site/site.json site/isolation.js"
       .split(" ")
-      .map((name) => [name, "old\n"]),
+      .map((name) => [name, "\n"]),
   ),
 };
 

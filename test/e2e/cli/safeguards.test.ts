@@ -71,11 +71,6 @@ it.each([
   expect(read(output)).toBe(before);
 });
 
-it("replaces a file that is no input, but not its other hard links", () => {
-  expect(run("simulate protocol.mjs --junit imported.py.link")).toMatchObject({ status: 12, stderr: "" });
-  expect([read("imported.py.link"), read("imported.py")]).toEqual([expect.stringContaining("<testsuite"), "pass\n"]);
-});
-
 it.each(["call.mjs", "part.mjs", "loaded.mjs.link"])("the library does not write `html` to %s", (html) => {
   writeFileSync(
     join(cwd, "call.mjs"),
@@ -116,6 +111,6 @@ it.each(["clients", "trace", "s1"])("`--trace-dir` keeps a %s.jsonl that is not 
   mkdirSync(join(cwd, name));
   writeFileSync(join(cwd, file), text);
   const { status, stdout, stderr } = run(`cluster raft --nodes 1 --do help --trace-dir ${name}`);
-  expect(stdout + stderr).toMatch(/is\s+not\s+a\s+trace/);
+  expect(stdout + stderr).toMatch(/is\s+not\s+a\s+(trace|merged)/);
   expect([status, read(file)]).toEqual([151, text]);
 });

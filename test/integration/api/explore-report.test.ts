@@ -59,5 +59,5 @@ it("writes a page for any verdict, and rejects if it cannot", async () => {
   const correct = { ...racy, atEnd: ({ db }) => db.get("n") > 0 };
   await explore({ ...correct, html });
   expect(resultOfPage()).toMatchObject({ tone: "good", verdict: "the code holds without faults" });
-  expect((await errorOf({ ...correct, html: join(html, "below.html") })).message).toContain("cannot write the HTML");
+  expect((await errorOf({ ...correct, html: join(html, "below.html") })).message).toContain("cannot write `");
 });

@@ -10,8 +10,8 @@ import {
   storedDocument,
 } from "../../../checker/counterexample/index.ts";
 import type { Job } from "../../../checker/driver/index.ts";
-import { saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
+import { saveOutput } from "../../../host/outputs.ts";
 import { jsonText } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
@@ -70,7 +70,7 @@ export function saveFirstTrace(
 }
 
 export function saveTrace(trace: ItfDocument, path: string, host: Host): Diagnostic | undefined {
-  return saveText(`${formatTrace(storedDocument(trace))}\n`, path, host);
+  return saveOutput("counterexample", `${formatTrace(storedDocument(trace))}\n`, path, host);
 }
 
 /** Formats a trace with one line per state, so that changes to a saved trace give readable diffs. */

@@ -3,7 +3,7 @@ import type { Definition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { isProgram } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
-import { saveText } from "../../../host/files.ts";
+import { saveOutput } from "../../../host/outputs.ts";
 import {
   type CodeCoverage,
   codeCoverageLcov,
@@ -66,7 +66,7 @@ export function printCoverage(
   // After a violation, most gaps only show where the search stopped, and they would hide the counterexample.
   if (isShown) print(`\n${codeCoverageText(coverage, !isViolated || !coverage.isPartial, paint, width)}`);
   if (!path) return [];
-  const failure = saveText(codeCoverageLcov(name, coverage), path, host);
+  const failure = saveOutput("lcov", codeCoverageLcov(name, coverage), path, host);
   if (failure) printDiagnostics([failure]);
   else if (isShown) print(`  ${paint.faint(`coverage saved to ${path}`)}`);
   return failure ? [failure] : [];

@@ -8,9 +8,9 @@ import type { Definition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { savedTestText } from "../../../conformance/compare/index.ts";
 import { realSystemOf } from "../../../conformance/protocol/definition/index.ts";
-import { saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { pathOfProtocolModel } from "../../../host/model-path.ts";
+import { saveOutput } from "../../../host/outputs.ts";
 import { ownProtocols } from "../../../host/own-modules.ts";
 import { type ComparisonResult, comparisonText } from "../../../output/report/conformance/index.ts";
 import { createPaint } from "../../../output/report/index.ts";
@@ -33,7 +33,7 @@ export function saveTest(
   const { testOut, json, quiet } = request;
   if (testOut === undefined) return [];
   const failure: Diagnostic | undefined = replaySteps
-    ? saveText(testText(testOut, { ...found, replaySteps }, request, host), testOut, host)
+    ? saveOutput("test", testText(testOut, { ...found, replaySteps }, request, host), testOut, host)
     : {
         rule: "usage",
         message: "cannot save a test: this violation appears only when many calls are compared, not in a single trace",

@@ -4,7 +4,7 @@
  */
 
 import { objectWarnings } from "../../../api/internal/objects.ts";
-import { saveText } from "../../../host/files.ts";
+import { saveOutput } from "../../../host/outputs.ts";
 import {
   allHold,
   type Checked,
@@ -67,7 +67,7 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     if (!request.json && !(request.quiet && allHold(checks)))
       print(historyText(explanation, paint, width, request.verbose));
     if (request.svg !== undefined) {
-      const failure = saveText(historyTimeline(explanation), request.svg, host);
+      const failure = saveOutput("svg", historyTimeline(explanation), request.svg, host);
       if (failure) {
         printDiagnostics([failure]);
         errors.push(failure);

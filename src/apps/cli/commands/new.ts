@@ -9,7 +9,8 @@ import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { errorMessage } from "../../../base/support/index.ts";
 import { systemSkeleton, undrivableConstruct } from "../../../conformance/system/index.ts";
-import { readSource, saveText, saveTexts } from "../../../host/files.ts";
+import { readSource } from "../../../host/files.ts";
+import { writeTexts } from "../../../host/outputs.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -58,7 +59,7 @@ function createModel(wanted: string, context: CommandContext): ExitCode {
   const name = nameFor(basename(path, ".spec"));
   if (name === undefined) return failWith(context, invalidName(wanted, "a model"));
   if (host.kind(path) !== undefined) return failWith(context, alreadyExists(path));
-  const failure = saveText(template(name), path, host);
+  const failure = writeTexts(new Map([[path, template(name)]]), "new", host);
   if (failure) return failWith(context, failure);
   printLine(`Created ${path}. Next: ${host.command} ${shellQuote(path)} --strict`);
   return exitCodes.holds;
@@ -98,7 +99,7 @@ function createSkeleton(wanted: string, path: string, context: CommandContext): 
     if ("diagnostic" in test) return failWith(context, test.diagnostic);
     texts.set(join(wanted, `${basename(wanted)}.test.mjs`), test.source.text);
   }
-  const failure = saveTexts(texts, host);
+  const failure = writeTexts(texts, "new", host);
   if (failure) return failWith(context, failure);
   printLine(`Created ${[...texts.keys()].join(" and ")} for the model ${path}.`);
   printLine(`Replace each call of \`todo\`. Next: ${host.command} compare ${shellQuote(definition)}`);
@@ -141,7 +142,7 @@ function copyExample(kind: keyof typeof examples, wanted: string, context: Comma
       text,
     );
   }
-  const failure = saveTexts(texts, host);
+  const failure = writeTexts(texts, "new", host);
   if (failure) return failWith(context, failure);
   printLine(`Created ${folder}. Next: node --test ${shellQuote(join(folder, `${file}.test.mjs`))}`);
   return exitCodes.holds;
@@ -169,7 +170,7 @@ function createService(context: CommandContext): ExitCode {
   }
   const command = `${host.command} explore ${serviceFile}`;
   const { text, findings, hasQuestions } = serviceStarter(manifest, host, command);
-  const failure = saveText(text, serviceFile, host);
+  const failure = writeTexts(new Map([[serviceFile, text]]), "new", host);
   if (failure) return failWith(context, failure);
   printLine(`Created ${serviceFile} from package.json:`);
   for (const finding of findings) printLine(`  ${finding}`);

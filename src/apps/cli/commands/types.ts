@@ -5,7 +5,7 @@
 
 import { kindTypes } from "../../../conformance/compare/index.ts";
 import { systemTypes } from "../../../conformance/system/index.ts";
-import { saveText } from "../../../host/files.ts";
+import { saveOutput } from "../../../host/outputs.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { mappingTypes } from "../../../traces/logs/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -37,7 +37,7 @@ function writeTypes(path: string, request: TypesRequest, context: CommandContext
     printVerbatim(text);
     return exitCodes.holds;
   }
-  const failure = saveText(text, request.out, host);
+  const failure = saveOutput("types", text, request.out, host);
   if (failure) {
     printDiagnostics([failure]);
     return exitCodes.usage;

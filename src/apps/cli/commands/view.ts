@@ -8,8 +8,9 @@ import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts"
 import { readDocument } from "../../../checker/counterexample/index.ts";
 import { settingsOfReplay } from "../../../checker/driver/index.ts";
 import { watchSaves } from "../../../host/file-watcher.ts";
-import { createLibrary, expandPaths, readSource, saveTexts } from "../../../host/files.ts";
+import { createLibrary, expandPaths, readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
+import { saveSite } from "../../../host/outputs.ts";
 import { pageFiles } from "../../../host/page-files.ts";
 import { configurations, link } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
@@ -167,11 +168,7 @@ function validateInput(
 
 function writeSite(read: ReadSite, folder: string, { host, printLine }: CommandContext): readonly Diagnostic[] {
   const files = pageFiles(host).set("site.json", JSON.stringify({ ...read(), paths: undefined }));
-  const exists = (name: string) => host.kind(join(folder, name)) !== undefined;
-  const taken = exists("site.json") && exists("isolation.js") ? undefined : [...files.keys()].find(exists);
-  if (taken)
-    return [{ rule: "usage", message: `\`${join(folder, taken)}\` would be overwritten`, hint: "choose a new folder" }];
-  const failure = saveTexts(new Map([...files].map(([name, text]) => [join(folder, name), text])), host);
+  const failure = saveSite(files, folder, host);
   if (failure) return [failure];
   printLine(`Wrote the site to ${folder}. You can publish that folder on any static host.`);
   return [];

@@ -1,6 +1,7 @@
 /** The option table on the command line: declares its flags to commander. */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import {
+  type CommandName,
   flagDescription,
   type GivenOptions,
   type OptionSpec,
@@ -42,3 +43,7 @@ function optionOf(flag: string, spec: OptionSpec): Option {
     throw new InvalidArgumentError(`expected ${type.expectedText ?? type.expected}`);
   });
 }
+
+/** The command's key in the option table. */
+export const tableName = (command: Command): CommandName =>
+  command.parent ? (command.name() as CommandName) : "check";

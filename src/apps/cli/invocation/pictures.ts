@@ -5,7 +5,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { saveText } from "../../../host/files.ts";
+import { saveOutput } from "../../../host/outputs.ts";
 import { exitCodes, type JudgedWarnings, printable, worstExitCode } from "../../../output/report/index.ts";
 import type { Work } from "./subcommand.ts";
 
@@ -25,7 +25,7 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     let saved: { readonly failure: Diagnostic | undefined } | undefined;
     const saveHtml = (judged?: JudgedWarnings) => {
       if (html !== undefined && !pictures.isEmpty)
-        saved = { failure: saveText(pictures.html(host, judged), html, host) };
+        saved = { failure: saveOutput("html", pictures.html(host, judged), html, host) };
       return saved?.failure;
     };
     const code = await work({

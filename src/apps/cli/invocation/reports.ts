@@ -1,8 +1,8 @@
 /** The report files that every checking command can write. To add a format, add a row to `reportFormats` and to the option table. */
 import { basename } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
+import { saveOutput } from "../../../host/outputs.ts";
 import { type Conclusion, junitText, sarifText } from "../../../output/report/index.ts";
 
 interface ReportInput {
@@ -17,7 +17,7 @@ interface ReportFormat {
   readonly render: (input: ReportInput) => string;
 }
 
-/** Each key is a lower-case word that names both the option (`--junit <file>`) and the field of `ReportRequest`. */
+/** Each key is a lower-case word that names the option (`--junit <file>`), its `FileKind` and the field of `ReportRequest`. */
 const reportFormats = {
   junit: {
     render: ({ conclusion }) => junitText(conclusion.checks),
@@ -44,6 +44,6 @@ export function saveReports(request: ReportRequest, conclusion: Conclusion, host
   return reportFormatNames.flatMap((name) => {
     const file = request[name];
     if (file === undefined) return [];
-    return saveText(reportFormats[name].render({ conclusion, file, version: host.version }), file, host) ?? [];
+    return saveOutput(name, reportFormats[name].render({ conclusion, file, version: host.version }), file, host) ?? [];
   });
 }

@@ -46,8 +46,11 @@ export function acceptsCount({ usage }: Command, count: number): boolean {
   return count >= required.length && count <= max;
 }
 
-/** Returns why a file must not be written, if it is an input of the run. */
-export type OutputCheck = (path: string) => { readonly message: string; readonly hint?: string } | undefined;
+/** Returns why a file must not be replaced with `text`. */
+export type OutputCheck = (
+  path: string,
+  text: string,
+) => { readonly message: string; readonly hint?: string } | undefined;
 
 export class ProtocolCommands {
   readonly #checkOutput: OutputCheck | undefined;
@@ -151,7 +154,7 @@ export class ProtocolCommands {
         return orReject(readDataRecords(path, options, this.#recordDecoder));
       },
       writeFile: (path, text) => {
-        const refusal = read.has(path) ? undefined : this.#checkOutput?.(path);
+        const refusal = read.has(path) ? undefined : this.#checkOutput?.(path, text);
         if (refusal) reject(refusal.message, refusal.hint);
         orReject(
           attempt("usage", `cannot write \`${path}\``, () =>

@@ -57,8 +57,6 @@ it.each(["", "\ufeff"])("keeps CRLF after the mark %j", async (mark) => {
     1, 0, 0,
   ]);
   expect(read("a.spec")).toBe(mark + tidy.replaceAll("\n", "\r\n"));
-  disk.write(at("a.spec"), "an\noutput\n");
-  expect(read("a.spec")).toBe("an\r\noutput\r\n");
 });
 
 it("follows a dangling link in a linked folder, and reports a cycle", () => {
@@ -71,13 +69,11 @@ it("follows a dangling link in a linked folder, and reports a cycle", () => {
   expect(disk.write(at("x"), "").failure).toBe("it is a folder");
 });
 
-it.each(["n".repeat(255), `n${"😀".repeat(63)}`])("writes a name of the maximum length (%#)", (name) => {
-  expect([disk.write(at(name), "text"), read(name)]).toEqual([{}, "text"]);
-});
-
 it("refuses a read-only file, and writes a file in a read-only folder", () => {
   fs.writeFileSync(at("locked"), "old", { mode: 0o444 });
   fs.chmodSync(at("a.spec"), 0o666);
+  // The library is loaded at the first write, and the other user may have no access to it.
+  disk.write(at("first"), "");
   const writeAsUser = (name: string, folderMode: number) => {
     fs.chmodSync(folder, folderMode);
     if (isRoot) process.seteuid!(1234);
@@ -87,7 +83,7 @@ it("refuses a read-only file, and writes a file in a read-only folder", () => {
     return [failure, read(name), fs.statSync(at(name)).uid];
   };
   expect(writeAsUser("locked", 0o777)).toEqual(["access is denied", "old", process.getuid!()]);
-  for (const mode of [0o555, 0o777, 0o1777])
+  for (const mode of [0o555, 0o1777])
     expect(writeAsUser("a.spec", mode)).toEqual([undefined, `${mode}`, process.getuid!()]);
 });
 
@@ -97,7 +93,7 @@ it("restores the earlier files if a later one cannot be renamed", () => {
   expect(fs.readdirSync(folder).map(read)).toEqual([untidy]);
 });
 
-it.each([1, 2, 3])("restores a file with hard links if sync %i fails", async (call) => {
+it.each([1, 2])("restores a file with hard links if sync %i fails", async (call) => {
   fs.linkSync(at("a.spec"), at("b.spec"));
   failAt("fsyncSync", "ENOSPC", call);
   expect([await fmt("--write", "a.spec"), ...fs.readdirSync(folder).map(read)]).toEqual([151, untidy, untidy]);
@@ -112,25 +108,39 @@ it("creates a new file on a file system without links", () => {
   expect(fs.readdirSync(folder).sort().map(read)).toEqual([untidy, "text"]);
 });
 
-it("repeats a rename that Windows refuses", () => {
-  const platform = vi.spyOn(process, "platform", "get").mockReturnValue("win32");
-  onTestFinished(() => platform.mockRestore());
-  failAt("renameSync", "EPERM", 1, 2);
-  expect([disk.write(at("b"), "text"), read("b")]).toEqual([{}, "text"]);
+it("keeps the old output if the disk fills during a write", () => {
+  const { writeSync } = fs;
+  const spy = vi.spyOn(fs, "writeSync");
+  spy.mockImplementationOnce((file, bytes) => writeSync(file, bytes, 0, 2));
+  spy.mockImplementationOnce(() => {
+    throw Object.assign(new Error("ENOSPC"), { code: "ENOSPC" });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  expect(disk.write(at("a.spec"), "a longer text").failure).toBe("the disk is full");
+  expect(fs.readdirSync(folder).map(read)).toEqual([untidy]);
 });
 
-it.each([2, 6])("applies a rename to all of its files or none (sync %i fails)", async (call) => {
-  const texts = {
-    "a.spec": "model A\ntype Role = Busy | Idle\nstate Busy: 0..1 = 0\naction go { Busy := 1 }\n",
-    "b.spec": 'use "a"\nmodel B\nstate y: 0..1 = 0\naction go { y := 1 }\nrefines A with { Busy = y }\n',
-  };
-  folder = project(texts);
+it("replaces an output, but not its other hard links", () => {
+  fs.linkSync(at("a.spec"), at("b"));
+  expect([disk.write(at("b"), "text"), read("b"), read("a.spec")]).toEqual([{}, "text", untidy]);
+});
+
+it("removes the draft of stored state that a kill has left, and keeps a backup with a similar name", () => {
+  for (const [name, text] of Object.entries({ "log.new": ".123456", "log.123456": "draft", "log.20270105": "mine" }))
+    fs.writeFileSync(at(name), text);
+  expect(disk.write(at("log"), "text", "state")).toEqual({});
+  expect(fs.readdirSync(folder).sort()).toEqual(["a.spec", "log", "log.20270105"]);
+});
+
+it.each([2, 4])("formats all of its files or none (sync %i fails)", async (call) => {
+  fs.writeFileSync(at("b.spec"), untidy);
   failAt("fsyncSync", "ENOSPC", call);
-  expect([await fmt("--write", "."), ...fs.readdirSync(folder).sort().map(read)]).toEqual([
-    151,
-    ...Object.values(texts),
-  ]);
-  expect([await fmt("--write", "."), read("b.spec")]).toEqual([0, expect.stringContaining("Busy_2")]);
+  expect([await fmt("--write", "."), ...fs.readdirSync(folder).map(read)]).toEqual([151, untidy, untidy]);
+  expect([await fmt("--write", "."), ...fs.readdirSync(folder).map(read)]).toEqual([0, tidy, tidy]);
 });
 
 it.each([

@@ -51,7 +51,7 @@ it("reports invalid arguments, and does not overwrite an existing page", { tags:
     ["unknown-configuration", "cart.spec", "--config", "large"],
     [" conform`", "run.jsonl"],
     ["port 70000", "--port", "70000"],
-    ["`index.html` would be overwritten", "--out", "."],
+    ["refusing to overwrite `index.html`", "--out", "."],
   ])
     expect(view(folder, ...args)).toMatchObject({ status: 151, stderr: expect.stringContaining(shows) });
 });

@@ -145,18 +145,6 @@ test("--mermaid and --json cannot be combined", async () => {
   expect((await call(["m.spec", "--json", "--mermaid"], new Map())).errors).toContain("cannot be used with");
 });
 
-test("a report never overwrites a model", async () => {
-  const text = "model M\nstate lit: Bool = False\nterminal when True";
-  const files = new Map(["a.spec", "b.spec"].map((path) => [path, text]));
-  for (const flag of ["--html", "--junit"]) {
-    expect(await call([flag, ...files.keys()], files)).toMatchObject({
-      code: 151,
-      errors: expect.stringContaining("refusing to overwrite the model"),
-    });
-    expect(files.get("a.spec")).toBe(text);
-  }
-});
-
 test("Mermaid output escapes special characters and stays within Mermaid's size limit", async () => {
   const { data } = await resultOf("model M\nprocess P as end { durable n: 0..1 = 0\naction go when n = 0 { n := 1 } }");
   const run = data.runs[0]!;

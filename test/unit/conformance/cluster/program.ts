@@ -41,6 +41,7 @@ export async function bundleProgram(planted?: Planted): Promise<Program> {
     target: "node20.19",
     format: "esm",
     splitting: true,
+    define: { __filename: "import.meta.url" },
     external: ["ts-morph"],
     entryPoints: [
       { in: path.join(root, "src/cli.ts"), out: "cli" },
