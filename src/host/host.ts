@@ -57,8 +57,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   reserveOutput?(): void;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
   readonly withTermination?: typeof withTermination;
-  /** Reports the use of an older text: a released model, or an outdated build. It may get the same warning repeatedly. */
-  readonly onFallback?: ((warning: Diagnostic) => void) | undefined;
+  /** Reports a warning about a loaded module, such as an outdated build. It may get the same warning repeatedly. */
+  readonly onWarning?: ((warning: Diagnostic) => void) | undefined;
   /** The script of the processes that use the other cores, and how often to consider starting them. If absent, there are none. */
   readonly localWorkers?: { readonly script: string; readonly intervalMilliseconds: number } | undefined;
   /** Tunes V8 for a conformance check. Call it after loading, because it makes Node's own modules slower to load. */

@@ -5,9 +5,8 @@
  */
 import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { check } from "../../src/index.ts";
-import { releaseName } from "../../src/language/ir/index.ts";
 import { createSession, type Session } from "../e2e/docs/session.ts";
 import { slowIf } from "../tiers.ts";
 import { copyOfFixture, fixtures, newFolder, releasesWith } from "./fixtures.ts";
@@ -76,9 +75,7 @@ describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled mode
       if (name === "quorum") expect(result.disk.restarted).toBe(true);
       else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
       // The models of the older releases were chosen because their text has changed.
-      expect(output.includes(`from release ${releaseName(release)}, with which`)).toBe(
-        ["e7064343", "587ab68e"].includes(release),
-      );
+      if (["e7064343", "587ab68e"].includes(release)) expect(result.warnings[0].rule).toBe("earlier-text");
     },
   );
 });
@@ -96,15 +93,13 @@ describe("a search of an earlier text", () => {
   const raft = "models/raft.spec --config two -s MaxLog=2";
 
   it("continues in the library", { tags: "slow" }, async () => {
-    const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
-    onTestFinished(() => warn.mockRestore());
     const project = newFolder();
     for (const name of ["models", "spec", "released"]) cpSync(name, join(project, name), { recursive: true });
     const folder = join(project, recorded);
     cpSync(join(fixtures, root), folder, { recursive: true });
     const result = await check(join(folder, "stricter.spec"), { disk: join(folder, "stricter"), resume: true });
     expect(result).toMatchObject({ verdict: "holds", states: 1110, disk: { resumedFrom: 64 } });
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("from release 0.2.0"), "LockstepWarning");
+    expect(result.warnings?.[0]?.message).toContain("from release 0.2.0");
   });
 
   it.each([

@@ -1,22 +1,86 @@
-/** The earlier texts of the bundled models remain usable. `test/unit/released-files.test.ts` checks that they are intact. */
+/**
+ * Searches and traces that need an earlier text of a bundled model still open. `test/unit/released-files.test.ts` checks
+ * that those texts are intact.
+ */
 // @module-tag slow
-import { readdirSync } from "node:fs";
-import { expect, it } from "vitest";
-import { releaseName } from "../../src/language/ir/index.ts";
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { digestOfSources } from "../../src/checker/driver/index.ts";
+import { createLibrary } from "../../src/host/files.ts";
+import { disk } from "../../src/host/host.ts";
+import { check } from "../../src/index.ts";
+import { lower, releasedPrograms } from "../../src/language/ir/index.ts";
 import { createSession } from "../e2e/docs/session.ts";
-import { releases } from "./releases.ts";
+import { copyOfFixture, fixtures } from "./fixtures.ts";
 
-it("every released text compiles with the files of its release", async () => {
-  const files = readdirSync("released", { recursive: true, encoding: "utf8" }).filter((name) =>
-    /models.*\.spec$/.test(name),
+const kept = readdirSync("released", { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".spec"));
+
+it.each(kept)("released/%s compiles with the files of its release", (name) => {
+  const library = createLibrary({ ...disk, packageFolder: "." });
+  const [first] = releasedPrograms(`released/${name}`, library);
+  expect(name.startsWith(first!.release)).toBe(true);
+  const { program } = first!;
+  expect([...library.diagnostics, ...program.units.flatMap((unit) => lower(program, unit, []).diagnostics)]).toEqual(
+    [],
   );
-  expect(files).not.toEqual([]);
-  for (const file of files)
-    expect(await createSession().run(["types", `released/${file}`]), file).toMatchObject({ code: 0 });
 });
 
-it.each(releases.slice(1).map(releaseName))("a `use` selects release %s, with or without a folder", async (name) => {
-  const session = createSession();
-  session.files.set("mine.spec", `use "released/${name}/models/raft.spec"\nmodel Mine from Raft\n`);
-  expect(await session.run(["types", "mine.spec"])).toMatchObject({ code: 0 });
+const root = "a2a68938/released-texts";
+const folder = `${fixtures}/${root}`;
+const run = (...args: readonly string[]) => createSession(400).run(args);
+const resume = (model: string, search: string, ...args: readonly string[]) =>
+  run(model, "--disk", copyOfFixture(`${root}/${search}`), "--resume", "-w", "1", ...args);
+
+describe("a variant whose `use` names a release", () => {
+  it("cannot be checked", async () => {
+    expect(await run(`${folder}/pinned.spec`)).toMatchObject({
+      code: 150,
+      text: expect.stringContaining("missing-file"),
+    });
+  });
+
+  it("finishes its search", async () => {
+    const { output } = await resume(`${folder}/pinned.spec`, "pinned", "--json");
+    expect(JSON.parse(output).results).toMatchObject([{ verdict: "holds", states: 9118, disk: { resumedFrom: 84 } }]);
+  });
+
+  it("replays its trace", async () => {
+    const text = expect.stringContaining("`pn-counter.spec` from release 0.3.0");
+    expect(await run("--replay", `${folder}/pinned.itf.json`)).toMatchObject({ code: 0, text });
+  });
+});
+
+describe("a bundled model that was removed", () => {
+  const model = "models/corner-cases/three-phase-commit.spec";
+  const continued = { disk: { resumedFrom: 82 }, warnings: [{ rule: "earlier-text" }] };
+
+  it("continues its search", async () => {
+    const { output } = await resume(model, "removed", "--max-states", "200", "--json");
+    expect(JSON.parse(output).results).toMatchObject([continued]);
+  });
+
+  it("continues its search in the library", async () => {
+    const options = { disk: copyOfFixture(`${root}/removed`), resume: true, maxStates: 200, workers: 1 };
+    expect(await check(model, options)).toMatchObject(continued);
+  });
+
+  it("replays its trace", async () => {
+    const text = expect.stringContaining("from release 0.7.0");
+    expect(await run("--replay", `${folder}/removed.itf.json`)).toMatchObject({ code: 0, text });
+  });
+});
+
+it("advises to finish a search before editing a model that the language refuses", async () => {
+  const { code, text } = await resume(`${folder}/old-syntax.spec`, "old-syntax");
+  expect([code, text]).toEqual([151, expect.stringContaining("first finish the search with the previous version")]);
+});
+
+it("replays a trace of version 3, and computes the digest that it has", async () => {
+  const [trace, path] = [
+    `${fixtures}/next/counterexamples/counter.itf.json`,
+    `${fixtures}/next/counterexamples/counter.spec`,
+  ];
+  expect(await run("--replay", trace)).toMatchObject({ code: 0 });
+  const { digest } = JSON.parse(readFileSync(trace, "utf8"))["#meta"];
+  expect(digestOfSources([{ path, text: readFileSync(path, "utf8") }])).toBe(digest);
 });

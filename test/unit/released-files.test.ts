@@ -62,7 +62,7 @@ it("the text of every released file is kept", () => {
 });
 
 it("the linker knows every release after the first, which had no variants", () => {
-  expect(releasesWithVariants).toEqual(expect.arrayContaining(releases.slice(1)));
+  expect(releasesWithVariants).toEqual(releases.slice(1));
 });
 
 describe("the rule", () => {

@@ -35,7 +35,7 @@ export {
 export { type FullNetwork, fullNetworkHint, fullNetworkOf } from "./full-network.ts";
 export { namedFullNetworks } from "./full-networks.ts";
 export type { RefinementExplanation } from "./image.ts";
-export { encodeTrace, type ItfDocument, type TraceOrigin } from "./itf/document.ts";
+export { encodeTrace, type ItfDocument, recordedNames, type TraceOrigin } from "./itf/document.ts";
 export { readDocument, storedDocument } from "./itf/file.ts";
 export { decodeValue, encodeValue } from "./itf/values.ts";
 export { sameEnvelope, sameLabel } from "./match.ts";

@@ -72,11 +72,18 @@ export function storedSearchesIn(path: string): StoredSearches | undefined {
   try {
     const manifest = readCheckedJson<Manifest>(manifestPathOf({ path }));
     if (!manifest?.checks) return undefined;
+    const identities = manifest.checks.map(({ identity }) => identity);
     return {
       engineVersion: manifest.engineVersion ?? 3,
-      hasSources(sources) {
+      hasSources(sources, check) {
         const hashed = savedSourcesOf(sources);
-        return manifest.checks.some(({ identity }) => changedSources(identity.sources, hashed).length === 0);
+        return identities
+          .filter(({ model, config }) => !check || (model === check.model && config === check.config))
+          .some((identity) => changedSources(identity.sources, hashed).length === 0);
+      },
+      hasText(source) {
+        const { sha256 } = savedSourcesOf([source])[0]!;
+        return identities.some(({ sources }) => sources.some((one) => one.sha256 === sha256));
       },
     };
   } catch (error) {
@@ -166,11 +173,16 @@ async function resume(
       : nothingToResume(request);
   for (const identity of identities) {
     const mismatch = mismatchOf(identity, manifest);
-    if (mismatch !== undefined)
-      throw new FolderError(
-        `cannot resume the search in \`${request.path}\`: ${mismatch}`,
-        `resume with the same model and options, of which only limits, memory and workers may change; ${startAgain(request)}`,
-      );
+    if (mismatch === undefined) continue;
+    const remedy = manifest.checks.some(
+      (saved) => changedSources(saved.identity.sources, identity.sources).length === 0,
+    )
+      ? "resume with the same model and options, of which only limits, memory and workers may change"
+      : "restore your files as they were when the search started, and if this version of Lockstep refuses them, finish the search with the previous one";
+    throw new FolderError(
+      `cannot resume the search in \`${request.path}\`: ${mismatch}`,
+      `${remedy}; ${startAgain(request)}`,
+    );
   }
   watch.enter("verifying");
   let bytes = 0;

@@ -9,7 +9,7 @@ import {
   isWitness,
   storedDocument,
 } from "../../../checker/counterexample/index.ts";
-import type { Job } from "../../../checker/driver/index.ts";
+import { digestOfSources, type Job } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { saveOutput } from "../../../host/outputs.ts";
 import { jsonText } from "../../../output/report/index.ts";
@@ -41,6 +41,7 @@ export function traceDocument(
       finding.trace,
       {
         source: source.replaceAll("\\", "/"),
+        digest: digestOfSources(job.sources),
         model: job.model.name,
         configuration: job.configuration.name,
         parameters: Object.fromEntries(job.model.parameters.map((parameter) => [parameter.name, parameter.shown])),

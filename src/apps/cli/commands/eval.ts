@@ -43,6 +43,7 @@ async function run(
   context.printDiagnostics(diagnostics);
   if (!loaded) return exitCodeOfErrors(diagnostics);
   if (!("machine" in loaded)) return reportFailure(loaded, context);
+  context.warn(loaded.warnings ?? []);
   if ((loaded.initialStates ?? 1) > 1) host.errors.write(`using the first of ${loaded.initialStates} initial states\n`);
   const session = new Session(loaded, options, context);
   const moved = session.goTo(options.step ?? loaded.lastStep);

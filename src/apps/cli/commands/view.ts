@@ -6,13 +6,13 @@ import { jobsOf } from "../../../api/internal/jobs.ts";
 import { ignoredOptions, localShell, shellQuote } from "../../../base/options/index.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { readDocument } from "../../../checker/counterexample/index.ts";
-import { settingsOfReplay } from "../../../checker/driver/index.ts";
+import { replaySavedTrace, settingsOfReplay } from "../../../checker/driver/index.ts";
 import { watchSaves } from "../../../host/file-watcher.ts";
 import { createLibrary, expandPaths, readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { saveSite } from "../../../host/outputs.ts";
 import { pageFiles } from "../../../host/page-files.ts";
-import { configurations, link } from "../../../language/ir/index.ts";
+import { configurations, keptPath, link } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { Overrides, SavedTrace } from "../../../output/view/index.ts";
 import { serve } from "../../web/server/server.ts";
@@ -105,7 +105,8 @@ function traceInput(
     return { errors: [{ rule: "unreadable-file", message: `cannot open \`${file}\`: ${opened.failure}`, hint }] };
   }
   const { origin } = opened;
-  const path = model ?? (isAbsolute(origin.source) ? origin.source : join(dirname(file), origin.source));
+  const saved = isAbsolute(origin.source) ? origin.source : join(dirname(file), origin.source);
+  const path = keptPath(model ?? saved, host.kind);
   if (host.kind(path) !== "file") {
     const message = `cannot open \`${file}\`: its model \`${path}\` does not exist`;
     const hint = `pass the model's new path: \`view ${shellQuote(file)} models/that.spec\``;
@@ -114,7 +115,11 @@ function traceInput(
   const { config: chosen, set, fault } = settingsOfReplay(origin, { ...overrides, config });
   const found = jobsOf(path, { model: origin.model, config: chosen, settings: set, faults: fault }, host);
   const errors = "diagnostics" in found ? found.diagnostics.filter((one) => !one.span || isInArguments(one)) : [];
-  return { path, trace: { name: basename(file), text, model: origin.model, config }, errors };
+  const trace = { name: basename(file), text, model: origin.model, config };
+  // The trace's configuration or model may exist only in an earlier text of a bundled file.
+  const isRefused =
+    errors.length > 0 && !replaySavedTrace(trace, path, createLibrary(host), { ...overrides, config }).value;
+  return { path, trace, errors: isRefused ? errors : [] };
 }
 
 /** Whether an error is in what was asked for, and not in the text of the model. */

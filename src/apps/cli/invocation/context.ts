@@ -53,8 +53,8 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
   const printed = new Set<string>();
   const isNew = (warning: Diagnostic): boolean =>
     !printed.has(diagnosticKey(warning)) && Boolean(printed.add(diagnosticKey(warning)));
-  const onFallback = (warning: Diagnostic) => context.warn([warning]);
-  const host = { ...given, onFallback, output: guardOutput(given.output), errors: guardOutput(given.errors) };
+  const onWarning = (warning: Diagnostic) => context.warn([warning]);
+  const host = { ...given, onWarning, output: guardOutput(given.output), errors: guardOutput(given.errors) };
   const paint = createPaint(wantsColor(host.environment, host.output.isTerminal));
   const errorPaint = createPaint(wantsColor(host.environment, host.errors.isTerminal));
   const width = Math.max(40, host.output.columns);

@@ -14,6 +14,8 @@ import { encodeLoosely, encodeValue } from "./values.ts";
 export interface TraceOrigin {
   /** The path of the model's file, relative to the trace file. */
   readonly source: string;
+  /** Identifies the texts of the model and of the files that it uses. Absent before version 3 of the file. */
+  readonly digest?: string;
   readonly model: string;
   readonly configuration: string;
   /** The values of all parameters. For information only. */
@@ -54,12 +56,7 @@ export function encodeTrace(trace: Trace, origin: TraceOrigin, failed?: Label): 
       ...(failed ? { failed: { action: actionName(failed), picks: nondetPicks(failed) } } : {}),
     },
     params: [],
-    vars: [
-      "mbt::actionTaken",
-      "mbt::nondetPicks",
-      ...names.values(),
-      ...trace.model.networks.map((network) => networkName(trace.model, network)),
-    ],
+    vars: recordedNames(trace.model),
     states: [
       encode(trace.initial, 0, undefined),
       ...trace.steps.map((step, index) => encode(step.target, index + 1, step.label)),
@@ -67,6 +64,14 @@ export function encodeTrace(trace: Trace, origin: TraceOrigin, failed?: Label): 
     ...(trace.loop === undefined ? {} : { loop: trace.loop }),
   };
 }
+
+/** The fields of each state in a trace of `model`. */
+export const recordedNames = (model: Model): readonly string[] => [
+  "mbt::actionTaken",
+  "mbt::nondetPicks",
+  ...variableNames(model).values(),
+  ...model.networks.map((network) => networkName(model, network)),
+];
 
 /** Assigns each variable a unique name in the document. */
 export function variableNames(model: Model): ReadonlyMap<Variable, string> {

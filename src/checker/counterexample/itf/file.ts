@@ -1,13 +1,13 @@
 /**
- * The versions of a saved ITF file. In version 2, every field of `#meta` is a string, as the Rust `itf` crate requires; structured
- * fields hold JSON text. Version 1 has no `format-version`, and holds those fields as JSON values. `ItfDocument` is version 1,
- * which is also what `--json` embeds.
+ * The versions of a saved ITF file. Version 3 adds the `digest` of the model's files. From version 2, every field of `#meta`
+ * is a string, as the Rust `itf` crate requires; structured fields hold JSON text. Version 1 has no `format-version`, and
+ * holds those fields as JSON values. `ItfDocument` has the layout of version 1, which is also what `--json` embeds.
  */
 import type { Json } from "../../../base/log/index.ts";
 import type { ItfDocument, TraceOrigin } from "./document.ts";
 
 const versionField = "format-version";
-const currentVersion = "lockstep/itf/2";
+const currentVersion = "lockstep/itf/3";
 const structuredFields = ["parameters", "set", "fault", "failed"];
 
 type Meta = Readonly<Record<string, Json>>;
@@ -47,6 +47,7 @@ export function readDocument(text: string): { readonly document: ItfDocument; re
     document: { ...(json as ItfDocument), "#meta": read.meta },
     origin: {
       source: origin.source,
+      ...(typeof origin.digest === "string" && { digest: origin.digest }),
       model: origin.model,
       configuration: typeof origin.configuration === "string" ? origin.configuration : "default",
       parameters: origin.parameters ?? {},
@@ -58,10 +59,10 @@ export function readDocument(text: string): { readonly document: ItfDocument; re
   };
 }
 
-/** Converts `#meta` to version 1. */
+/** Converts `#meta` to the layout of version 1. */
 function readMeta({ [versionField]: version, ...stored }: Meta): { readonly meta: Meta } | Failure {
   if (version === undefined) return { meta: stored };
-  if (version !== currentVersion)
+  if (version !== currentVersion && version !== "lockstep/itf/2")
     return {
       failure: `its format is ${JSON.stringify(version)}, but this version of Lockstep reads only "${currentVersion}" and older; upgrade Lockstep`,
     };

@@ -1,4 +1,5 @@
 /** The JSON value that a disk-backed search commits. With the files that it names, it is enough to continue. */
+import { hashBytes } from "../../../base/support/index.ts";
 import { type Assembly, randomKeys } from "../../engine/index.ts";
 import type { KeyedEvent } from "../compiled/instance.ts";
 import type { SearchStatistics } from "../generic/outcome.ts";
@@ -113,16 +114,5 @@ export function checkpointFor(
 /** Returns a hash of the search module, its constant data and its first key, and one of the modules of refined models. */
 export function signatureOf({ search, addresses, images }: Assembly, seed: number): string {
   const data = new TextEncoder().encode(JSON.stringify([addresses.tables, String(randomKeys(1, seed))]));
-  return `${hashOf([search, data])} ${hashOf([...images.values()].map(({ abstract }) => abstract.bytes))}`;
-}
-
-/** Combines two 32-bit multiplicative hashes. */
-function hashOf(parts: readonly Uint8Array[]): string {
-  let [one, other] = [0x811c9dc5, 0];
-  for (const bytes of parts)
-    for (let at = 0; at < bytes.length; at++) {
-      one = Math.imul(one ^ bytes[at]!, 0x01000193);
-      other = Math.imul(other + (other >>> 15) + bytes[at]! + 1, 0x9e3779b1);
-    }
-  return [one, other].map((half) => (half >>> 0).toString(16).padStart(8, "0")).join("");
+  return `${hashBytes([search, data])} ${hashBytes([...images.values()].map(({ abstract }) => abstract.bytes))}`;
 }

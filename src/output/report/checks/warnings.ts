@@ -2,7 +2,7 @@
  * The warnings of one run. Every command and library function adds them to a `WarningCollector`, and `applyStrictness`
  * decides which of them fail the run. The lists of warnings in JSON, SARIF, MCP and the web UI are views of the collector.
  */
-import { castsDoubt, type Diagnostic, diagnosticKey, type RuleId, spanKey } from "../../../base/source/index.ts";
+import { castsDoubt, type Diagnostic, diagnosticKey, spanKey } from "../../../base/source/index.ts";
 import { distinct } from "../../../base/support/index.ts";
 import { plural } from "../text/numbers.ts";
 import { type Checked, type CheckSubject, fileOf, lineOf } from "./checked.ts";
@@ -64,8 +64,6 @@ export function acceptedText(warnings: readonly Warning[]): string | undefined {
 
 export interface Strictness {
   readonly strict?: boolean | undefined;
-  /** The rules that this kind of run passes even if it is strict. */
-  readonly tolerated?: readonly RuleId[];
 }
 
 export interface JudgedWarnings {
@@ -79,10 +77,10 @@ export interface JudgedWarnings {
 export function applyStrictness(
   checks: readonly Checked[],
   warnings: readonly Warning[],
-  { strict, tolerated = [] }: Strictness,
+  { strict }: Strictness,
 ): JudgedWarnings {
   const failing = openWarnings(warnings).filter(
-    (one) => (strict || one.isStrict) && !tolerated.includes(one.rule) && (!one.failsOnlyIfDoubtful || castsDoubt(one)),
+    (one) => (strict || one.isStrict) && (!one.failsOnlyIfDoubtful || castsDoubt(one)),
   );
   return { checks: [...checks, ...failing.map(checkOfWarning)], warnings, failing };
 }

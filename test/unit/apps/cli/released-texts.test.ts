@@ -1,146 +1,187 @@
-/** Tests the choice among the texts of a bundled model, with a small package that has three of them. */
+/** Only stored searches and traces use the earlier texts of a bundled model. The package here has one small model. */
 import { describe, expect, it } from "vitest";
-import { createSession } from "../../../e2e/docs/session.ts";
+import { selectJobs } from "../../../../src/checker/driver/index.ts";
+import { textLibrary } from "../../../../src/output/view/index.ts";
+import { newFolder } from "../../../compat/fixtures.ts";
+import { createSession, type Session } from "../../../e2e/docs/session.ts";
 
-const oldest = `model Counter
-param Max = 2
-state n: 0..9 = 0
+const bundled = "package/models/counter.spec";
+const kept = (release = "a2a68938"): string => `package/released/${release}/models/counter.spec`;
+
+const counter = (step: string, more = ""): string => `model Counter
+param Max = 8
+state n: 0..20 = 0
 define limit = Max
-action up when n < Max { n += 1 }
-invariant Small: n < 5
+action up when ${step}
+invariant Small: n < 4
 terminal when True
-`;
-const middle = `${oldest}define half = n div 2\n`;
-const current = `model Counter
-param Max = 3
-assume Max > 0
-state n: 0..9 = 0
-state steps: 0..9 = 0
-define half = n div 2
-action up when n < Max { n += 1; steps := n }
-invariant Small: n < 5
-invariant Counted: steps = n
-reachable Twice: steps = 2
-terminal when True
-`;
+${more}`;
+const byOne = counter("n < limit { n += 1 }");
+const byTwo = counter("n < limit { n += 2 }");
+const variant = (body = "", use = bundled): string => `use "${use}"\nmodel Mine from Counter\n${body}\n`;
 
-async function check(body: string, args: readonly string[] = [], uses = ["package/models/counter"]) {
-  const { files, run } = createSession(300);
-  files.set("package/released/7ab3765/models/counter.spec", oldest);
-  files.set("package/released/e7064343/models/counter.spec", middle);
-  files.set("package/models/counter.spec", current);
-  files.set("package/models/wrapper.spec", 'use "counter"\nmodel Wrapper from Counter\n');
-  files.set("models/counter.spec", current);
-  files.set("mine.spec", `${uses.map((path) => `use "${path}"\n`).join("")}model Mine from Counter\n${body}\n`);
-  const { code, text } = await run(["mine.spec", "--engine", "interpreter", ...args]);
-  return { code, text, release: /using the text of `counter.spec` from release (\w+)/.exec(text)?.[1] };
+function sessionWith(files: Readonly<Record<string, string>>): Session {
+  const session = createSession(400);
+  for (const [path, text] of Object.entries(files)) session.files.set(path, text);
+  return session;
 }
 
-const usesLimit = "invariant Limited: n ≤ limit";
-const reset = "action reset { n := 0 }";
-const holds = "check default { } expect holds";
+/** Installs a release in which the model has this text, or none. */
+function upgrade({ files }: Session, text: string | undefined): void {
+  files.set(kept(), files.get(bundled)!);
+  if (text === undefined) files.delete(bundled);
+  else files.set(bundled, text);
+}
 
-it.each([
-  ["uses a removed name", usesLimit, 0, "e7064343"],
-  ["declares a name that the model has gained", "define steps = 1", 0, "e7064343"],
-  ["fits only the oldest text", "define half = 1", 0, "7ab3765"],
-  ["has a violation of its own", "invariant Below: n < limit", 12, "e7064343"],
-  ["drops the update of a newer variable", "replace action up when n < Max { n += 2 }", 0, "e7064343"],
-  ["expects to hold, but breaks a newer invariant", `${reset}\n${holds}`, 0, "e7064343"],
-  ["expects the earlier counts", `${holds}, states 3`, 0, "e7064343"],
-  [
-    "expects a violation that has gone",
-    "invariant Odd: Max = 3\ncheck default { } expect violates Odd",
-    12,
-    "e7064343",
-  ],
-  ["has a scenario for the earlier default", "run full { up; up; expect n = Max }", 0, "e7064343"],
-  ["is too small for a newer claim", "replace param Max = 1", 0, "e7064343"],
-])("a variant that %s falls back", async (_title, body, code, release) => {
-  expect(await check(body)).toMatchObject({ code, release });
-});
+const earlierText = expect.stringContaining("using the text of `counter.spec` from release 0.7.0");
+const noEarlierText = expect.not.stringContaining("earlier-text");
 
-it.each([
-  ["passes with every text", holds, 0],
-  ["fails with every text", "check default { Max = 6 } expect holds", 12],
-  ["uses a newer name", `${reset}\ndefine last = steps\n${holds}`, 12],
-  ["drops an update on purpose", "replace action up { n := 1 }\ncheck default { } expect violates Counted", 12],
-  ["has a misspelled name", "invariant Typo: stepz = 0", 150],
-  ["mixes the names of two texts", "invariant Mixed: steps ≤ limit", 150],
-])("a variant that %s keeps the current text", async (_title, body, code) => {
-  expect(await check(body)).toMatchObject({ code, text: expect.not.stringContaining("released") });
-});
+describe("a new check", () => {
+  const check = (mine: string) =>
+    sessionWith({
+      [kept()]: counter("n < 3 { n += 1 }", "define half = n div 2"),
+      [bundled]: byOne,
+      "mine.spec": mine,
+    }).run(["mine.spec", "--engine", "interpreter"]);
 
-it.each([
-  [reset, []],
-  [`${reset}\n${holds}`, ["--set", "Max=4"]],
-])("keeps a counterexample if no expectation applies, and says that the property is newer", async (body, args) => {
-  expect(await check(body, args)).toMatchObject({
-    code: 12,
-    text: expect.stringContaining("e7064343 does not have `Counted`"),
+  it.each([
+    ["expects to hold, as it does with an earlier text", variant("check default { } expect holds"), 12, "Small"],
+    ["uses a name of an earlier text", variant("invariant Half: half < 9"), 150, "unknown-name"],
+    ["names a release", variant("", "package/released/0.7.0/models/counter.spec"), 150, "missing-file"],
+  ])("fails for a variant that %s", async (_title, mine, code, text) => {
+    expect(await check(mine)).toMatchObject({ code, text: expect.stringContaining(text) });
   });
 });
 
-it("falls back for settings that only a released text accepts", async () => {
-  expect(await check("", ["--set", "Max=0"])).toMatchObject({ code: 0, release: "e7064343" });
-});
+describe.each([
+  ["with a digest", true],
+  ["of an earlier release", false],
+])("a trace %s", (_title, hasDigest) => {
+  async function saved(path: string, files: Readonly<Record<string, string>> = {}): Promise<Session> {
+    const session = sessionWith({ [bundled]: byOne, "mine.spec": variant(), ...files });
+    expect((await session.run([path, "--engine", "interpreter", "--trace-out", "t.json"])).code).toBe(12);
+    const text = session.files.get("t.json")!;
+    if (!hasDigest) session.files.set("t.json", text.replace(/ *"digest".*\n/, "").replace("itf/3", "itf/2"));
+    return session;
+  }
+  const replay = (session: Session, ...args: readonly string[]) => session.run(["--replay", "t.json", ...args]);
 
-it("never falls back for a copy of the model", async () => {
-  expect((await check(usesLimit, [], ["models/counter"])).code).toBe(150);
-});
-
-describe("the warning", () => {
-  it("names the violation with the current text, even with --quiet", async () => {
-    expect((await check(`${reset}\n${holds}`, ["--quiet"])).text).toContain("`Counted` is violated");
-  });
-
-  it("fails --strict", async () => {
-    expect((await check(usesLimit, ["--strict"])).code).toBe(15);
-  });
-
-  it.each([[[]], [["--quiet"]]])("appears if one member of a family needs the released text", async (args) => {
-    const family = "check sizes for Max in 1..3 { } expect holds";
-    expect(await check(family, ["--all", ...args])).toMatchObject({ code: 0, release: "e7064343" });
-  });
-
-  it.each(["counter", "wrapper"])("gives a `use` of %s that selects the text without a warning", async (name) => {
-    const { text } = await check(usesLimit, [], [`package/models/${name}`]);
-    const path = `package/${/replace `models` with `(.*)`/.exec(text)![1]}/${name}`;
-    expect(await check(usesLimit, ["--strict"], [path])).toMatchObject({ code: 0, release: undefined });
-  });
-});
-
-describe("a `use` that selects a release", () => {
-  it("turns the fallback off", async () => {
-    expect((await check(`${reset}\n${holds}`, [], ["package/released/587ab68e/models/counter"])).code).toBe(12);
-  });
-
-  it("applies to the other bundled models", async () => {
-    const uses = ["package/models/wrapper", "package/released/7ab3765/models/counter"];
-    expect(await check("define half = limit", [], uses)).toMatchObject({ code: 0, release: undefined });
-  });
-
-  it("may name its version, which the warning suggests, or its commit", async () => {
-    const { files, run } = createSession(300);
-    files.set("package/released/fca27e01/models/counter.spec", middle);
-    files.set("package/models/counter.spec", current);
-    const checkWith = (...folders: readonly string[]) => {
-      const uses = folders.map((folder) => `use "package/${folder}models/counter"\n`).join("");
-      files.set("mine.spec", `${uses}model Mine from Counter\n${usesLimit}\n`);
-      return run(["mine.spec", "--engine", "interpreter", "--strict"]);
-    };
-    expect((await checkWith("")).text).toMatch(/from release 0\.4\.0.*`released\/0\.4\.0\/models`/s);
-    expect(await checkWith("released/0.3.0/")).toMatchObject({ code: 0 });
-    expect(await checkWith("released/0.4.0/", "released/fca27e01/")).toMatchObject({ code: 0 });
-    expect(await checkWith("released/0.5.0/")).toMatchObject({ code: 150 });
-    expect((await checkWith("released/0.4.9/")).text).toContain("missing-file");
-  });
-
-  it("conflicts with one that selects another", async () => {
-    const uses = ["package/released/e7064343/models/wrapper", "package/released/7ab3765/models/counter"];
-    expect(await check("", [], uses)).toMatchObject({
-      code: 150,
-      text: expect.stringContaining("another `use` selects"),
+  it.each([
+    [bundled, "an edit", byTwo],
+    [bundled, "the removal", undefined],
+    ["mine.spec", "an edit", byTwo],
+    ["mine.spec", "the removal", undefined],
+    ["mine.spec", "the renaming", byOne.replace("Counter", "Dial")],
+  ])("of %s survives %s of the bundled model", async (path, _change, text) => {
+    const session = await saved(path);
+    upgrade(session, text);
+    expect(await replay(session, "--quiet")).toMatchObject({ code: 0, text: earlierText });
+    expect(await replay(session, "--json", "--strict")).toMatchObject({ code: 15, output: earlierText });
+    expect(await session.run(["eval", path, "n", "--trace", "t.json"])).toMatchObject({
+      output: "4\n",
+      text: earlierText,
     });
+  });
+
+  it("says why the current text does not serve", async () => {
+    const session = await saved("mine.spec");
+    upgrade(session, byTwo);
+    expect((await replay(session)).text).toContain("with the current text, the trace is stale: step 1 (up) leads to");
+  });
+
+  it("uses the current text if it replays with both", async () => {
+    const session = await saved("mine.spec");
+    upgrade(session, `${byOne}state other: Bool = True\n`);
+    expect(await replay(session, "--strict")).toMatchObject({ code: 0, text: noEarlierText });
+  });
+
+  it("is stale once the user has fixed the variant", async () => {
+    const session = await saved("mine.spec");
+    upgrade(session, `${byOne}// A comment\n`);
+    session.files.set("mine.spec", variant("replace define limit = 3"));
+    expect(await replay(session)).toMatchObject({ code: 1, text: noEarlierText });
+  });
+
+  it.each([
+    ["a parameter", counter("n < 9 { n += 1 }").replace("param Max = 8", "define Max = 8")],
+    ...(hasDigest ? [["nothing", counter("n < 9 { n += 1 }")]] : []),
+  ])("is stale if only an older text, which lacks %s, ignores the fix", async (_lacks, older) => {
+    const session = await saved("mine.spec", { [kept()]: older! });
+    session.files.set("mine.spec", variant("replace define limit = 3"));
+    expect(await replay(session)).toMatchObject({ code: 1, text: noEarlierText });
+  });
+
+  it("is stale if other settings stop it with the current text", async () => {
+    const session = await saved("mine.spec", { [bundled]: counter("n < 9 { n += 1 }") });
+    upgrade(session, byOne);
+    expect(await replay(session, "--set", "Max=3")).toMatchObject({ code: 1, text: noEarlierText });
+  });
+
+  it("takes other settings if its model was removed", async () => {
+    const session = await saved(bundled);
+    upgrade(session, undefined);
+    expect(await replay(session, "--set", "Max=3")).toMatchObject({ code: 1, text: earlierText });
+  });
+
+  it("reports an error in the user's file with the current text", async () => {
+    const session = await saved("mine.spec");
+    upgrade(session, byTwo);
+    session.files.set("mine.spec", variant("invariant Typo: m = 0"));
+    expect(await replay(session)).toMatchObject({ code: 150, text: noEarlierText });
+  });
+});
+
+describe("a stored search", { tags: "slow" }, () => {
+  const long = byOne.replace("n < 4", "n < 20");
+  async function started(path: string) {
+    const session = sessionWith({ [bundled]: long, "mine.spec": variant() });
+    const line = [path, "--disk", newFolder(), "-w", "1"];
+    expect((await session.run([...line, "--max-states", "3"])).code).toBe(3);
+    return { session, resume: () => session.run([...line, "--resume"]) };
+  }
+
+  it.each([
+    [bundled, "an edit", byTwo],
+    [bundled, "the removal", undefined],
+    ["mine.spec", "an edit", byTwo],
+    ["mine.spec", "the removal", undefined],
+  ])("of %s survives %s of the bundled model", async (path, _change, text) => {
+    const { session, resume } = await started(path);
+    upgrade(session, text);
+    const result = await resume();
+    expect(result).toMatchObject({ code: 0, text: earlierText });
+    expect(result.text).toMatch(/9 states.*resumed at/s);
+  });
+
+  it("is refused after an edit of the user's file, and resumes once that is undone", async () => {
+    const { session, resume } = await started("mine.spec");
+    session.files.set("mine.spec", variant("replace state n: 0..20 = 1"));
+    expect(await resume()).toMatchObject({ code: 151, text: expect.stringContaining("restore your files") });
+    session.files.set("mine.spec", variant());
+    expect(await resume()).toMatchObject({ code: 0, text: expect.stringContaining("resumed at") });
+  });
+
+  it("gives each configuration the text that it was started with", () => {
+    const files: Record<string, string> = {
+      [kept()]: byOne,
+      [bundled]: `${byOne}assume Max > 0\n`,
+      "mine.spec": variant("check default { } expect holds\ncheck zero { Max = 0 } expect holds"),
+    };
+    const startedWith: Record<string, string> = { default: bundled, zero: kept() };
+    const { value } = selectJobs(
+      "mine.spec",
+      textLibrary((path) => files[path]),
+      {
+        all: true,
+        only: [],
+        settings: [],
+        stored: {
+          engineVersion: 6,
+          hasText: () => true,
+          hasSources: (sources, check) => !check || sources.some(({ path }) => path === startedWith[check.config]),
+        },
+      },
+    );
+    expect(value!.jobs.map(({ sources }) => sources[1]!.path)).toEqual([bundled, kept()]);
   });
 });

@@ -144,8 +144,8 @@ describe("replay", () => {
     });
     const changed = (more: object) =>
       readDocument(JSON.stringify({ "#meta": { ...meta, ...more }, states: stored.states }));
-    expect(changed({ "format-version": "lockstep/itf/3" })).toEqual({
-      failure: expect.stringContaining('"lockstep/itf/3"'),
+    expect(changed({ "format-version": "lockstep/itf/4" })).toEqual({
+      failure: expect.stringContaining('"lockstep/itf/4"'),
     });
     expect(changed({ set: "[N=3" })).toEqual({ failure: expect.stringContaining("`set`") });
   });

@@ -18,14 +18,6 @@ const specsIn = (folder: string, prefix = "") =>
 const files = new Map<string, string>([
   ...specsIn("models"),
   ...specsIn("spec"),
-  ...specsIn("released"),
-  [
-    "own/released.spec",
-    `use "../models/recovery-timed"
-model Mine from TimedRecovery
-check default { Interval = 12 } expect violates ResumesInTime
-`,
-  ],
   ...specsIn("spec", `${displayPath(packageFolder)}/`),
   [
     "own/counter.spec",
@@ -167,7 +159,6 @@ describe("a queued check equals a local one", () => {
     [`own/deep/variant.spec --continue --trace full ${reports}`, 13],
     [`own/kinds.spec ${reports}`, 75],
     ["own/counter.spec --config overflow --coverage c.lcov --profile", 75],
-    ["own/released.spec", 12],
     ["own/counter.spec --config stale --config sizes --json", 11],
     ["own/counter.spec --config stale", 11],
     ["own/counter.spec --set Last=7 --set Limit=7 --as-run --engine interpreter", 12],
