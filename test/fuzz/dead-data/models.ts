@@ -2,6 +2,7 @@
  * Generates small protocols that are rich in dead data: processes go through phases, keep scratch variables, and ignore
  * late messages. What they do shows in the global `seen`, about which the properties ask.
  */
+import { overflowClause } from "../overflow-clause.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 
 export const protocolOf = (seed: number, run: number): string => rolled(writeProtocol, seed, run);
@@ -18,7 +19,7 @@ function writeNetwork(dice: Dice): string[] {
   const faults = ["restart { total: 1 }", "crash { total: 1 }", "pause { total: 1 }", "partition { total: 1 }"];
   if (discipline !== "set") faults.push("duplication { total: 1 }", "disconnect { total: 1 }");
   return [
-    `network ${discipline}${isUnbounded ? "" : ` capacity ${size}${dice.chance(15) ? " each" : ""} overflow ${overflow}`}`,
+    `network ${discipline}${isUnbounded ? "" : ` capacity ${size}${dice.chance(15) ? " each" : ""}${overflowClause(overflow)}`}`,
     ...(dice.chance(45) ? [`fault ${dice.chance(30) ? faults[0] : dice.one(faults)}`] : []),
     ...(discipline !== "set" && dice.chance(overflow === "drop" ? 60 : 20)
       ? [dice.chance(75) ? "fault loss" : "fault loss { total: 1 }"]

@@ -3,6 +3,7 @@
  * networks and faults.
  */
 
+import { overflowClause } from "../overflow-clause.ts";
 import type { Dice } from "../soundness/dice.ts";
 import { declareNotice, isAnyConnected } from "./connections.ts";
 import { bool, int, type Sort, type Type, valuesOf, write } from "./types.ts";
@@ -297,7 +298,7 @@ export function networkText({ world }: GenContext, number: number): string {
   const takesRest = world.networks.length === 1 || number === world.messages.length % 2;
   const carries = !takesRest ? ` carries ${carried.join(", ")}` : "";
   if (discipline === "synchronous") return `network synchronous rounds ${world.rounds}${carries}`;
-  const rest = overflow === "error" ? "" : ` overflow ${overflow}`;
+  const rest = overflowClause(overflow);
   const limit =
     capacity === undefined || capacity === usualCapacity ? "" : ` capacity ${capacity}${each ? " each" : ""}${rest}`;
   return `network ${discipline}${limit}${carries}`;

@@ -1,4 +1,5 @@
 /** Generates the environment of a random model: messages, networks and faults. */
+import { overflowClause } from "../overflow-clause.ts";
 import { type Profile, randomShape, wideShape } from "./declarations.ts";
 import type { GenContext } from "./reads.ts";
 import { count, write } from "./shapes.ts";
@@ -36,7 +37,7 @@ function randomNetwork({ dice, world }: GenContext, rounds: boolean): { network:
   const unlimited = discipline === "set" ? 70 : 10;
   const capacity = dice.chance(unlimited) ? undefined : dice.between(1, dice.chance(15) ? 6 : 2);
   const each = dice.chance(30) ? " each" : "";
-  const rest = overflow === "error" ? "" : ` overflow ${overflow}`;
+  const rest = overflowClause(overflow);
   const limit = capacity === undefined ? "" : ` capacity ${capacity}${each}${rest}`;
   return { network: { discipline, overflow, capacity }, text: `network ${discipline}${limit}` };
 }

@@ -8,6 +8,7 @@ import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
 import { compare } from "../../unit/checker/engine/differential.ts";
+import { overflowClause } from "../overflow-clause.ts";
 import type { Dice } from "../soundness/dice.ts";
 import { modelIn } from "../soundness/examine.ts";
 import {
@@ -73,7 +74,7 @@ export function writeSizes(dice: Dice): string {
   const discipline = isNarrow && dice.chance(60) ? "set" : dice.one(["set", "unordered", "fifo", "fifo"]);
   // A broadcast has a branch for each set of receivers that it may drop.
   const overflow = dice.one(["block", "error", ...(members <= 3 ? ["drop"] : [])]);
-  const capacity = `capacity ${dice.one([3, 4, 7, 8, 64, 65])} ${dice.one(["", "", "each"])} overflow ${overflow}`;
+  const capacity = `capacity ${dice.one([3, 4, 7, 8, 64, 65])} ${dice.one(["", "", "each"])}${overflowClause(overflow)}`;
   const value = () => dice.one(["value0", "value1", "value2"]);
   const node = () => `n${dice.one([1, members])}`;
   const content = () =>

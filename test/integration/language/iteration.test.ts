@@ -93,7 +93,7 @@ it.each([
   ["var n = 1; for i in 1..3 { n := q[n] }; x := n", 2],
   ["var n = 0; for p in P { n += p.load }; x := n", 3],
   ["var n = 1; for p in P { var m = n; m += n; n := m }; x := n", 8],
-  ["var l = []; append 1 to l; l += [5]; l[1] := 7; x := l[1] + l[2]", 12],
+  ["var l = []; append 1 to l; l := l + [5]; l[1] := 7; x := l[1] + l[2]", 12],
   ["var l = q; let before = l; for i in l { l[3] := 0; x += i }; x += before[3]", 9],
   ["var n: Int = 1; for i in n..3 { n += 1; x += i }", 6],
   ["var o = None; for i in q { match o { Some(r) { x += r.a } None { } }; o := Some({ a: i }) }", 3],

@@ -1,5 +1,6 @@
 /** Models in which a rare order of steps, or a rare form of code, decides the result of partial-order reduction. */
 import { expect, it } from "vitest";
+import { trendOf } from "../../../src/checker/partial-order/trends.ts";
 import { compareSearches } from "../../fuzz/partial-order/compare.ts";
 import { modelIn } from "../../fuzz/soundness/examine.ts";
 
@@ -68,4 +69,30 @@ it("leaves a model to the full search if only a step that was put off could make
   // The conclusion demands a change, so stuttering does not cover the antecedent.
   const text = `model Test\n${race}\nstep invariant Resets: old(x + y = 2) → x = 0`;
   expect(await compareSearches(modelIn(text), false)).toMatchObject({ isDecided: false });
+});
+
+it.each([
+  ["-n < 0", "rises"],
+  ["-n >= 0", "falls"],
+  ["{1} ⊆ S", "rises"],
+  ["S ⊆ {0}", "falls"],
+  ["1 ∈ S ∪ {0}", "rises"],
+  ["len(S ∩ {1}) > 0", "rises"],
+  ["1 ∈ {0, 1} minus S", "falls"],
+  ["S ⊆ S ∩ {0}", "unknown"],
+])("the guard `%s` has the trend `%s`, and is seen in both orders", async (guard, trend) => {
+  const grown = guard.includes("S") ? "S" : "n";
+  const text = (formula: string) => `model Test
+state n: 0..1 = 0
+state S: Set<0..1> = {}
+state isGrown: Bool = False
+state isReady: Bool = False
+action grow when ¬isGrown { isGrown := True; ${grown === "S" ? "insert 1 into S" : "n += 1"} }
+action prepare when ¬isReady { isReady := True }
+action fail when isReady ∧ (${formula}) { assert False, "reached" }
+invariant Guard: True ∨ (${formula})`;
+  const { variables, properties } = modelIn(text(guard));
+  expect(trendOf(properties[0]!.formula, variables.find(({ name }) => name === grown)!)).toBe(trend);
+  for (const formula of [guard, `¬(${guard})`])
+    expect(await compareSearches(modelIn(text(formula)), false)).toMatchObject({ isDecided: true, holds: false });
 });

@@ -9,7 +9,7 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
 import { type Constant, evaluateUnpinned } from "../program/constants.ts";
-import type { FaultKind, FaultSetting, FaultSettings } from "../program/settings.ts";
+import { type FaultKind, type FaultSetting, type FaultSettings, hasSetting } from "../program/settings.ts";
 import { nameList } from "./name-lists.ts";
 
 /** Removes from `given.values` the limits that are `any`, and the settings that others replace. */
@@ -23,7 +23,7 @@ export function resolveSettings(context: Context, names: Names, kind: FaultKind,
   removeLimitsSetToAny(context, names, kind, given);
   if (off) return;
   if (kind === "byzantine") resolveByzantine(context, names, given);
-  else if (kind !== "partition") warnOfUnreachableLimit(context, names, kind, given);
+  else if (kind !== "partition" && hasSetting(kind, "atOnce")) warnOfUnreachableLimit(context, names, kind, given);
 }
 
 const isOverridden = ({ values, declared }: FaultSettings, name: FaultSetting): boolean =>

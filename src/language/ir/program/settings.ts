@@ -21,6 +21,9 @@ export type FaultSetting = (typeof settingsOfFaults)[FaultKind][number];
 
 export const faultKinds = Object.keys(settingsOfFaults) as readonly FaultKind[];
 
+export const hasSetting = (kind: FaultKind, name: FaultSetting): boolean =>
+  settingsOfFaults[kind].some((one) => one === name);
+
 export interface FaultSettings {
   readonly span: Span;
   /** In the order in which they were last set. */

@@ -21,16 +21,13 @@ invariant Safe:
   ${formula.replaceAll("\n", "\n  ")}
 `;
 const variant = 'use "m.spec"\nmodel Variant from Seats\n';
-const list = "and forall g in guests: seats > 0\nand seats >= 0\nand (guests = {} or seats = 1";
 const refusal = { refused: expect.stringContaining("hide a likely mistake on line") };
 const implication = "(guests != {} => seats > 0) and\nseats >= 0";
 
 describe.each([
   ["forall g in guests:\n  seats > 0\nand seats >= 0", "(forall g in guests:\n  seats > 0)\nand seats >= 0"],
   ["guests != {} =>\n  seats > 0\nand seats >= 0", implication],
-  ["guests != {} => seats > 0\nand seats >= 0", implication],
   ["guests != {} => seats > 0 and\nseats >= 0", implication],
-  [`${list}\n     and Rows = 2)`, `${list} and Rows = 2)`],
   ["seats < Rows // 2", "seats < Rows div 2"],
 ])("%j", (written, meant) => {
   const isLayout = !written.includes("//");

@@ -1,5 +1,6 @@
 /** When a large search tries partial-order reduction, and what it then reports. */
 // @module-tag slow
+
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,6 +14,7 @@ import type { StartWorker } from "../../../../src/checker/search/index.ts";
 import { createComputer } from "../../../../src/host/host.ts";
 import { type CheckOptions, check } from "../../../../src/index.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
+import { overflowClause } from "../../../fuzz/overflow-clause.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { bundleWorker } from "../../../unit/checker/search/worker-bundle.ts";
 
@@ -137,7 +139,7 @@ process Dial as d[1..4] ordered {
 const pinging = (overflow: string) =>
   `${ring}param Pings = 40
 message Ping from Node to Node`
-    .replace("N each", `N each overflow ${overflow}`)
+    .replace("N each", `N each${overflowClause(overflow)}`)
     .replace(
       "  on First",
       `  durable pings: 0..Pings = 0

@@ -82,11 +82,11 @@ describe("the settings of faults", () => {
         expect(changed, name).not.toBe(plain);
         expect(await searchOf(modelWith({}), ...flags), name).toBe(changed);
       } else
-        for (const { text } of [
+        for (const { code, text } of [
           await run(declared, "--engine", "interpreter"),
           await run(modelWith({}), "--engine", "interpreter", ...flags),
         ])
-          expect(text).toMatch(new RegExp(`\`${name}\` has no effect|has no setting \`${name}\``));
+          expect([code === holds, text]).toEqual([false, expect.stringContaining(`has no setting \`${name}\``)]);
     }
   });
 

@@ -29,11 +29,9 @@ describe("a layout", () => {
     ["∀ i ∈ S:\n  a ⇒\n    b\n∧ c", "∀ i ∈ S: (a ⇒ b ∧ c)", "(∀ i ∈ S: a ⇒ b) ∧ c"],
     ["∀ i ∈ S: a ⇒\n  b\n∧ i", "a ⇒ (b ∧ i)", "(a ⇒ b) ∧ i"],
     ["∀ i ∈ S:\n  a\n⇒ b", "∀ i ∈ S: (a ⇒ b)", "(∀ i ∈ S: a) ⇒ b"],
-    ["∀ i ∈ S: a ∨ b\n∧ c", "∀ i ∈ S: (a ∨ b ∧ c)", "(∀ i ∈ S: a ∨ b) ∧ c"],
     ["a ∧ ¬∃ i ∈ S: b ∧\nc", "∃ i ∈ S: (b ∧ c)", "(∃ i ∈ S: b) ∧ c"],
     ["□ ∀ i ∈ S:\n  a\n∧ ◇ b", "∀ i ∈ S: (a ∧ ◇ b)", "(∀ i ∈ S: a) ∧ ◇ b"],
     ["a => b and\nc", "a => (b and c)", "(a => b) and c"],
-    ["a => b\nand c", "a => (b and c)", "(a => b) and c"],
     ["a leadsto\n  b\nor c", "a leadsto (b or c)", "(a leadsto b) or c"],
     ["a or b and\nc", "a or (b and c)", "(a or b) and c"],
     ["if a then b else\n  c\nand d", "if a then b else (c and d)", "(if a then b else c) and d"],
@@ -47,10 +45,6 @@ describe("a layout", () => {
     ["a\n  and b => c", "(a and b) => c", "a and (b => c)"],
     ["a and\nb or c", "(a and b) or c", "a and (b or c)"],
     ["always eventually\n  a\n  and b", "(always eventually a) and b", "always eventually (a and b)"],
-    ["∧ ∀ i ∈ S: a\n∧ (b ⇒ c ⇔ d)", "(a ∧ (b ⇒ c ⇔ d))", "(∀ i ∈ S: a)"],
-    ["∧ a ∨ b\n∧ c\n⇒ d", "(b ∧ c)", "(a ∨ b)"],
-    ["∧ a ⇒ b\n ∧ c", "a ⇒ (b ∧ c)", "(a ⇒ b) ∧ c"],
-    ["∧ a\n ∧ b ⇒ c", "(a ∧ b) ⇒ c", "a ∧ (b ⇒ c)"],
   ])("is misleading in %j", (formula, parsed, suggested) => {
     for (const place of places) {
       const file = placed(place, formula);
@@ -61,6 +55,13 @@ describe("a layout", () => {
       for (const meant of [parsed, suggested]) expect(placed(place, meant).warnings).toBeUndefined();
     }
   });
+
+  it.each(["∀ i ∈ S: a ∨ b\n∧ c", "a => b\nand c", "∧ a ∨ b\n∧ c\n⇒ d", "∧ a ⇒ b\n ∧ c", "∧ a\n ∧ b ⇒ c"])(
+    "is an error in %j",
+    (formula) => {
+      for (const place of places) expect(() => placed(place, formula), place).toThrow("misleading-layout");
+    },
+  );
 
   it.each([
     "forall i in S:\n  a\n  and b",
@@ -81,7 +82,7 @@ describe("a layout", () => {
     "a\nand forall i in S: b and\n  c",
     "a\n=>\nb\nand c",
     "∧ a ⇒ b\n∧ c",
-    "∨ ∧ a\n  ∧ b\n∨ (b ⇒ c ⇔ d)",
+    "∨ ∧ a\n  ∧ b\n∨ ((b ⇒ c) ⇔ d)",
     "j = i mod N + 1",
     "j = 1 + i mod N",
     "v >= 1 + N div 2",
@@ -94,14 +95,13 @@ describe("a layout", () => {
   it.each([
     ["\n  forall i in S:\n  a\n  and b", 1],
     [" forall i in S:\n    a\n  and b", 1],
-    [" a => b\n  and c", 1],
     [" a => b and\n  c", 0],
     [" a\n  and b => c", 1],
     [" a\n  and b // =>\n  => c", 0],
     [" forall i in S: f(i) and\n  b", 1],
     [" forall i in S: f(i) and\n  g(i)", 0],
     [" forall i in S:\n  a\n  and b", 0],
-    [" forall i in S:\n  and a\n  and (b => c <=> d)", 0],
+    [" forall i in S:\n  and a\n  and ((b => c) <=> d)", 0],
   ])("of %j after a declaration's name has %i warnings", (formula, count) => {
     expect(parseCleanly(`model M\ninvariant I:${formula}`).warnings ?? []).toHaveLength(count);
   });
@@ -175,7 +175,7 @@ describe("precedence", () => {
   });
 
   it("is not reported together with the layout of the same expression", () => {
-    const file = property("a => b\nand c => d");
+    const file = property("a => b and\nc => d");
     expect(file.warnings).toBeDefined();
     expect(precedenceWarningsOf(file)).toEqual([]);
   });

@@ -1,4 +1,5 @@
 /** Writes random models of calls whose replies a crash drops. */
+import { overflowClause } from "../../../fuzz/overflow-clause.ts";
 import type { Dice } from "../../../fuzz/soundness/dice.ts";
 
 export const disciplines = ["unordered", "fifo", "set"] as const;
@@ -7,7 +8,7 @@ export type Discipline = (typeof disciplines)[number];
 /** The only property is false while a reply to an earlier incarnation is in flight. */
 export function writeCalls(dice: Dice, discipline: Discipline): string {
   const isKept = discipline === "set";
-  const capacity = `capacity ${dice.between(2, 3)} overflow ${dice.one(["error", "block", "bound", "drop"])}`;
+  const capacity = `capacity ${dice.between(2, 3)}${overflowClause(dice.one(["error", "block", "bound", "drop"]))}`;
   // `Answer` is then both a reply and a request.
   const isConfirmed = discipline !== "fifo" && dice.chance(25);
   const callers = isConfirmed ? "{Client, Server}" : dice.one(["Client", "Client, who: {c1}", "{Client, Server}"]);

@@ -2,6 +2,7 @@
  * Writes small random models in which the parameter `N` affects the variable `x`, or a model error, through one or two
  * constructs. Most steps set `x` without reading it, so a wrong encoding makes a false claim inductive.
  */
+import { overflowClause } from "../../../fuzz/overflow-clause.ts";
 import type { Dice } from "../../../fuzz/soundness/dice.ts";
 
 export const defaultSize = 2;
@@ -103,7 +104,7 @@ class Writer {
   model(): string {
     const network = (message: string) =>
       `message ${message} from Boss to Node
-network ${this.#one("unordered", "fifo")} capacity ${this.#one("2", "1 each")} overflow ${this.#one("error", "error", "block", "bound", "drop")} carries ${message}`;
+network ${this.#one("unordered", "fifo")} capacity ${this.#one("2", "1 each")}${overflowClause(this.#one("error", "error", "block", "bound", "drop"))} carries ${message}`;
     const sends = this.#dice.chance(35);
     const body = sends ? this.#sending() : this.#statement();
     const once = (text: string) => `when ¬isDone { ${text}; isDone := True }`;
