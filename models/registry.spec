@@ -531,7 +531,7 @@ fair strong deliver Reset for each from, to
 /// Under a stable leader, an agent that stays silent is marked as failed, unless it has left. That includes an agent
 /// whose registration only an earlier leader has applied. A full log cuts the step that records the failure, so
 /// `guarded/registry.spec` checks this property.
-property DeadMembersFail: ∀ s ∈ Server, a ∈ Agent:
+property DeadMembersFail: ∀ s ∈ Server, a ∈ Agent:  // lockstep-ignore unclaimed-property: the variant claims it
   ◇ □ (s.role = Leader ∧ ¬inFlight(Heartbeat from a))
     → ◇ □ (memberAt(latest, a).service = None ∨ memberAt(latest, a).failed)
 /// Every lasting failure raises an alarm at every watcher.
