@@ -1,11 +1,10 @@
 /**
- * `npm run walks -- [SECONDS] [PROTOCOL…]`: looks for each bundled planted bug with both kinds of model-driven walk, for
- * the same CPU time. The protocols lose their workloads and rules, so that the model drives their runs.
+ * `npm run walks -- [SECONDS] [PROTOCOL…]`: looks for each bundled planted bug with model-driven walks, for that much CPU
+ * time. The protocols lose their workloads and rules, so that the model drives their runs.
  */
 import { resolve } from "node:path";
 import { runInNewContext } from "node:vm";
 import type { Protocol } from "lockstep";
-import { seedAfter } from "../src/conformance/simulation/index.ts";
 import { loadEdited } from "../test/fuzz/mutation/load.ts";
 import { simulatorOf } from "../test/unit/conformance/simulation/simulators.ts";
 import { subjects } from "../test/unit/protocols/subjects.ts";
@@ -17,48 +16,44 @@ function cpuSeconds(): number {
   return (user + system) / 1e6;
 }
 
-/** Whether a walk fails in time, with the seeds that start at `from`. A step that takes far longer is terminated. */
-function fails(protocol: Protocol, from: number): boolean {
+/** Whether a walk fails in time. A step that takes far longer is terminated. */
+function fails(protocol: Protocol): boolean {
   try {
     const timeout = Math.ceil(Number(seconds) * 4000);
-    return runInNewContext("walk()", { walk: () => walkUntilFailure(protocol, from) }, { timeout });
+    return runInNewContext("walk()", { walk: () => walkUntilFailure(protocol) }, { timeout });
   } catch (problem) {
-    if (Object(problem).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT")
-      console.log(`  error with seeds from ${from}: ${problem}`);
+    if (Object(problem).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") console.log(`  error: ${problem}`);
     return false;
   }
 }
 
-function walkUntilFailure(protocol: Protocol, from: number): boolean {
+function walkUntilFailure(protocol: Protocol): boolean {
   const { workload, goal, properties, timing, object, linearizable, contract, output, requests, ...bare } = protocol;
   const simulator = simulatorOf(bare);
   const end = cpuSeconds() + Number(seconds);
-  for (let count = 0; ; count++) {
-    const walk = simulator.start(seedAfter(from, count));
+  for (let seed = 1; ; seed++) {
+    const walk = simulator.start(seed);
     let step = walk.next();
     for (; !step.done; step = walk.next()) if (cpuSeconds() > end) return false;
     if (step.value.violation) return true;
   }
 }
 
-const totals = { bugs: 0, all: 0, first: 0 };
+const totals = { bugs: 0, found: 0 };
 for (const [name, { bugs }] of Object.entries(subjects)) {
   if (names.length > 0 && !names.includes(name)) continue;
   console.log(name);
   const correct = await loadEdited(resolve("."), name, []);
-  const failing = [1, -1].filter((from) => fails(correct, from));
-  if (failing.length > 0) {
-    console.log(`  left out: it fails without a bug, from the seeds ${failing.join(" and ")}`);
+  if (fails(correct)) {
+    console.log("  left out: it fails without a bug");
     continue;
   }
   for (const [what, { edits = [], processes }] of Object.entries(bugs)) {
     const edited = await loadEdited(resolve("."), name, edits);
     const wrong = { ...edited, processes: { ...edited.processes, ...processes } };
-    const [all, first] = [fails(wrong, 1), fails(wrong, -1)];
     totals.bugs++;
-    totals.all += Number(all);
-    totals.first += Number(first);
-    if (all !== first) console.log(`  ${first ? "gained" : "lost"}: ${what}`);
+    if (fails(wrong)) totals.found++;
+    else console.log(`  missed: ${what}`);
   }
 }
-console.log(`Of ${totals.bugs} bugs, seeds from 1 find ${totals.all}, and seeds from -1 find ${totals.first}.`);
+console.log(`The walks find ${totals.found} of ${totals.bugs} bugs.`);

@@ -858,10 +858,7 @@ export interface SimulatedSize {
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict"> {
   /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
-  /**
-   * The seed of the first run (default 1, or -1 if the model drives the runs). Later runs count up, or down from a
-   * negative seed. With `seeds: 1`, no other size is run.
-   */
+  /** The seed of the first run (default 1). Later runs count up. With `seeds: 1`, no other size is run. */
   readonly seed?: number;
   /** Replaces the protocol's `sizes`. With `[]`, only its own size is run. */
   readonly sizes?: Protocol["sizes"];
@@ -1184,7 +1181,7 @@ export interface Membership {
   join(node: string, client: CommandClient): CommandRun;
   /** Removes a node. If that succeeds, the shell stops the node's process. */
   leave(node: string, client: CommandClient): CommandRun;
-  /** Whether simulation gives each seed a second run, in which nodes join and leave (default: true). */
+  /** Whether nodes join and leave in simulated runs (default: true). */
   readonly simulate?: boolean;
 }
 /** States of a stateful program that have different input histories, and were explored as one. */

@@ -23,9 +23,9 @@ const random = types.valueType(
   "a list of numbers from 0 to below 1, such as `[0, 0.999]`",
   (value) => isNumbers(value, (item) => item >= 0 && item < 1) && value.length > 0,
 );
-const seed = types.number("a whole number", Number.isSafeInteger);
+const seed = types.integer(0);
 const seeds = types.valueType(
-  "a number of runs, or a list of seeds",
+  "a number of runs, or a list of seeds of 0 or more",
   (value) => types.count.isValid(value) || (isNumbers(value, seed.isValid) && value.length > 0),
 );
 const delayCount = types.integer(0);
@@ -156,6 +156,7 @@ export const explore = {
       type: types.count,
       library: seeds,
       help: "make this many random runs instead of an exhaustive search",
+      again: true,
     },
     seed: {
       flag: "--seed <n>",

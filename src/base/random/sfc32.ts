@@ -3,7 +3,7 @@
  * only 32-bit integer arithmetic, so every JavaScript engine produces the same sequence. It is not cryptographically
  * secure.
  *
- * Users record seeds in order to replay failures, so neither the step function nor a caller's seeding may change.
+ * A saved failure of `explore` gets the values of `Math.random` from its seed, so the step function must not change.
  */
 
 /**

@@ -2,7 +2,7 @@
  * Lists the events that can happen in a state of a walk, without running the code or the model. A walk can then choose
  * one, and pay for that alone.
  */
-import type { ProductState, Sides, Successor, Successors, Trigger } from "../compare/index.ts";
+import type { CodeNode, ProductState, Sides, Successor, Successors, Trigger } from "../compare/index.ts";
 import { type MeanDelays, meanDelayOf, type Paces } from "./mean-delays.ts";
 
 export interface PendingEvent {
@@ -10,6 +10,8 @@ export interface PendingEvent {
   readonly name: string;
   /** Whether it is an input of the code, or an action of the model. */
   readonly isRequest?: boolean;
+  /** Set if the event is one of this node's. */
+  readonly node?: CodeNode;
   /** Set if the event is a timer of the code. */
   readonly timer?: { readonly at: number; readonly input: object };
   /** Returns the mean time until the event happens, or undefined if it never does. */
@@ -128,6 +130,7 @@ function eventsOfNode(
     const timer = trigger.kind === "timer" ? { at, input: trigger.input } : undefined;
     return {
       name,
+      node: sides.nodes[at]!,
       timer,
       isRequest: trigger.kind === "input",
       meanDelay,

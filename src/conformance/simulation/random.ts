@@ -18,7 +18,6 @@ export interface Random {
 
 const warmUp = 12;
 
-/** Creates a generator. Recorded seeds depend on this exact seeding. */
 export function createRandom(seed: number): Random {
   const next = sfc32([seed, Math.floor(seed / 2 ** 32), 0x9e3779b9], warmUp);
   const fraction = () => next() / 2 ** 32;

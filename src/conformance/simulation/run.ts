@@ -57,7 +57,6 @@ class Simulation implements NodeEnvironment {
   readonly #maxEvents: number | undefined;
   readonly #eventQueue = new EventQueue();
   readonly #random: Random;
-  readonly #tearRandom: Random;
   #injector: FaultInjector | undefined;
   readonly #nodes: readonly SimulatedNode[];
   /** Nodes by process name. A node may implement several processes. */
@@ -95,7 +94,6 @@ class Simulation implements NodeEnvironment {
     const [networkRandom, clientRandom, otherRandom] = [random.fork(), random.fork(), random.fork()];
     this.#random = otherRandom;
     this.sources = { now: () => Math.floor(this.now()), random: random.fork().fraction };
-    this.#tearRandom = random.fork();
     const { liars } = plan;
     const byzantine = config.nodes.flatMap(({ me }) => (this.#isByzantine(me.name) ? processesOf(me) : []));
     const nodePlans = config.nodes.map((node) =>
@@ -334,7 +332,7 @@ class Simulation implements NodeEnvironment {
   mayTear(node: SimulatedNode, effects: number): void {
     if (this.#config.enabledFaults.loss || !this.#isFaultPhase) return;
     const crash = this.#plan.faults.find(({ kind }) => kind === "crash");
-    if (crash && this.#tearRandom.chance(tearFraction)) this.#injector?.crashMidStep(node.name, effects, crash.lasts);
+    if (crash && this.#random.chance(tearFraction)) this.#injector?.crashMidStep(node.name, effects, crash.lasts);
   }
 
   modified(node: SimulatedNode, { type }: TypedData, what: "variable" | "disk"): void {

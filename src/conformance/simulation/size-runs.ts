@@ -3,7 +3,6 @@
 import type { Pausable } from "../../base/row-search/index.ts";
 import type { GrowthGuess } from "../../traces/logs/index.ts";
 import { type DeclinedRequests, sumOfDeclined } from "../compare/index.ts";
-import { seedAfter } from "./seeds.ts";
 import type { Attempt, Simulator, TraceWriter } from "./simulator.ts";
 import { type Candidate, type Choice, ValidationSample, validationOverhead } from "./validation-sample.ts";
 
@@ -111,7 +110,7 @@ export class SizeRuns {
     this.#stepsLeft += maxSteps;
     for (let runs = 0; runs < maxRuns && this.#stepsLeft > 0 && !this.isAbandoned; runs++) {
       yield;
-      const seed = seedAfter(this.#from, totals.runs);
+      const seed = this.#from + totals.runs;
       this.current = { seed, isValidation: false };
       const attempt = yield* this.simulator.start(seed, write);
       this.current = undefined;
@@ -167,7 +166,7 @@ export class SizeRuns {
   /** Runs extra seeds to distinguish a small, unlucky campaign from code that does nothing. They count for nothing else. */
   *confirmInactivity(): Pausable<void> {
     for (let { runs } = this.totals; runs < minRunsForActivity && this.isActivityInDoubt; runs++) {
-      const attempt = yield* this.simulator.start(seedAfter(this.#from, runs));
+      const attempt = yield* this.simulator.start(this.#from + runs);
       this.#addActivity(attempt);
       if (attempt.isCutShort) break;
     }

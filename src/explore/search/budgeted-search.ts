@@ -18,7 +18,7 @@ const stepBudget = { perState: 10, most: 50_000 };
 export class BudgetedSearch extends ExtendedSearch {
   readonly #polling: LongPolling;
   readonly #settings: Settings;
-  readonly #newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem;
+  readonly #newSystem: (seed: number) => CheckedSystem;
   readonly #watch: Supervisor;
   #runs: RandomRuns | undefined;
 
@@ -27,7 +27,7 @@ export class BudgetedSearch extends ExtendedSearch {
     exhaustive: Search,
     polling: LongPolling,
     settings: Settings,
-    newSystem: (seed: number, omitsAdded?: boolean) => CheckedSystem,
+    newSystem: (seed: number) => CheckedSystem,
     watch: Supervisor,
   ) {
     super(exhaustive);

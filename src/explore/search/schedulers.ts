@@ -1,7 +1,6 @@
 /**
  * The two ways in which a random run chooses its moves. Their constants spread the runs over several orders of magnitude,
- * and affect only how soon a bug is found. Users' tests name seeds, so a change to a constant of `WeightedScheduler`, or to
- * the order of its draws, changes what those tests run.
+ * and affect only how soon a bug is found.
  */
 import { sfc32 } from "../../base/random/index.ts";
 import { cached } from "../../base/support/index.ts";
@@ -36,17 +35,10 @@ export class WeightedScheduler extends Scheduler {
   /** Each speed is 1, this factor or its square. So all parties are equally fast, or differ by up to 16 or 256 times. */
   readonly #skew = [1, 4, 16][this.below(3)]!;
   readonly #speeds = new Map<string, number>();
-  readonly #reachesExpiries: boolean;
   #isHolding = false;
 
-  /** Unless `reachesExpiries`, it chooses as if `late` could not move the clock to the expiry of a key. */
-  constructor(seed: number, reachesExpiries: boolean) {
-    super(seed);
-    this.#reachesExpiries = reachesExpiries;
-  }
-
   choose({ moves, regularCount, checked }: Run): NodeMove | undefined {
-    const faults = moves.slice(regularCount).filter(({ kind }) => this.#reachesExpiries || kind !== "expire");
+    const faults = moves.slice(regularCount);
     const extension = faults.find((move) => checked.system.clock.extendsDelay(move));
     // A delayed call may stay slow for many timers, which independent choices would hardly ever produce.
     // So half of the chances to extend a delay begin a hold, which lasts four times the mean distance between faults.

@@ -164,11 +164,11 @@ export class SearchAttempt {
 
   *#find(): Pausable<Finding | undefined> {
     const { settings, saved, mode, code, plan, learned, watch } = this.#input;
-    const nextSystem = (seed: number, omitsAdded = precedesFourthFormat(saved)) => {
+    const nextSystem = (seed: number) => {
       this.#exact?.system.verify();
       if (this.#exact) this.activity.add(this.#exact);
       if (this.#exact && mode === "random") this.#follower?.forgetIds();
-      this.#exact = this.#newSystem(seed, false, omitsAdded);
+      this.#exact = this.#newSystem(seed, false, precedesFourthFormat(saved));
       return this.#exact;
     };
     if (saved) this.search = new Replay(nextSystem(saved.seed ?? 0), saved.steps, isFirstFormat(saved));

@@ -37,8 +37,6 @@ export class EnabledMoves {
   readonly moves: NodeMove[] = [];
   moveCount = 0;
   regularCount = 0;
-  /** Set when `list` leaves out a move because of `omitsAdded`. */
-  hasOmitted = false;
   /** The `unref`ed timers that Node would fire after the end of some run, by their keys. */
   readonly unfiredTimers = new Map<string, NodeTimer>();
   /** The most rounds of one `unref`ed timer that a run has had before `until` when no other work was left. */
@@ -150,8 +148,7 @@ export class EnabledMoves {
 
   #enable(moves: readonly NodeMove[]): void {
     for (let at = 0; at < moves.length; at++)
-      if (moves[at]!.isAdded && this.#system.omitsAdded) this.hasOmitted = true;
-      else this.moves[this.moveCount++] = moves[at]!;
+      if (!moves[at]!.isAdded || !this.#system.omitsAdded) this.moves[this.moveCount++] = moves[at]!;
   }
 
   /**

@@ -74,7 +74,7 @@ export class Move<Owner> {
   readonly argument: number;
   /** How a move of the kind `answer`, `fail` or `refuse` ends its call. */
   readonly ending: Ending | undefined;
-  /** Whether its label needs format 4 of saved failures. Older failures, and the first runs of a seed, lack such moves. */
+  /** Whether its label needs format 4 of saved failures. Older failures lack such moves. */
   readonly isAdded: boolean;
   /** The timers that a move of the kind `skip` postpones. */
   shifts: readonly TimerShift[] | undefined = undefined;

@@ -172,13 +172,13 @@ export class Run {
     const move = this.moves.find((one) => this.labelOf(one) === wanted) ?? this.#waitLabelled(label);
     if (!move || !this.#takeIf(move, () => this.#fullLabelOf(move) === arrival, withoutSlowWait(label) !== label))
       return false;
-    if (!isPause(label)) this.skipPauses(move);
+    if (!isPause(label)) this.#skipPauses(move);
     else if (!this.steps.at(-1)!.storeStep?.isBlocked) this.#endedEarly.add(arrival);
     return true;
   }
 
   /** If the move that was just taken has paused a request, resumes that request until it ends, waits or violates something. */
-  skipPauses(move: NodeMove): void {
+  #skipPauses(move: NodeMove): void {
     while (this.steps.at(-1)!.storeStep?.isPaused && !this.examine()) this.take(move);
   }
 

@@ -41,7 +41,6 @@ describe("the library", () => {
     ["check", { maxTime: "600" }, "It is read as 600"],
     ["check", { symmetry: false }, 'expected "off" or "auto". It is read as "auto"'],
     ["lockstep", { maxStates: "many" }, '`maxStates` is "many"'],
-    ["simulate", { seed: "abc" }, "It is ignored"],
     ["simulate", { seeds: [2] }, "It is read as 2"],
   ] as const)("warns about %s(%j), which a release accepted", async (name, options, message) => {
     const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});

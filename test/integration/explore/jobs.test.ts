@@ -150,13 +150,14 @@ describe("faults", () => {
     always: ({ bank }) => bank.charges <= 1,
   };
 
-  it("reach a late write within a few seeds, and the reported seed repeats the run", { tags: "slow" }, async () => {
-    const { seed, steps } = await counterexampleOf({ ...lateJob, seeds: 6 });
-    expect(seed).toBeLessThan(0);
-    expect((await counterexampleOf({ ...lateJob, seeds: [seed] })).steps).toEqual(steps);
+  it("reach a late write within a few seeds, and the saved steps repeat the run", { tags: "slow" }, async () => {
+    const { seed, steps, replay } = await counterexampleOf({ ...lateJob, seeds: 6 });
+    // A run with placed faults has no seed.
+    expect(seed).toBeUndefined();
+    expect((await counterexampleOf({ ...lateJob, replay })).steps).toEqual(steps);
   });
 
-  it("are not placed for a list of positive seeds", async () => {
+  it("are not placed for a list of seeds", async () => {
     expect((await explore({ ...lateJob, seeds: [1, 2, 3, 4, 5, 6] })).statistics.runs).toBe(6);
   });
 
@@ -166,6 +167,6 @@ describe("faults", () => {
     }
     const always = ({ log }) => log.entries.lastIndexOf("start") < 70;
     const options = { stores: { log: new Log() }, nodes: { writer }, faults: { crash: 1 }, always };
-    expect((await counterexampleOf({ ...options, seeds: 10 })).seed).toBeLessThan(0);
+    expect((await counterexampleOf({ ...options, seeds: 10 })).seed).toBeUndefined();
   });
 });

@@ -16,7 +16,7 @@ const fixed = checkout((order) => order);
 
 describe("random runs", () => {
   it("find a bug, shorten the run, and find it again by its seed or its steps", async () => {
-    const found = await counterexampleOf({ ...checkout(), seeds: 100 });
+    const found = await counterexampleOf({ ...checkout(), seeds: Array.from({ length: 100 }, (_, at) => at + 1) });
     expect(found.isShortest).toBe(false);
     expect(found.steps.length).toBeLessThan(14);
     expect(await counterexampleOf({ ...checkout(), seeds: [found.seed] })).toEqual(found);

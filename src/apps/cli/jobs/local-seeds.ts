@@ -4,14 +4,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Definition } from "../../../api/internal/definition.ts";
-import {
-  type Campaign,
-  type CampaignResult,
-  runSeeds,
-  type Simulator,
-  seedAfter,
-  seedsBetween,
-} from "../../../conformance/simulation/index.ts";
+import { type Campaign, type CampaignResult, runSeeds, type Simulator } from "../../../conformance/simulation/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { type LocalOptions, type LocalWork, minIntervalsLeft, withLocalWorkers } from "./local-workers.ts";
 import type { SeedBatch, SeedRun, SeedRuns } from "./protocol-jobs.ts";
@@ -71,7 +64,7 @@ export function runSeedsOnAllCores(
     return withRemoteRuns(local, from, {
       // biome-ignore lint/correctness/useYield: it never waits for a worker
       *runOf(seed) {
-        const offset = seedsBetween(from, seed);
+        const offset = seed - from;
         current = size;
         if (size === own && offset > 0 && offset % runsPerEstimate === 0)
           for (const other of sizes.slice(1)) other.share = other.used / offset;
@@ -79,7 +72,7 @@ export function runSeedsOnAllCores(
       },
       validationOf(seed) {
         current = size;
-        return validatesAll ? size.finish(seedsBetween(from, seed))?.validation : undefined;
+        return validatesAll ? size.finish(seed - from)?.validation : undefined;
       },
     });
   };
@@ -112,7 +105,7 @@ export function runSeedsOnAllCores(
         size.planned = end;
         for (let seed = start; seed < end; seed++) size.taken.set(seed, undefined);
         const began = host.now();
-        const range = { size: sizes.indexOf(size), from: seedAfter(from, start), to: seedAfter(from, end) };
+        const range = { size: sizes.indexOf(size), from: from + start, to: from + end };
         const result = (await worker.run(range)) as SeedRuns | undefined;
         if (!result || result.hasFailedLate) return;
         for (const [at, run] of result.runs.entries())

@@ -2,7 +2,7 @@
 
 import type { Pausable } from "../../../base/row-search/index.ts";
 import type { ProtocolWarning } from "../../../conformance/compare/index.ts";
-import { type Attempt, type Campaign, type Simulator, seedAfter } from "../../../conformance/simulation/index.ts";
+import type { Attempt, Campaign, Simulator } from "../../../conformance/simulation/index.ts";
 import { queueError } from "../../../queue/job-queue.ts";
 import type { SeedRun } from "./protocol-jobs.ts";
 
@@ -44,7 +44,7 @@ export function withRemoteRuns(local: Simulator, from: number, remote: RemoteRun
   function* start(seed: number): Pausable<Attempt> {
     addWarnings(local.warnings());
     if (seed !== next) return yield* local.start(seed);
-    next = seedAfter(seed, 1);
+    next = seed + 1;
     const run = yield* remote.runOf(seed);
     if (!run?.attempt) {
       const attempt = yield* local.start(seed);

@@ -4,7 +4,7 @@ import { codeSupervisor } from "../../../api/internal/code-supervisor.ts";
 import { type PreparedCampaign, prepareCampaign } from "../../../api/internal/simulation.ts";
 import type { Pausable } from "../../../base/row-search/index.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
-import { type Simulator, seedAfter, seedsBetween } from "../../../conformance/simulation/index.ts";
+import type { Simulator } from "../../../conformance/simulation/index.ts";
 import { encodeGraph } from "./object-graph.ts";
 import {
   type ProtocolResult,
@@ -54,7 +54,7 @@ export class SeedJobRunner {
   /** A simulator collects warnings, so one that has run later seeds would report them too early, and is replaced. */
   #simulatorFor({ size, from, to }: SeedJob): Simulator | string {
     let known = this.#sizes.get(size);
-    if (!known || seedsBetween(known.next, from) < 0) {
+    if (!known || from < known.next) {
       if (known && size === 0) this.#campaign = this.#prepare();
       const simulator = size === 0 ? this.#campaign.simulator : this.#campaign.sizes[size - 1]?.simulator();
       if (simulator === undefined) throw new Error("the campaign has no such size");
@@ -67,7 +67,7 @@ export class SeedJobRunner {
 
   *#runSeeds(simulator: Simulator, job: SeedJob, runs: SeedRun[], onSeed: (seed: number) => void): Pausable<void> {
     let validate = this.#campaign.validate === "all" ? simulator.validate : undefined;
-    for (let seed = job.from; seedsBetween(seed, job.to) > 0; seed = seedAfter(seed, 1)) {
+    for (let seed = job.from; seed < job.to; seed++) {
       yield;
       onSeed(seed);
       const attempt = yield* simulator.start(seed);

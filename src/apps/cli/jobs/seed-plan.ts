@@ -2,7 +2,6 @@
  * Divides the seeds of a campaign into jobs. How many runs the other cluster sizes get depends on the lengths of earlier
  * runs, so their jobs follow an estimate. A wrong estimate costs time, but never changes the result.
  */
-import { seedAfter, seedsBetween } from "../../../conformance/simulation/index.ts";
 import type { SeedJob } from "./protocol-jobs.ts";
 
 export const keyOfSeeds = (size: number, from: number): string => `${size} ${from}`;
@@ -51,7 +50,7 @@ export class SeedPlan {
   /** Records that the campaign has reached a seed, and returns whether a job starts with it. */
   startsJob(size: number, seed: number): boolean {
     const plan = this.#sizes[size]!;
-    const offset = seedsBetween(this.#from, seed);
+    const offset = seed - this.#from;
     if (size === 0 && offset > 0 && offset % runsPerEstimate === 0)
       for (const other of this.#sizes.slice(1)) other.share = other.used / offset;
     plan.used = offset + 1;
@@ -63,9 +62,9 @@ export class SeedPlan {
 
   #nextJob(size: number, seeds: number): readonly [string, SeedJob] {
     const plan = this.#sizes[size]!;
-    const from = seedAfter(this.#from, plan.planned);
+    const from = this.#from + plan.planned;
     plan.planned += seeds;
     if (size > 0) plan.starts.add(from);
-    return [keyOfSeeds(size, from), { size, from, to: seedAfter(from, seeds) }];
+    return [keyOfSeeds(size, from), { size, from, to: from + seeds }];
   }
 }

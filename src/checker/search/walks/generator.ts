@@ -9,7 +9,7 @@ export type Generator = (bound: number) => number;
 
 const warmUp = 15;
 
-/** Creates the generator for walk number `walk`. Recorded seeds depend on this exact seeding. */
+/** Creates the generator for walk number `walk`. */
 export function createGenerator(seed: number, walk: number): Generator {
   const next = sfc32([seed, Math.floor(seed / 2 ** 32) ^ 0x9e3779b9, walk], warmUp);
   return (bound) => Math.floor((next() / 2 ** 32) * bound);

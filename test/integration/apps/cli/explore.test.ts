@@ -105,6 +105,18 @@ it("names the seed of a failing random run, which reproduces it", async () => {
   expect(again.text.split("\n\n")[0]).toBe(found.text.split("\n\n")[0]);
 });
 
+it("repeats a run with placed faults by the number of seeds", async () => {
+  const crashing = write(
+    "crashing.mjs",
+    `async function app({ db }) {
+  await db.set("starts", (await db.get("starts")) + 1);
+}
+export default { stores: { db: new Map([["starts", 0]]) }, nodes: { app }, faults: { crash: 1 }, always: ({ db }) => db.get("starts") < 2 };
+`,
+  );
+  expect((await run([crashing, "--seeds", "5"])).text).toMatch(/again {2}check explore crashing\.mjs --seeds 5$/m);
+});
+
 it("says that random runs leave schedules unchecked", async () => {
   const { exit, text } = await run([both, "--only", "one", "--seeds", "3"]);
   expect(exit).toBe(0);

@@ -166,6 +166,11 @@ describe("the other tools", () => {
       });
   });
 
+  it("reject a negative seed", async () => {
+    const result = await agent.client.callTool({ name: "simulate", arguments: { protocol: ".", seed: -1 } });
+    expect(result).toMatchObject({ isError: true, content: [{ text: expect.stringContaining("at least 0") }] });
+  });
+
   it("explain a deadlock caused by a crash without restart, and preserve CRLF line endings", async () => {
     const text =
       "model M\r\nprocess P as p { durable x: Bool = False action flip { x := not x } }\r\nfault crash { total: 1 }\r\n";

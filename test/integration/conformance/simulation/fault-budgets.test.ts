@@ -26,16 +26,16 @@ fault crash { total: Crashes }`),
   },
 });
 
-it.each([1, -1])("reports a wrong step with seed %i", async (seed) => {
+it("reports a wrong step", async () => {
   const run = simulate(
     lamp((level) => (level + 1) % 3),
-    { seed, seeds: 3 },
+    { seeds: 3 },
   );
   await expect(run).rejects.toThrow("the code takes a step that the model does not allow");
 });
 
-it.each([1, -1])("reports a request that is ignored under exact matching, with seed %i", async (seed) => {
-  const run = (next: (level: number) => number) => simulate(lamp(next, { matching: "exact" }), { seed, seeds: 3 });
+it("reports a request that is ignored under exact matching", async () => {
+  const run = (next: (level: number) => number) => simulate(lamp(next, { matching: "exact" }), { seeds: 3 });
   expect((await run((level) => Math.min(level + 1, 2))).runs).toBe(3);
   await expect(run(() => 1)).rejects.toThrow(/fails with seed/);
 });

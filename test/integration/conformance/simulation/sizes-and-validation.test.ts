@@ -1,6 +1,5 @@
 /** Tests that `simulate` runs other cluster sizes and validates runs against the model, as a function and as a command. */
-import { createHash } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -46,20 +45,6 @@ async function command(...args: string[]) {
   const exit = await main(args, host);
   return { exit, text: host.written.map(({ text }) => text).join("") };
 }
-
-// The hashes are those of the traces that release 7ab3765 writes, without their headers.
-it.each([
-  [["--seed=7"], "289191391ca52515"],
-  [["--seed=12", "--nodes=5"], "3d454352e5dd1a77"],
-])("repeats the run that an earlier release makes for %s", async (options, hash) => {
-  const trace = path.join(home, `${hash}.jsonl`);
-  expect((await command("simulate", definition(""), ...options, "--trace-out", trace)).exit).toBe(0);
-  // That release logged an `input` only together with its arguments.
-  const events = readFileSync(trace, "utf8")
-    .replace(/.*\n/, "")
-    .replace(/,"input":"\w+"(?!,"args")/g, "");
-  expect(createHash("sha256").update(events).digest("hex").slice(0, 16)).toBe(hash);
-});
 
 describe("cluster sizes", () => {
   it("derives an even size and one of five nodes, within the model's assumptions", async () => {

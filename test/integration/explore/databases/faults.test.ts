@@ -272,16 +272,12 @@ describe("late", () => {
   });
 
   // The expected values were recorded with a release in which `late` reached only timers.
-  it("keeps the seeds and the saved failures of earlier releases", { tags: "slow" }, async () => {
+  it("replays a saved failure that has no step for an expiry", { tags: "slow" }, async () => {
     const scripts = [
       ["SET k 0 PX 50", "INCR k", "INCR k", "INCR k"],
       ["INCR k", 100],
     ];
     const system = redisSystemOf(cache, scripts, { faults: { late: 1 } });
-    for (const [at, position] of [13, 8, 13, 6, 13, 9, 13, 13, 13, 5, 13, 6, 13, 7, 4, 9].entries()) {
-      const { steps } = (await counterexampleOf({ ...system, seeds: [at + 1], atEnd: ({ a }) => !a })).replay;
-      expect(steps.indexOf("advance to the next timer"), `seed ${at + 1}`).toBe(position);
-    }
     const replay = {
       format: "lockstep/explore/2",
       steps: [

@@ -66,7 +66,7 @@ it.each([
   ["a violation in a worker's search", ["compare", wrong], 12],
   ["a worker that exits in a search", ["compare", crashing], 0],
   ["passing seeds", ["simulate", right, "--seeds", "20"], 0],
-  ["negative seeds", ["simulate", right, "--seed", "-3", "--seeds", "20"], 0],
+  ["later seeds", ["simulate", right, "--seed", "3", "--seeds", "20"], 0],
   ["validated seeds", ["simulate", right, "--seed", "3", "--seeds", "20", "--validate", "all"], 0],
   ["a worker that exits in a run", ["simulate", crashing, "--seeds", "20"], 0],
 ])("reports the same for %s", async (_, args, exit) => {
@@ -75,7 +75,7 @@ it.each([
   expect(await run(args, 2)).toEqual(alone);
 });
 
-it.each([["compare"], ["simulate", "--seeds", "20"], ["simulate", "--seed", "-3", "--seeds", "20"]])(
+it.each([["compare"], ["simulate", "--seeds", "20"], ["simulate", "--seed", "3", "--seeds", "20"]])(
   "%s uses a worker's results",
   async (command, ...options) => {
     const args = [command, protocol("clocked", "if (globalThis.isWorker) Date.now()"), ...options];

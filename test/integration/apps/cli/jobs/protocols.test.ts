@@ -99,7 +99,6 @@ describe("queued seeds equal local ones", () => {
   it.each([
     ["correct code", [right, "--seeds", "12", ...reports], 0, "12 simulated runs"],
     ["a violation", [forgetful, "--seed", "5", "--seeds", "20", ...reports], 12, "--seed 5"],
-    ["a violation with a negative seed", [forgetful, "--seed", "-5", "--seeds", "20", ...reports], 12, "--seed -5"],
     ["a violation at another size", [sized, "--seeds", "15", "--json"], 12, "Clients"],
     ["warnings with locations", [clocked, "--seed", "3"], 0, "client/lib/clocked-server.mjs:4"],
   ])("with %s", async (_, args, exit, text) => {
@@ -199,7 +198,7 @@ describe("a queued command does not pass", () => {
       before: 'if (import.meta.url.includes("/checkout/")) throw new Error("here");',
     });
     const { exit, errors } = await observe(["simulate", path, "--seeds", "2"], hostWith(), queueWith());
-    expect(errors).toContain("seed -1 fails on a worker but not on this machine");
+    expect(errors).toContain("seed 1 fails on a worker but not on this machine");
     expect(exit).toBe(151);
   });
 

@@ -1,4 +1,4 @@
-/** Tests the model-driven runs of negative seeds, which choose an event before they run it. */
+/** Tests the model-driven runs, which choose an event before they run it. */
 import { setImmediate } from "node:timers/promises";
 import { type Process, type Protocol, simulate } from "lockstep";
 import paxos from "lockstep/protocols/paxos";
@@ -41,26 +41,40 @@ ${declarations}`);
   return { model, grow: ["Size"], processes: { Clerk: { recover: () => ({ n: 0, last: 0 }), step } } };
 }
 
-it("counts down from -1 by default, and a failure's seed repeats it", async () => {
+it("counts up from 1 by default, and a failure's seed repeats it", async () => {
   const step: Process["step"] = (state, input, me) =>
     input.type === "Request" && state.holder === "c2" ? undefined : server.step(state, input, me);
   const protocol = lockWith({ ...server, step });
   const report = await failureOf(simulate(protocol));
-  const seed = Number(/fails with seed (-\d+)/.exec(report)?.[1]);
+  const seed = Number(/fails with seed (\d+)/.exec(report)?.[1]);
   expect(report).toContain(`seed: ${seed}`);
   const traceIn = (text: string) => text.slice(0, text.indexOf("again"));
   expect(traceIn(await failureOf(simulate(protocol, { seed, seeds: 1 })))).toBe(traceIn(report));
 
   const stepsOf = async (options: object) => (await simulate(lockWith(server), options)).steps;
-  const each = await Promise.all([-1, -2, -3].map((one) => stepsOf({ seed: one, seeds: 1 })));
+  const each = await Promise.all([1, 2, 3].map((one) => stepsOf({ seed: one, seeds: 1 })));
   expect(await stepsOf({ seeds: 3 })).toBe(each[0]! + each[1]! + each[2]!);
 });
 
-it("runs only the chosen input in each state but the last", () => {
+it("runs only the chosen input in each state but a sample and the last", () => {
   const calls = new Set<string>();
-  const { steps } = simulatorOf(counter((n, type) => n >= 13 && calls.add(`${n} ${type}`))).run(-1);
+  const { steps } = simulatorOf(counter((n, type) => n >= 13 && calls.add(`${n} ${type}`))).run(1);
   expect(steps).toBe(400);
-  expect(calls.size).toBe(400 - 13 + 8);
+  // The sample is the states after 63, 127, … and 383 steps.
+  expect(calls.size).toBe(400 - 13 + 6 * 7 + 8);
+});
+
+it("checks the untaken steps at a depth that depends on the seed", () => {
+  const model = modelOf(`model Deep
+process Clerk as clerk {
+  volatile n: 0..100 = 0
+  action put(id in 1..50) when n < 100 { n += 1 }
+}
+terminal when True`);
+  const step: Process["step"] = ({ n }, { type, id }) =>
+    type === "put" && n < 100 ? { state: { n: n === 77 && id === 33 ? 0 : n + 1 } } : undefined;
+  const simulator = simulatorOf({ model, grow: [], processes: { Clerk: { recover: () => ({ n: 0 }), step } } });
+  expect(simulator.run(128 - 77)).toMatchObject({ steps: 77, violation: { kind: "model" } });
 });
 
 it("starts again only once when a counter outgrows its type, but gives a map only the keys that it needs", () => {
@@ -70,7 +84,7 @@ it("starts again only once when a counter outgrows its type, but gives a map onl
       if (n === 0 && highest > 0) starts++;
       highest = n;
     };
-    expect(simulatorOf(counter(onStep, declarations)).run(-1)).toMatchObject({ steps: 400, isCutShort: false });
+    expect(simulatorOf(counter(onStep, declarations)).run(1)).toMatchObject({ steps: 400, isCutShort: false });
     return starts;
   };
   // The last state is checked in full, which exceeds 400 by one.
@@ -79,7 +93,7 @@ it("starts again only once when a counter outgrows its type, but gives a map onl
 });
 
 it("gives each run its own pace for each type of input", () => {
-  const favourites = [-1, -2, -3, -4].map((seed) => {
+  const favourites = [1, 2, 3, 4].map((seed) => {
     const taken = new Map<number, string>();
     simulatorOf(counter((n, type) => taken.set(n, type))).run(seed);
     const counts = [..."abcdefgh"].map((name) => [...taken.values()].filter((type) => type === name).length);
@@ -96,7 +110,7 @@ it("matches the crashes inside the chosen step, even in a run without crashes", 
     return store ? [rest, { store }] : rest;
   };
   const simulator = simulatorOf(lockWith({ ...server, step }));
-  for (let seed = -1; seed >= -10; seed--) expect(simulator.run(seed).violation?.kind, `${seed}`).toBe("model");
+  for (let seed = 1; seed <= 10; seed++) expect(simulator.run(seed).violation?.kind, `${seed}`).toBe("model");
 });
 
 it("takes the same runs if it lists the events anew in a state that a step has left unchanged", () => {
@@ -112,7 +126,7 @@ it("takes the same runs if it lists the events anew in a state that a step has l
       return events;
     });
     const simulator = simulatorOf(bare);
-    const attempts = [-1, -2].map((seed) => simulator.run(seed));
+    const attempts = [1, 2].map((seed) => simulator.run(seed));
     spy.mockRestore();
     return { lists: lists.size, path, attempts };
   };
@@ -131,7 +145,7 @@ it("frees the states of earlier runs", async () => {
     return Clerk.step(state, input, me);
   };
   const simulator = simulatorOf({ ...protocol, processes: { Clerk: { ...Clerk, step } } });
-  simulator.run(-1);
+  simulator.run(1);
   const early = states.splice(0);
   const countKept = async (): Promise<number> => {
     // A weak reference keeps its target until the current job ends.
@@ -141,9 +155,9 @@ it("frees the states of earlier runs", async () => {
   };
   expect(await countKept()).toBeGreaterThan(400);
   // The caches are dropped after 25 runs of 400 steps.
-  for (let runs = 0; runs < 25; runs++) simulator.run(-1);
+  for (let runs = 0; runs < 25; runs++) simulator.run(1);
   expect(await countKept()).toBe(0);
-  expect(simulator.run(-1).steps).toBe(400);
+  expect(simulator.run(1).steps).toBe(400);
 });
 
 it("forgets the states of earlier runs, which does not change a later one", { tags: "slow" }, () => {
@@ -153,12 +167,12 @@ it("forgets the states of earlier runs, which does not change a later one", { ta
     return server.recover(disk, me);
   };
   const simulator = simulatorOf(lockWith({ ...server, recover }));
-  const { steps } = simulator.run(-1);
+  const { steps } = simulator.run(1);
   const before = recoveries;
   // The same run needs no further call until the cache is dropped.
-  for (let runs = 0; runs < 20; runs++) simulator.run(-1);
+  for (let runs = 0; runs < 20; runs++) simulator.run(1);
   expect(recoveries).toBe(before);
-  for (let runs = 0; runs < 10; runs++) expect(simulator.run(-1).steps).toBe(steps);
+  for (let runs = 0; runs < 10; runs++) expect(simulator.run(1).steps).toBe(steps);
   expect(recoveries).toBe(2 * before);
 });
 
@@ -188,7 +202,7 @@ terminal when c.phase = Done`);
     },
   });
   const reportWith = (id: number) => failureOf(simulate({ model, grow: [], processes: { Client: clientWith(id) } }));
-  expect(await reportWith(2)).toContain("fails with seed -1");
+  expect(await reportWith(2)).toContain("fails with seed 1");
   expect(await reportWith(1)).toBe("it passes");
 });
 
@@ -209,7 +223,7 @@ process Node as node {
     return type === "beat" ? { state: { ...state, flip: !state.flip }, later } : { later };
   };
   const Node = { inputs: () => [{ type: "work", from: "client" }], recover: () => ({ count: 0, flip: false }), step };
-  simulatorOf({ model, grow: ["Max"], processes: { Node } }).run(-2);
+  simulatorOf({ model, grow: ["Max"], processes: { Node } }).run(2);
   expect(most).toBeGreaterThan(50);
 });
 
@@ -229,7 +243,7 @@ process Node as node {
     uncompared: ["hidden"],
   };
   const simulator = simulatorOf({ model, grow: ["Max", "Size"], maxMatchStates: 200, processes: { Node } });
-  expect(simulator.run(-1)).toMatchObject({ steps: 400, isCutShort: false });
+  expect(simulator.run(1)).toMatchObject({ steps: 400, isCutShort: false });
 });
 
 it("finds a bundled model by the name that `use` has for it", async () => {
@@ -238,7 +252,7 @@ it("finds a bundled model by the name that `use` has for it", async () => {
   expect((await simulate(protocol, { seeds: 1 })).runs).toBe(1);
 });
 
-it.each([3, 15])(
+it.each([3, 15, 60])(
   "tries a request that must be refused while a reply is pending, after %i other steps",
   async (steps) => {
     const model = modelOf(`model Cart
@@ -260,7 +274,7 @@ terminal when c.n = ${steps + 2}`);
       return { state: { n: n + 1 }, send: n === steps ? { type: "Pay", to: "server" } : [] };
     };
     const protocol = { model, grow: [], processes: { Client: { recover: () => ({ n: 0 }), step } } };
-    for (const seed of [-1, -2, -3])
+    for (const seed of [1, 2, 3])
       expect(await failureOf(simulate(protocol, { seed, seeds: 1 }))).toMatch(
         /does not allow.*cancel.*fails with seed/s,
       );
