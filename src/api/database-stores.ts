@@ -19,10 +19,10 @@ export interface ServerOptions {
   /**
    * Creates the initial data, once. It is SQL (for Redis, one command per line), or a function that gets the store's URL and
    * does real I/O. While the function runs, `DATABASE_URL` or `REDIS_URL` and their relatives point at the store, and
-   * neither it nor the Node programs that it starts can connect elsewhere. A native program is only checked before it starts.
+   * neither it nor the Node programs that it starts can connect elsewhere. Other programs need `allow`, except clients such as `psql`.
    */
   readonly setup?: string | ((url: string) => unknown);
-  /** Exempts addresses (`host:port`), files and programs from the guard of `setup`. Each refusal prints its entry. */
+  /** Exempts addresses (`host:port`), programs and scripts from the guard of `setup`. Each refusal prints its entry. */
   readonly allow?: readonly string[];
   /** The folder of the server's programs (default: PATH, and the folders of conda, Debian and Homebrew). */
   readonly bin?: string;
@@ -149,7 +149,7 @@ async function createStore<Data>(
       if (!(await thread.call("wasUsed", port)))
         process.emitWarning(
           `the \`setup\` of ${kind}() never reached the private server, so the store is empty. ` +
-            "Check that it awaits its work, and that its programs use the URL that `setup` receives: a native program may have changed another database.",
+            "Check that it awaits its work, and that its programs use the URL that `setup` receives: a program in `allow` may have changed another database.",
         );
     }
     await thread.call("snapshot", port);

@@ -28,18 +28,18 @@ const absentUrls = {
 const urlFor = (policy: SetupPolicy, kind: ServerKind): string =>
   kind === policy.kind ? policy.url : absentUrls[kind];
 
-/** The contents of a text file of up to 1 MB. Undefined for anything else. */
-export function textAt(file: string): string | undefined {
+/** The contents of a text file of up to `maxBytes`. Undefined for anything else. */
+export function textAt(file: string, maxBytes = 2 ** 20): string | undefined {
   try {
     const stats = statSync(file);
-    const text = stats.isFile() && stats.size <= 2 ** 20 ? readFileSync(file, "utf8") : undefined;
+    const text = stats.isFile() && stats.size <= maxBytes ? readFileSync(file, "utf8") : undefined;
     return text?.includes("\0") ? undefined : text;
   } catch {
     return undefined;
   }
 }
 
-export function namesIn(folder: string): readonly string[] {
+function namesIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch {

@@ -15,11 +15,13 @@ import {
   PropertyPatches,
 } from "../../../instrumentation/interception/index.ts";
 import { childEnvironment } from "./environment.ts";
-import { ProgramCheck } from "./native-programs.ts";
 import { absentHost, mayReach, policyVariable, type Refusal, refusalOf, type SetupPolicy } from "./policy.ts";
+import { ProgramCheck } from "./program-check.ts";
 
 export interface GuardedSetup {
   readonly policy: SetupPolicy;
+  /** Set in a process that does nothing but run a client for its wrapper. */
+  isRelay?: boolean;
   /** Reports what was prevented, and returns the error for the code that tried it. */
   refuse(refusal: Refusal): Error;
   /** Called for each new connection. With an `error`, it has not been opened, and stays pending unless it is destroyed. */
@@ -163,7 +165,10 @@ export function guardChildren(findSetup: FindSetup): void {
       Object.fromEntries(options.envPairs.map((pair) => pair.split(/=(.*)/s))),
       cwd,
     );
-    const [refusal] = new ProgramCheck(setup.policy, env, cwd).command([options.file, ...options.args.slice(1)]);
+    const [refusal] = new ProgramCheck(setup.policy, env, cwd).program(
+      [options.file, ...options.args.slice(1)],
+      setup.isRelay,
+    );
     if (refusal) throw setup.refuse(refusal);
     options.envPairs = Object.entries(env).map((pair) => pair.join("="));
     return original();

@@ -1,4 +1,5 @@
 /** What a `setup` function, and every program that it starts, may reach. */
+import { basename } from "node:path";
 import type { ServerKind } from "../core/server.ts";
 
 /** The rules of one `setup`. They are plain data, which child processes receive in `policyVariable`. */
@@ -7,7 +8,7 @@ export interface SetupPolicy {
   readonly url: string;
   /** The local ports of the private servers that may be reached. */
   readonly ports: readonly number[];
-  /** The option `allow`: addresses, files and programs that the user has exempted. */
+  /** The option `allow`: addresses, programs and scripts that the user has exempted. */
   readonly allowed: readonly string[];
   /** The bundle of `preload.ts`. */
   readonly preload: string;
@@ -33,13 +34,21 @@ export interface Refusal {
   readonly what: string;
   /** The entry of `allow` that would permit it. */
   readonly entry: string;
+  /** Set if `entry` is a program or a script, which would run unchecked. */
+  readonly isProgram?: boolean;
   /** Whether programs usually do without it, as with a check for updates. It then only explains a failure. */
   readonly isOptional?: boolean;
 }
 
-export const refusalOf = (verb: string, address: string, entry = address): Refusal => ({
+export const refusalOf = (verb: string, address: string): Refusal => ({
   what: `${verb} ${address}, which is not the private server`,
-  entry,
+  entry: address,
+});
+
+export const programRefusal = (name: string, reason: string): Refusal => ({
+  what: `starts \`${name}\`${reason}`,
+  entry: basename(name),
+  isProgram: true,
 });
 
 /** `address` is `host:port`, or the path of a Unix socket. */

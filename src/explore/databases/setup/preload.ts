@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { getEnvironmentData } from "node:worker_threads";
 import { type GuardedSetup, guardChildren, guardConnections } from "./guard.ts";
 import { policyVariable, refusalsFile, type SetupPolicy } from "./policy.ts";
+import { relayClient } from "./relay.ts";
 
 const policy: SetupPolicy = JSON.parse(process.env[policyVariable] ?? String(getEnvironmentData(policyVariable)));
 
@@ -26,3 +27,9 @@ const [, main = ""] = process.argv;
 const packageManager = /\/(?:npm\/bin\/np[mx]-cli\.js|bin\/(?:pnp[mx]\.[cm]js|yarn\.js)|corepack\/dist\/\w+\.js)$/;
 if (!(existsSync(main) && packageManager.test(realpathSync(main)))) guardConnections(() => setup);
 guardChildren(() => setup);
+
+/** The wrapper of a database client calls this. */
+export function relay(file: string, ...args: readonly string[]): void {
+  setup.isRelay = true;
+  relayClient(setup, file, args);
+}

@@ -79,8 +79,12 @@ function trackPromises(setup: GuardedSetup, sockets: readonly Socket[]): () => v
   };
 }
 
-const messageOf = (subject: string, { what, entry }: Refusal): string =>
-  `${subject} ${what}; use the URL that \`setup\` receives. If no data of yours is at risk, add \`allow: [${JSON.stringify(entry)}]\``;
+function messageOf(subject: string, { what, entry, isProgram }: Refusal): string {
+  const condition = isProgram
+    ? ". If it connects only to the URL that `setup` receives, or to no database"
+    : "; use the URL that `setup` receives. If no data of yours is at risk";
+  return `${subject} ${what}${condition}, add \`allow: [${JSON.stringify(entry)}]\``;
+}
 
 /** Returns a function that restores the variables. */
 function setVariables(env: NodeJS.ProcessEnv, variables: NodeJS.ProcessEnv): () => void {

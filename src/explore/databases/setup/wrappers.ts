@@ -4,15 +4,11 @@
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { findProgram, wrappedPrograms } from "./native-programs.ts";
+import { databaseClients } from "./clients.ts";
 import { policyVariable, type SetupPolicy, wrappersFolder } from "./policy.ts";
+import { findProgram } from "./program-check.ts";
 
 const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
-
-/** Starts the real client from a guarded Node process, which checks its arguments and corrects its environment. */
-const relay = `
-  const [, file, ...args] = process.argv;
-  process.exitCode = require("node:child_process").spawnSync(file, args, { stdio: "inherit" }).status ?? 1;`;
 
 export function writeWrappers(policy: SetupPolicy): void {
   const folder = join(policy.folder, wrappersFolder);
@@ -32,6 +28,7 @@ export function writeWrappers(policy: SetupPolicy): void {
   const preload = quoted(`--require ${JSON.stringify(policy.preload)}`);
   // A script such as `NODE_OPTIONS=--enable-source-maps node migrate.js` would otherwise drop the guard.
   write("node", `NODE_OPTIONS=${preload}" $NODE_OPTIONS" exec "$real"`);
-  for (const name of wrappedPrograms.filter((one) => findProgram(one, process.env.PATH)))
+  const relay = `require(${JSON.stringify(policy.preload)}).relay(...process.argv.slice(1))`;
+  for (const name of databaseClients.filter((one) => findProgram(one, process.env.PATH)))
     write(name, `NODE_OPTIONS=${preload} exec ${quoted(process.execPath)} -e ${quoted(relay)} "$real"`);
 }

@@ -97,7 +97,8 @@ export const exploreTerms: Readonly<Record<string, Term>> = {
     explanation: paragraphs(
       "The message has one of these phrases. See `lockstep explain code/database-setup`.",
       '"which is not the private server": `setup` tried to reach another server. Use the URL that it receives. If no data of yours is at risk, you can instead add the `allow` entry that the message prints.',
-      '"whose command would not get the private server\'s address": Pass the URL to `docker`, `ssh` or `sudo` as an argument.',
+      '"a program that Lockstep cannot confine": A native program could reach any server. Make sure that it takes its address from `DATABASE_URL`, `REDIS_URL` or an argument, and add the `allow` entry that the message prints.',
+      '"cannot tell which programs would run": A shell script computes its commands. Start the programs from `setup` itself, or check the script and add its `allow` entry.',
       '"which removes the guard": Do not use `env -i`, and keep `$NODE_OPTIONS` when you set that variable.',
       '"work that `setup` did not await was stopped": Await every query in `setup`.',
     ),

@@ -25,8 +25,8 @@ for (const [name, text] of Object.entries({
   "package.json": JSON.stringify({ scripts: { reset: `NODE_OPTIONS=--no-warnings node ${wipe} config.json` } }),
   "reset.sh": `. ./.env\npsql "$DB_URL" ${drop}`,
   "default.sh": `psql "\${DATABASE_URL:-${own.url}}" ${drop}`,
-  "reset.py": "open('settings.yml')",
-  "settings.yml": `database:\n  host: 127.0.0.1\n  port: ${own.port}`,
+  "outer.sql": "\\ir reset.sql",
+  "schema.prisma": `datasource db {\n  url = "${own.url}"\n}`,
   "reset.sql": `\\connect ${own.url}\ndrop table customer`,
 }))
   writeFileSync(join(cwd, name), text);
@@ -66,7 +66,10 @@ it.each(
     "psql with a positional \\connect": shell(`psql -c '\\c ${own.database} - - ${own.port}' ${drop}`),
     "psql with a piped script": shell("cat reset.sql | psql"),
     "a shell script that reads .env": shell("sh reset.sh"),
-    "a Python script with a configuration file": shell("python3 reset.py"),
+    "psql with an included script": shell("psql -f outer.sql"),
+    "psql with a script as its input": () => execFileSync("psql", { input: `\\c ${own.url}\ndrop table customer;` }),
+    "Prisma's engine with a URL in the schema": () =>
+      execFileSync(join(cwd, "schema-engine-linux"), ["--datamodels", "schema.prisma"], { cwd }),
   }),
 )("stops %s", { tags: "slow" }, async (_, setup) => {
   const { message } = await startPostgres(setup).catch((error) => error);
@@ -81,6 +84,7 @@ it.each(
       execFileSync(process.execPath, [wipe, "MAIN"], { env: { MAIN: own.url } }),
     "psql without an address": shell(`psql ${drop}`),
     "a shell script with a default": shell("sh default.sh"),
+    "psql with a here-document": shell("psql <<SQL\ncreate table migrated (); -- python3\nSQL"),
   }),
 )("leads %s to the private server", { tags: "slow" }, async (_, setup) => {
   const warnings = watchWarnings();
