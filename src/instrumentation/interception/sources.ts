@@ -52,6 +52,11 @@ const uuid: Substitute = ({ random }) => {
   return `${text.slice(0, 8)}-${text.slice(0, 4)}-4${serial}-8${text.slice(0, 3)}-${text}`;
 };
 
+const uuidv7: Substitute = (readings, given) => {
+  const time = Math.floor(readings.time()).toString(16).padStart(12, "0");
+  return `${time.slice(0, 8)}-${time.slice(8)}-7${String(uuid(readings, given)).slice(15)}`;
+};
+
 const randomInt: Substitute = ({ random }, given) => {
   const [min, max] = (typeof given[1] === "number" ? given : [0, given[0]]) as [number, number];
   return min + Math.floor(random() * (max - min));
@@ -137,6 +142,7 @@ export function currentSources(realm: typeof globalThis = globalThis): readonly 
   });
   add("random source", builtin("node:crypto"), "crypto.", {
     randomUUID: uuid,
+    randomUUIDv7: uuidv7,
     randomInt,
     randomBytes: (readings, [size]) => filled(Buffer.alloc(size as number), readings),
     randomFillSync: (readings, [target, ...range]) => filled(target, readings, ...(range as [number?, number?])),

@@ -74,6 +74,16 @@ const opendir: Substitute = (_, path: PathLike, ...rest: unknown[]) => {
   return deliver(folder, callback);
 };
 
+/** Lists all matches in one operation, so that the search does not interleave the reads of single folders. */
+const globMatches = (given: readonly unknown[]): Promise<readonly unknown[]> =>
+  emptyTask().then(() => Reflect.apply(Reflect.get(fs, "globSync"), fs, given));
+
+const glob: Substitute = (_, ...given: unknown[]) => deliver(globMatches(given.slice(0, -1)), given.at(-1) as Callback);
+
+const globIterator: Substitute = async function* (_, ...given: unknown[]) {
+  yield* await globMatches(given);
+};
+
 /** Returns a `Blob` that is read without Node's native reader, which the search does not control. */
 function blobOf(content: Uint8Array<ArrayBuffer>, type: string | undefined): Blob {
   const bytes = () => emptyTask().then(() => content.slice());
@@ -160,9 +170,10 @@ export function hookPublicFunctions(patches: Patches, disk: DiskSnapshot): void 
     patches.hookAll(owner, { opendir, opendirSync });
     if (fileBinding?.WriteFileJob) patches.hookAll(owner, { writeFile: writeWithoutJob, appendFile: writeWithoutJob });
   }
-  patches.hook(fs.promises, "open", open);
+  patches.hookAll(fs.promises, { open, glob: globIterator });
   const watch: Substitute = (_, path, options) => watcherOf(disk, path, options);
   patches.hookAll(fs, {
+    glob,
     watch,
     watchFile: watch,
     openAsBlob: async (_, path: PathLike, options) =>

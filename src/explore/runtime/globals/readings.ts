@@ -45,11 +45,16 @@ function fill<Target>({ activity }: Invocation, target: Target, offset = 0, size
   return target;
 }
 
-function randomUUID(invocation: Invocation): string {
-  const bytes = fill(invocation, Buffer.alloc(16));
-  bytes[6] = (bytes[6]! & 0x0f) | 0x40;
+function uuid(bytes: Buffer, version: number): string {
+  bytes[6] = (bytes[6]! & 0x0f) | (version << 4);
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;
   return bytes.toString("hex").replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+}
+
+function randomUUIDv7(invocation: Invocation): string {
+  const bytes = fill(invocation, Buffer.alloc(16));
+  bytes.writeUIntBE(dateNow(invocation.activity), 0, 6);
+  return uuid(bytes, 7);
 }
 
 function randomInt({ activity, original }: Invocation, ...given: number[]): unknown {
@@ -86,7 +91,8 @@ export const readingSubstitutes: Readonly<Record<string, Substitute>> = {
     ]),
   ),
   "Math.random": ({ activity }) => activity.random(),
-  "crypto.randomUUID": randomUUID,
+  "crypto.randomUUID": (invocation) => uuid(fill(invocation, Buffer.alloc(16)), 4),
+  "crypto.randomUUIDv7": randomUUIDv7,
   "crypto.getRandomValues": (invocation, target) => fill(invocation, target),
   "crypto.randomInt": withCallback("randomInt", randomInt),
   "crypto.randomBytes": withCallback("randomBytes", (invocation, size: number) => fill(invocation, Buffer.alloc(size))),

@@ -6,6 +6,7 @@ import { VirtualTimer } from "../step/virtual-timers.ts";
 import { type Realm, userRealm } from "../values/realm.ts";
 import type { Invocation, Patches, Substitute } from "./patches.ts";
 import { realNextTick, realQueueMicrotask } from "./real-functions.ts";
+import { throttle } from "./throttle.ts";
 
 interface WaitOptions {
   readonly signal?: AbortSignal;
@@ -143,4 +144,5 @@ export function hookTimers(patches: Patches, realm: Realm): void {
   });
   patches.hook(promises.scheduler, "wait", (invocation, delay, options) => wait(invocation, delay, undefined, options));
   patches.hook(realm.AbortSignal, "timeout", timeoutSignal);
+  patches.hookAll(process.getBuiltinModule("node:util"), { throttle });
 }
