@@ -2781,7 +2781,7 @@ interface SerialResult {
 interface Ignored {
   readonly ignore: string;
 }
-/** A step of an example. One that the log does not show has no file, line or text. */
+/** A step of an example. One that the log does not show has no file or line. */
 interface ExampleStep {
   /** The action and its logged arguments: `pay(cents: 4999)`. */
   readonly action: string;
@@ -2789,8 +2789,6 @@ interface ExampleStep {
   readonly node?: string;
   readonly file?: string;
   readonly line?: number;
-  /** The original line. */
-  readonly text?: string;
   /** The event's time in milliseconds, if its line has events with different times. */
   readonly time?: number;
 }

@@ -2,6 +2,7 @@
 
 import { normalize } from "node:path";
 import { fileURLToPath } from "node:url";
+import { secretMask } from "../host/secrets.ts";
 
 export interface Caller {
   /** The stack frames from the caller upwards. */
@@ -22,7 +23,8 @@ export function callerOf(called: (...given: never[]) => unknown): Caller {
 }
 
 /** Creates an error with the caller's stack trace instead of that of the asynchronous code that found the problem. */
-export function errorAt({ frames }: Caller, message: string): Error {
+export function errorAt({ frames }: Caller, text: string): Error {
+  const message = secretMask().text(text);
   const error = new Error(message);
   error.stack = `Error: ${message}\n${frames}`;
   return error;

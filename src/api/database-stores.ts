@@ -1,4 +1,5 @@
 /** `postgres` and `redis`: stores for `explore` that are real, private servers. */
+
 import { join, resolve } from "node:path";
 import { isOptionsObject, validateOptions } from "../base/options/index.ts";
 import {
@@ -11,6 +12,7 @@ import {
   servers,
 } from "../explore/databases/index.ts";
 import { currentActivity, epoch, heldValues, realmOf } from "../explore/runtime/index.ts";
+import { secretMask } from "../host/secrets.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";
 
@@ -115,7 +117,7 @@ async function enqueue<Data>(kind: ServerKind, options: PostgresOptions, caller:
     entry.store = await created;
     return entry.store;
   } catch (error) {
-    throw error instanceof ServerError ? errorAt(caller, error.message) : error;
+    throw error instanceof ServerError ? errorAt(caller, error.message) : secretMask().data(error);
   }
 }
 

@@ -1,5 +1,7 @@
 /** How a library call reports the warnings that it has collected. */
+
 import { castsDoubt, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
+import { secretMask } from "../host/secrets.ts";
 import {
   acceptedField,
   applyStrictness,
@@ -59,5 +61,5 @@ export function rejectWarnings(
   const judged = applyStrictness(passed, warnings, { strict });
   if (judged.failing.length === 0) return;
   const error = errorAt(caller, printableLines(strictFailureText(judged)));
-  throw Object.defineProperty(error, "checks", { value: checkItems(judged.checks) });
+  throw Object.defineProperty(error, "checks", { value: secretMask().data(checkItems(judged.checks)) });
 }

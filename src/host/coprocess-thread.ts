@@ -104,7 +104,8 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
   // If the program is exiting, its exit code arrives shortly and gives a better message.
   output.on("end", () => setTimeout(reportEnd, 500));
   child.stderr!.on("data", (bytes: Buffer) => {
-    recentErrors = `${recentErrors}${bytes}`.slice(-maxRecentErrors);
+    recentErrors += bytes;
+    if (recentErrors.length > maxRecentErrors) recentErrors = `…${recentErrors.slice(1 - maxRecentErrors)}`;
     if (!held) passThrough(bytes);
     else if (held.push(bytes) === 1) setTimeout(() => failure ?? release(), 1000).unref();
   });

@@ -3,6 +3,7 @@
  * they cannot block the renewal of locks, can be killed at any time, and cannot crash the worker.
  */
 import { type ChildProcess, fork } from "node:child_process";
+import { SecretMask, secretsIn } from "../base/support/index.ts";
 import { passwordVariables } from "./address.ts";
 import type { JobContext } from "./job-queue.ts";
 
@@ -33,6 +34,7 @@ const hasGroups = process.platform !== "win32";
 
 export class Runner {
   readonly #child: ChildProcess;
+  readonly #mask: SecretMask;
   #setup: RunnerRequest["setup"];
   #job?: { end(ending: JobEnding): void; onProgress(value: unknown): void };
   #errors = "";
@@ -40,6 +42,7 @@ export class Runner {
 
   constructor({ script, environment, ...context }: RunnerSettings, shared: string) {
     this.#setup = { shared, context };
+    this.#mask = new SecretMask(secretsIn(environment, process.cwd()));
     this.#child = fork(script, [String(process.pid)], {
       env: { ...environment, ...Object.fromEntries(passwordVariables.map((name) => [name, undefined])) },
       execArgv: [],
@@ -92,7 +95,7 @@ export class Runner {
 
   #onExit(how: string): void {
     this.#isAlive = false;
-    const cause = /^(?:FATAL ERROR|\w*Error)\b.*/m.exec(this.#errors)?.[0].slice(0, 200);
+    const cause = /^(?:FATAL ERROR|\w*Error)\b.*/m.exec(this.#mask.text(this.#errors))?.[0].slice(0, 200);
     this.#job?.end({ crash: cause ? `${how} (${cause})` : how });
   }
 }

@@ -10,12 +10,16 @@ import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
 import { exitAfterVerdict } from "../../host/deadline.ts";
 import { packagePathsNote } from "../../host/display-paths.ts";
 import type { Host } from "../../host/host.ts";
+import { withoutSecrets } from "../../host/secrets.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
 import { movePasswords } from "../../queue/address.ts";
 import { parseArguments } from "./arguments.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
 import { printInternalError } from "./invocation/internal-error.ts";
+
+/** The commands that run the user's code, or read what it has recorded. No other can come across a secret. */
+const maskedCommands = ["compare", "simulate", "explore", "conform", "history", "worker"];
 
 /** `warnings` are those that the caller has about the arguments from which it built `typed`. */
 export async function main(
@@ -25,7 +29,8 @@ export async function main(
   warnings: readonly Diagnostic[] = [],
 ): Promise<ExitCode> {
   const { args, environment } = movePasswords(typed, given.environment);
-  const context = createContext({ ...given, environment }, listener);
+  const plain = { ...given, environment };
+  const context = createContext(maskedCommands.includes(args[0] ?? "") ? withoutSecrets(plain) : plain, listener);
   const { host } = context;
   context.warn(warnings);
   try {

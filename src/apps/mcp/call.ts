@@ -7,6 +7,7 @@ import { resolve } from "node:path";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { processBytes, workerCount } from "../../checker/driver/index.ts";
 import type { Host } from "../../host/host.ts";
+import { secretMask } from "../../host/secrets.ts";
 import { Subprocesses } from "../../host/subprocess.ts";
 import { reportLines, type ToolAnswer } from "./answer.ts";
 
@@ -105,7 +106,7 @@ async function answerInChildProcess(
     },
   });
   clearTimeout(timer);
-  const printed = [output, errors].flatMap((text) => reportLines(text.slice(-2000)).slice(-5));
+  const printed = [output, errors].flatMap((text) => reportLines(secretMask().text(text).slice(-2000)).slice(-5));
   return { ...(answer ?? (stop.signal.aborted ? timedOutAnswer : crashedAnswer)), printed };
 }
 

@@ -7,6 +7,7 @@ import type { CommandEvent, CommandListener } from "../../api/internal/listener.
 import type { Fix } from "../../base/source/index.ts";
 import { Supervisor } from "../../base/support/index.ts";
 import type { Host } from "../../host/host.ts";
+import { secretMask } from "../../host/secrets.ts";
 import {
   createProgressLine,
   type ExitCode,
@@ -34,8 +35,9 @@ export async function answerCall(
   call: ToolCall,
   main: Main,
   host: Host,
-  send: (draft: AnswerDraft) => Promise<void>,
+  deliver: (draft: AnswerDraft) => Promise<void>,
 ): Promise<void> {
+  const send = (draft: AnswerDraft) => deliver(secretMask(host.environment).data(draft));
   let { answer, wrong: failure } = await runCommand(call, main, host);
   await send({ answer, isFinal: false });
   const implementation =

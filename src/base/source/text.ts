@@ -9,6 +9,8 @@ export interface Source {
   readonly text: string;
   /** The number of lines that precede `text`, if it is an excerpt from a file that is not held in memory. */
   readonly linesBefore?: number;
+  /** Returns the real text of a log's line, which may hold secrets. `text` is then blank, so that no report can quote it. */
+  readonly reveal?: () => string;
 }
 
 /** The path prefix of sources that come from the command line. Their locations are printed without a line number. */

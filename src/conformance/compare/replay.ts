@@ -13,6 +13,12 @@ import type { Divergence, ProductEvent, ProductState } from "./product/product-s
 import type { Successors } from "./product/successors.ts";
 import { readingsText, roundReadingsText } from "./trace-rows.ts";
 
+export interface SavedPath {
+  readonly steps: readonly string[];
+  /** Hides secrets. A saved step may be masked, so it is compared with the masked labels. */
+  readonly mask: (text: string) => string;
+}
+
 /**
  * Returns the path to a divergence, including its last event. Undefined if the problem shows only across many calls.
  */
@@ -71,19 +77,20 @@ const textOfSuccessor = (successor: Successor, machine: Machine): string | undef
  * outcomes. Returns only the final product states.
  */
 export function replayPath(
-  path: readonly string[],
+  { steps, mask }: SavedPath,
   first: readonly ProductState[],
   successors: Successors,
   machine: Machine,
 ): { readonly pairs: readonly ProductState[]; readonly divergence?: Divergence } {
   let pairs = first;
-  for (const text of path) {
+  for (const text of steps.map(mask)) {
     const next: ProductState[] = [];
     const possible = new Set<string>();
     let isBeyond = false;
     for (const pair of pairs)
       for (const successor of successors.of(pair)) {
-        const found = textOfSuccessor(successor, machine);
+        const label = textOfSuccessor(successor, machine);
+        const found = label && mask(label);
         if (found !== undefined) possible.add(found);
         if (found !== text) continue;
         if (successor.kind === "divergence") return { pairs, divergence: successor.divergence };

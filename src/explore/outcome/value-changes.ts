@@ -1,7 +1,7 @@
 /** Describes the value of a store or of a node's result, and the differences between two such values. */
 
 import { inspect, types } from "node:util";
-import { tagOf } from "../../base/support/index.ts";
+import { shorten, tagOf } from "../../base/support/index.ts";
 import { type Inspector, isModule } from "../../instrumentation/interception/index.ts";
 import { describeValue, encode, isHttpApplication, NodeError } from "../runtime/index.ts";
 import type { TraceChange } from "./outcome.ts";
@@ -17,9 +17,7 @@ export function textOf(value: unknown, maxLength = maxValueLength): string {
   } catch (problem) {
     if (!(problem instanceof NodeError)) throw problem;
     const options = { depth: 1, breakLength: Number.POSITIVE_INFINITY, showProxy: true, customInspect: false };
-    return inspect(value, options)
-      .replace(/\s*\n\s*/g, " ")
-      .slice(0, maxLength);
+    return shorten(inspect(value, options).replace(/\s*\n\s*/g, " "), maxLength);
   }
 }
 

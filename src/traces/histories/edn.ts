@@ -243,7 +243,7 @@ export class EdnReader {
     if (word === "...") throw new EdnError(start, "`...` stands for items that were not printed (`*print-length*`)");
     if (!/^[+-]?\d/.test(word)) return word;
     const number = ednNumber(word);
-    if (number === undefined) throw new EdnError(start, `\`${formatDatum(word)}\` is not a valid or supported number`);
+    if (number === undefined) throw new EdnError(start, "this is not a valid or supported number");
     return number;
   }
 }

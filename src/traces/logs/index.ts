@@ -11,7 +11,6 @@ export { GuessTest, type GuessWarning, type Trial } from "./guessed-sizes/guess-
 export { boundingParameters } from "./guessed-sizes/guessed-parameters.ts";
 export { dependedOnLimit } from "./guessed-sizes/readings.ts";
 export type { Item } from "./log/items.ts";
-export { spanOfLine } from "./log/log-errors.ts";
 export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
 export { declarationHint, looseMatchText } from "./logged-requests.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";

@@ -19,7 +19,7 @@ const start = (side: number, args: readonly string[], wait = "250") =>
   bed.start(
     process.execPath,
     [cli, ...args],
-    { ...environments[side], SAME: "same-secret", LOCKSTEP_QUEUE_WAIT: wait },
+    { ...environments[side], SAME: "same-secret", API_TOKEN: "token-secret", LOCKSTEP_QUEUE_WAIT: wait },
     sides[side],
   );
 const startWorker = (side: number) => start(side, ["worker", bed.url, "--concurrency", "1", "--protocols", "."]);
@@ -169,12 +169,16 @@ it("leaves a rejected job to a worker that matches, and sends no value", async (
   const monitor = await redis.monitor();
   let traffic = "";
   monitor.on("monitor", (_, words) => (traffic += words.join(" ")));
-  const client = await refused("compare", protocol("", 'if (env.SAME && env.FLAG[0] === "c") throw new Error("on");'));
+  const client = await refused(
+    "compare",
+    protocol("", 'if (env.SAME && env.FLAG[0] === "c") throw new Error(env.API_TOKEN);'),
+  );
   const matching = startWorker(0);
   const exit = await client.exit;
   await matching.stop("SIGTERM");
   for (const connection of [monitor, redis]) connection.disconnect();
   expect(exit).toBe(12);
   expect(traffic).toContain("FLAG");
+  expect(client.output).toContain("$API_TOKEN");
   expect(traffic + client.output).not.toContain("-secret");
 });

@@ -1,7 +1,7 @@
 /** The context that every command receives: the host, colour settings, and output functions. */
 
 import type { CommandListener } from "../../../api/internal/listener.ts";
-import { type Diagnostic, diagnosticKey } from "../../../base/source/index.ts";
+import { type Diagnostic, diagnosticKey, type Span } from "../../../base/source/index.ts";
 import { withCommand } from "../../../host/command-name.ts";
 import { packagePathsNote } from "../../../host/display-paths.ts";
 import type { Host } from "../../../host/host.ts";
@@ -27,6 +27,8 @@ export interface CommandContext {
   readonly width: number;
   /** The number of log steps to keep for a diagram. */
   readonly shownMoves?: number;
+  /** Whether a person reads the output, and nothing records it. Only then may it quote the lines of a log. */
+  readonly showsLogLines: boolean;
   readonly listener?: CommandListener;
   /** Writes text and a newline to stdout. */
   print(text: string): void;
@@ -49,6 +51,11 @@ export interface CommandContext {
 /** The maximum number of diagnostics to print at once. */
 const maxDiagnostics = 50;
 
+function revealed(span: Span): Span {
+  const { reveal, ...source } = span.source;
+  return reveal ? { ...span, source: { ...source, text: reveal() } } : span;
+}
+
 export function createContext(given: Host, listener?: CommandListener): CommandContext {
   const printed = new Set<string>();
   const isNew = (warning: Diagnostic): boolean =>
@@ -59,8 +66,11 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
   const errorPaint = createPaint(wantsColor(host.environment, host.errors.isTerminal));
   const width = Math.max(40, host.output.columns);
   const warnings = new WarningCollector();
+  // Some CI services run their commands in a terminal.
+  const showsLogLines = host.output.isTerminal && host.errors.isTerminal && !host.environment.CI;
   const context: CommandContext = {
     host,
+    showsLogLines,
     paint,
     width,
     listener,
@@ -76,7 +86,8 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     printDiagnostics(diagnostics, severity = "error") {
       if (severity === "error") listener?.({ kind: "errors", diagnostics });
       for (const plain of diagnostics.slice(0, maxDiagnostics)) {
-        const diagnostic = { ...plain, hint: plain.hint && withCommand(plain.hint, host.command) };
+        const span = plain.span && showsLogLines ? revealed(plain.span) : plain.span;
+        const diagnostic = { ...plain, span, hint: plain.hint && withCommand(plain.hint, host.command) };
         const { message, hint = "" } = diagnostic;
         host.errors.write(`${diagnosticText(diagnostic, errorPaint, Math.max(40, host.errors.columns), severity)}\n`);
         host.errors.write(packagePathsNote(`${message}\n${hint}`, host));

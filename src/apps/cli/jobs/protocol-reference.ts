@@ -3,6 +3,7 @@
  * for the same content in the folders that it was started with. The client accepts a result only if the code has read
  * the same inputs on the worker as it would here.
  */
+
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import * as z from "zod/v4";
@@ -16,6 +17,7 @@ import { InputExchange, inputReportSchema } from "../../../host/code-inputs/inpu
 import { createLibrary, type Files } from "../../../host/files.ts";
 import { disk, type Host } from "../../../host/host.ts";
 import { ownProtocol } from "../../../host/own-modules.ts";
+import { secretMask } from "../../../host/secrets.ts";
 import { shortPath } from "../../../instrumentation/interception/index.ts";
 import type { JobAnswer, JobContext } from "../../../queue/job-queue.ts";
 import { type LoadedCode, withUncompared } from "../invocation/load-code.ts";
@@ -181,7 +183,9 @@ export async function resolveProtocol(
     const changed = read.find((input) => digestOf(input) !== input.digest);
     if (changed) return { refused: `its \`${portablePath(changed.path, definition)}\` changed during the run` };
     const spellings = read.filter(({ kind }) => kind === "module").map(({ path }) => [path, shortPath(path)]);
-    return { result: { ...result, spellings, inputs: exchange.reportTo(code.publicKey) } };
+    // The client has the same values for these variables, and the server must not get them.
+    const variables = Object.fromEntries([...recorder.variables].map((name) => [name, recorder.environment.get(name)]));
+    return { result: { ...secretMask(variables).data(result), spellings, inputs: exchange.reportTo(code.publicKey) } };
   };
   return { definition, files, answer };
 }

@@ -1,5 +1,7 @@
 /** Refuses real I/O before it happens, and says what to do instead. Files are handled in the folder `files`. */
+
 import { types } from "node:util";
+import { truncate } from "../../../base/support/index.ts";
 import {
   bindingOf,
   hasFrame,
@@ -71,7 +73,7 @@ const ioKinds: Readonly<Record<string, IoKind>> = {
   },
   [startsProcess]: {
     builtin: "node:child_process",
-    resourceOf: ([options]) => `The command is \`${Object(options).args?.join(" ").slice(0, 200)}\`.`,
+    resourceOf: ([options]) => `The command is \`${truncate(String(Object(options).args?.join(" ")), 200)}\`.`,
   },
   [startsThread]: {
     builtin: "node:worker_threads",
@@ -136,7 +138,7 @@ const execFile: Substitute = ({ original }, command: unknown, _options, done: (e
 /** OpenTelemetry's hook for ES modules would start a thread, and would outlast the search. */
 const register: Substitute = ({ activity }, specifier: unknown) => {
   if (!/@opentelemetry|import-in-the-middle/.test(String(specifier)))
-    throw refuseIo(activity, "registers a module loader", `The loader is ${String(specifier).slice(0, 200)}.`);
+    throw refuseIo(activity, "registers a module loader", `The loader is ${truncate(String(specifier), 200)}.`);
 };
 
 const dlopen: Substitute = ({ activity, original }, _module, file: unknown) => {

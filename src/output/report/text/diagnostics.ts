@@ -50,9 +50,10 @@ export function diagnosticText(
 
 /**
  * Returns the first source line of a span, and a second line that underlines the span. A long line is cropped to a
- * window around the span.
+ * window around the span. There is no excerpt of a log.
  */
 export function excerpt(span: Span, paint: Paint, width: number, color: (text: string) => string): readonly string[] {
+  if (span.source.reveal) return [];
   const { line, column } = positionAt(span.source, span.start);
   const number = span.source.path === commandLinePath ? "" : String(line);
   const available = Math.max(24, width - number.length - 5);

@@ -78,8 +78,8 @@ function exampleRun(report: KeysReport, group: FailureGroup, title: string, tone
     remarks: [
       { label: "fails", lines: exampleReasons(group, Infinity).map((line) => line.trim()), place },
       ...labelledLines({
-        log: logged.flatMap(({ action, file, line, text, time }) =>
-          file === undefined ? [] : `${file}:${line}${timeSuffix(time)}  ${time === undefined ? text : action}`,
+        log: logged.flatMap(({ action, file, line, time }) =>
+          file === undefined ? [] : `${file}:${line}${timeSuffix(time)}  ${action}`,
         ),
         hint: exampleHints(report, group),
         also: listed.length > 0 ? listed.join(", ") : undefined,

@@ -5,4 +5,5 @@ export { contentOf, type KeyEvent } from "./key-event.ts";
 export type { KeyMove } from "./key-moves.ts";
 export type { FailureGroup, UncheckedReason } from "./key-results.ts";
 export { defaultStepsPerKey } from "./key-verdict.ts";
+export type { LineCount } from "./keyed-log.ts";
 export type { LogFile } from "./log-lines.ts";

@@ -39,8 +39,12 @@ function lineOf(value: JsonObject, duplicates: JsonRecord["duplicates"]): { read
 export function watchRepeatedFields(line: LogLine, onRead: (name: string) => void): LogLine {
   if (typeof line === "string") return line;
   const names = repeatedFields.get(line);
-  if (!names) return line;
-  const watched = { ...line };
+  return names ? watchFields(line, names, onRead) : line;
+}
+
+/** Returns an equal record that calls `onRead` whenever one of the named fields is read. */
+export function watchFields(line: JsonObject, names: readonly string[], onRead: (name: string) => void): JsonObject {
+  const watched = Object.defineProperties({}, Object.getOwnPropertyDescriptors(line));
   for (const name of names)
     Object.defineProperty(watched, name, {
       get: () => {
@@ -94,18 +98,4 @@ export function textsAt(
     if (entry !== undefined) texts.set(entry, text.slice(0, maxTextLength).replace(/\s*\n\s*/g, " "));
   }
   return texts;
-}
-
-const messageFields = ["msg", "message", "event", "MESSAGE", "@message", "@mt", "body", "type", "action"];
-const maxMessageLength = 400;
-
-/** Returns the message by which a skipped line is counted. Words with digits, such as ids and times, become `*`. */
-export function messageOf(line: LogLine): string {
-  const field = typeof line === "string" ? undefined : messageFields.find((name) => typeof line[name] === "string");
-  const text = typeof line === "string" ? line : field ? String(line[field]) : `{${Object.keys(line).join(", ")}}`;
-  const message = text.slice(0, maxMessageLength);
-  if (!/\d/.test(message)) return message;
-  return message
-    .replace(/[^\s="'()[\]]+/g, (word) => (/\d/.test(word) ? "*" : word))
-    .replace(/\*(?: +[*-](?!\w))+/g, "*");
 }

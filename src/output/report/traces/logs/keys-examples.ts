@@ -24,6 +24,8 @@ export interface KeysReport {
   readonly mapping: Mapping;
   /** The time limit, in seconds. */
   readonly maxTime?: number | undefined;
+  /** Whether the text quotes the lines of the log, with the fields that the mapping never read. It is only for a terminal. */
+  readonly showsLogLines?: boolean;
   /** Whether an assumption that the log needs is a failure. */
   readonly strict?: boolean | undefined;
 }
@@ -68,7 +70,7 @@ export const groupTitle = ({ conformance }: KeysReport, { keys, cause }: Failure
 export const furthestTitle = (report: KeysReport, group: FailureGroup): string =>
   `furthest failure within these limits, ${report.conformance.log.hasKeys ? "in " : "where "}${groupTitle(report, group)}`;
 
-/** A step of an example. One that the log does not show has no file, line or text. */
+/** A step of an example. One that the log does not show has no file or line. */
 export interface ExampleStep {
   /** The action and its logged arguments: `pay(cents: 4999)`. */
   readonly action: string;
@@ -76,8 +78,6 @@ export interface ExampleStep {
   readonly node?: string;
   readonly file?: string;
   readonly line?: number;
-  /** The original line. */
-  readonly text?: string;
   /** The event's time in milliseconds, if its line has events with different times. */
   readonly time?: number;
 }
@@ -91,10 +91,7 @@ export const eventPlace = ({ file, line, time, isBatched }: KeyFailure["event"])
   `${file.path}:${line}${isBatched ? timeSuffix(time) : ""}`;
 
 /** Returns the steps of a group's example in the order in which the model took them, ending with the one that fails. */
-export function exampleSteps(
-  { conformance, mapping }: KeysReport,
-  { example: { failure } }: FailureGroup,
-): readonly ExampleStep[] {
+export function exampleSteps({ mapping }: KeysReport, { example: { failure } }: FailureGroup): readonly ExampleStep[] {
   const stepOf = (event: typeof failure.event): ExampleStep => {
     const { action, args, node, received } = contentOf(event);
     const values = Object.entries({ ...received?.fields, ...args }).map(([name, one]) => `${name}: ${showJson(one)}`);
@@ -105,7 +102,6 @@ export function exampleSteps(
       ...(node !== undefined && { node }),
       file: event.file.path,
       line: event.line,
-      text: conformance.texts.get(event) ?? "",
       ...(event.isBatched && event.time !== undefined && { time: event.time }),
     };
   };
@@ -207,8 +203,11 @@ export function exampleLines(report: KeysReport, group: FailureGroup, paint: Pai
   const omitted =
     failure.from.explained + Number(!failure.overdue?.isAtEnd) - steps.filter(({ file }) => file !== undefined).length;
   if (omitted > 0) lines.push(paint.faint(`    … ${plural(omitted, "earlier event")}`));
-  for (const step of steps) {
-    const { node, file, line, text, time } = step;
+  const events = [...movesBefore(failure), failure].slice(all.length - steps.length).map(({ event }) => event);
+  for (const [at, step] of steps.entries()) {
+    const { node, file, line, time } = step;
+    const event = events[at];
+    const text = report.showsLogLines && event && report.conformance.texts.get(event);
     const action = node === undefined ? step.action : `${node}: ${step.action}`;
     const place = file === undefined ? "not logged" : `${printable(file)}:${line}${timeSuffix(time)}`;
     lines.push(`  ${step === steps.at(-1) ? paint.bad("✗") : " "} ${crop(action, width - 4)}    ${paint.faint(place)}`);

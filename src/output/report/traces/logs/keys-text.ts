@@ -1,6 +1,7 @@
 /** Formats the result of checking logs key by key as text that fits on a screen, however many keys fail. */
 
-import { shorten } from "../../../../base/support/index.ts";
+import { groupBy, shorten } from "../../../../base/support/index.ts";
+import type { LineCount } from "../../../../traces/logs/keys/index.ts";
 import { verdictMark } from "../../checks/conclusion.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
@@ -122,9 +123,18 @@ function verdictText(report: KeysReport): string {
   ].join(", ");
 }
 
-/** The skipped lines by message, most frequent first. */
-export const skippedMessages = ({ conformance }: KeysReport) =>
-  [...conformance.log.skipped.values()].sort((one, other) => other.lines - one.lines);
+/** The skipped lines by message, most frequent first. A line of text is its own message, so only a terminal shows those. */
+export function skippedMessages({ conformance, showsLogLines }: KeysReport): readonly Omit<LineCount, "isText">[] {
+  const groups = groupBy([...conformance.log.skipped.values()], ({ message, isText }) =>
+    isText && !showsLogLines ? "(plain text)" : message,
+  );
+  return Array.from(groups, ([message, all]) => ({
+    message,
+    lines: all.reduce((sum, { lines }) => sum + lines, 0),
+    file: all[0]!.file,
+    firstLine: all[0]!.firstLine,
+  })).sort((one, other) => other.lines - one.lines);
+}
 
 /** A long message loses its middle, since a text line begins with the logger's prefix. */
 const shortened = (message: string): string => shorten(message, 66, 40);

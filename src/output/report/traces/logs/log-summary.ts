@@ -34,7 +34,7 @@ export interface LogSummary {
   /** The defects of the log itself, and their exit code. */
   readonly errors: readonly Diagnostic[];
   readonly errorCode: ExitCode;
-  text(paint: Paint, width: number): string;
+  text(paint: Paint, width: number, showsLogLines?: boolean): string;
   json(): JsonResult;
 }
 
@@ -57,7 +57,7 @@ export function logSummary(report: LogReport): LogSummary {
         warnings: warningsOfKeys(report),
         errors: [],
         errorCode: exitCodes.usage,
-        text: (paint, width) => keysText(report, paint, width),
+        text: (paint, width, showsLogLines) => keysText({ ...report, showsLogLines }, paint, width),
         json: () => keysJson(report),
       };
     case "stopped":

@@ -12,7 +12,6 @@ import {
   type Prefix,
   type Rejection,
   type Remedy,
-  spanOfLine,
 } from "../../../../traces/logs/index.ts";
 import { verdictMark, verdictTone } from "../../checks/conclusion.ts";
 import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts";
@@ -187,8 +186,10 @@ function blockedLines(
   const where = source ? `    ${paint.faint(placeText(source))}` : "";
   const lines = [`  ${paint.strong(`${path}:${item.line}`)} ${itemName(item, node)}${where}`];
   const entry = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
-  if (entry)
-    lines.push(...excerpt(spanOfLine(path, item.line, showJson(entry)), paint, width, paint.faint).slice(0, 1));
+  if (entry) {
+    const event = { path, text: showJson(entry), linesBefore: item.line - 1 };
+    lines.push(excerpt({ source: event, start: 0, end: event.text.length }, paint, width, paint.faint)[0]!);
+  }
   const reasons = reasonLines({ problem, nearest, refusals, mismatches }, machine, width);
   return [...lines, ...reasons, ...loggedNameLines(reasons, values.loggedNames())];
 }

@@ -15,10 +15,9 @@ it.each(
     "docker compose": each((json) => `\x1b[32mshop-1  |\x1b[0m ${json}`),
     "Docker's files": each((json) => JSON.stringify({ log: `${json}\n`, stream: "stdout" })),
   }),
-)("reads records and quotes them from %s", async (_name, text) => {
+)("reads records from %s", async (_name, text) => {
   const { failures } = await conform(orderModel, { text }, { mapping: { read } });
-  const quoted = failures[0]?.example.steps.map((step) => step.text?.match(/create|ship/g));
-  expect(quoted).toEqual([["create"], ["ship"]]);
+  expect(failures[0]?.example.steps.map(({ action }) => action.replace(/\(.*/, ""))).toEqual(["create", "ship"]);
 });
 
 it("passes a text line whole, with its time and any JSON in it", async () => {
@@ -65,9 +64,11 @@ it("keeps 64-bit keys apart", async () => {
 
 it("counts skipped lines by message, and leaves a log without events undecided", async () => {
   const lines = [{ msg: "paid 7f3a-11" }, { msg: "paid 9c-2" }, "10:00:01 listening on 8080"];
-  const { verdict, report } = await conform(orderModel, { lines }, { mapping: { read } });
+  const { verdict, report } = await conform(orderModel, { lines }, { mapping: { read: ({ msg }) => void msg } });
   expect(verdict).toBe("unknown");
-  expect(report).toContain("not checked: 3 lines: `read` returned no event\n    2  paid *\n    1  * listening on *");
+  expect(report).toContain("not checked: 3 lines: `read` returned no event\n    2  paid *\n    1  (plain text)");
+  const unread = await conform(orderModel, { lines }, { mapping: { read } });
+  expect(unread.report).toContain("    2  {msg}\n");
 });
 
 it.each<[string, unknown]>([

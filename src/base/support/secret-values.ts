@@ -1,0 +1,71 @@
+/** Decides which values in the environment are secrets. Masking a value such as `production` would only garble a report. */
+
+export type Variables = Readonly<Record<string, string | undefined>>;
+
+export interface Secret {
+  readonly value: string;
+  /** What a report shows instead, such as `$PAYMENT_KEY` or `$DATABASE_URL.password`. */
+  readonly label: string;
+}
+
+const passwordName = /(?:PASS(?:WORD|WD|PHRASE)?|.PWD|SECRET|TOKEN|(?:API|ACCESS|SECRET|PRIVATE)_?KEY)$/i;
+const sensitiveName = /KEY|TOKEN|SECRET|PASS|CREDENTIAL|PRIVATE|SALT|COOKIE|WEBHOOK|DSN|AUTH(?!OR(?!IZ))/i;
+/** The variables of the system, of package managers, of test runners and of CI services. */
+const systemName =
+  /^(?:_|\w*PATH|PWD|OLDPWD|USER|LOGNAME|HOSTNAME|LANG\w*|TERM\w*|PS\d|LS_COLORS|NODE_(?:OPTIONS|VERSION)|(?:LC|XDG|npm|GITHUB|RUNNER|CI|VITEST|JEST)_\w+)$/;
+
+const placeholder =
+  /^(?:password|postgres(?:ql)?|database|changeme|lockstep|production|development|disabled|required|optional|undefined)$/i;
+const number = /^[-\d.]{1,15}$/;
+const word = /^[A-Za-z][a-z]{0,11}$/;
+const path = /^(?:(?:~|\.{0,2})\/|[A-Za-z]:\\)|^[\w./-]+\.[a-z]{2,5}$/;
+const address = /^(?:\w+:\/\/[\w.-]+(?::\d+)?\/?|[\w.-]+:\d+)$/;
+const userInUrl = /\/\/([^\s/:@]*):(\S+)@/;
+
+/** `isPublic` recognizes a value that a report shows anyway, such as the name of the project's folder. */
+function isPassword(value: string, isPublic: (value: string) => boolean): boolean {
+  if (value.length < 6 || number.test(value)) return false;
+  return !word.test(value) || (value.length >= 8 && !placeholder.test(value) && !isPublic(value));
+}
+
+function isSecret(name: string, value: string, isPublic: (value: string) => boolean): boolean {
+  if (name === "OLDPWD" || !isPassword(value, isPublic)) return false;
+  if (passwordName.test(name)) return true;
+  if (word.test(value) || address.test(value) || isPublic(value)) return false;
+  // A random key in base 64 may begin with a slash.
+  if (path.test(value) && !/^\/[^/]{16}/.test(value)) return false;
+  if (sensitiveName.test(name)) return true;
+  const isToken = value.length >= 20 || (value.length >= 8 && /\d/.test(value) && /[A-Za-z]/.test(value));
+  return isToken && !systemName.test(name);
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** The secrets among the variables, and those of their parts that code may use alone. `folder` is the working folder. */
+export function secretsIn(variables: Variables, folder: string): readonly Secret[] {
+  const entries = Object.entries(variables).map(([name, value = ""]) => [name, value.trim()] as const);
+  // A test database often has the same word as its name, its user and its password.
+  const names = entries.flatMap(([name, value]) =>
+    /(?:USER|USERNAME|DB|DATABASE)$/.test(name) && word.test(value) ? value : (userInUrl.exec(value)?.[1] ?? []),
+  );
+  const isPublic = (value: string) => folder.includes(value) || names.includes(value);
+  const [wholes, parts]: [Secret[], Secret[]] = [[], []];
+  for (const [name, value] of entries) {
+    const inUrl = userInUrl.exec(value)?.[2];
+    const password = inUrl ?? /\b(?:password|pwd)=([^\s;&]+)/i.exec(value)?.[1];
+    const label = `$${name}.password`;
+    if (password && isPassword(decoded(password), isPublic)) parts.push({ value: decoded(password), label });
+    else if (inUrl) parts.push({ value: `:${inUrl}@`, label: `:${label}@` });
+    if (!password && !isSecret(name, value, isPublic)) continue;
+    wholes.push({ value, label: `$${name}` });
+    for (const token of value.match(/[\w+-]{16,}/g) ?? [])
+      if (/\d/.test(token) && !isPublic(token)) parts.push({ value: token, label: `$${name}.part` });
+  }
+  return [...wholes, ...parts];
+}

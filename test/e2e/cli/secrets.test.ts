@@ -1,0 +1,195 @@
+/** Secrets in the environment, and the unread fields of a log, reach no report and no saved file. All of them are made up. */
+// @module-tag node
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { main } from "../../../src/apps/cli/main.ts";
+import { conform, explore } from "../../../src/index.ts";
+import { newFolder } from "../../compat/fixtures.ts";
+import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
+
+const secret = "made-up-4242";
+/** Also finds the start of the secret, which remains when a value is cut. */
+const leak = /made-up|madeup/;
+const env = { ...process.env, PAYMENT_KEY: secret };
+const reports = { "--html": "r.html", "--junit": "r.xml", "--sarif": "r.sarif" };
+
+function project(files: Readonly<Record<string, string>>) {
+  const cwd = newFolder();
+  mkdirSync(join(cwd, "node_modules"));
+  symlinkSync(resolve("."), join(cwd, "node_modules/lockstep"), "junction");
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const node = (...args: readonly string[]) => spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
+  const check = (...args: readonly string[]) => node(resolve("dist/cli.js"), ...args);
+  const read = (name: string) => readFileSync(join(cwd, name), "utf8");
+  /** Runs a command with every kind of report, none of which may leak. */
+  function expectNoLeak(exit: number, ...args: readonly string[]): string {
+    const drawn = check(...args, "--mermaid", ...Object.entries(reports).flat());
+    const json = check(...args, "--json");
+    expect([drawn.status, json.status], drawn.stderr).toEqual([exit, exit]);
+    for (const text of [json.stdout, read("r.sarif")]) JSON.parse(text);
+    const files = exit === 12 ? Object.values(reports) : ["r.xml", "r.sarif"];
+    for (const text of [drawn.stdout, drawn.stderr, json.stdout, ...files.map(read)]) expect(text).not.toMatch(leak);
+    return drawn.stderr;
+  }
+  return { cwd, node, check, read, expectNoLeak };
+}
+
+const charges = `
+  const key = process.env.PAYMENT_KEY;
+  const bank = { calls: [], [key](...given) { this.calls.push(given); } };
+  const padding = "x".repeat(1990);
+  export default {
+    stores: { bank },
+    nodes: { app: ({ bank }) => bank[key]("Bearer " + key, padding + key, Buffer.from(key)) },
+    atEnd: ({ bank }) => { throw new Error("charged with " + bank.calls[0][0]); },
+  };`;
+
+it("masks the reports of `explore`, and replays its masked failure", () => {
+  const { check, read, expectNoLeak } = project({ "charges.mjs": charges });
+  expect(expectNoLeak(12, "explore", "charges.mjs", "--trace-out", "saved.json")).toContain("Bearer $PAYMENT_KEY");
+  expect(read("saved.json")).toContain("bank.$PAYMENT_KEY");
+  expect(check("explore", "charges.mjs", "--replay", "saved.json").status).toBe(12);
+});
+
+it("masks the error of the function `explore`, but gives the code the real value", async () => {
+  vi.stubEnv("PAYMENT_KEY", secret);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const error = await explore({
+    stores: { db: new Map() },
+    nodes: { app: ({ db }) => db.set("key", process.env.PAYMENT_KEY) },
+    atEnd: ({ db }) => expect(db.get("key")).not.toBe(secret),
+  }).catch((thrown) => thrown);
+  const { message, stack, outcome, checks, cause } = error;
+  expect(message).toContain("$PAYMENT_KEY");
+  expect(JSON.stringify([stack, outcome, checks, cause.stack, { ...cause }])).not.toMatch(leak);
+});
+
+const counter = "model Counter\nstate n: 0..2 = 0\naction add when n < 2 { n += 1 }\naction clear { n := 0 }\n";
+const failingSystem = `export default { model: "counter.spec", system: {
+  start: () => ({ n: 0 }),
+  shows: ({ n }) => ({ n }),
+  actions: { clear() {}, add() { throw new Error("refused ${"word ".repeat(11)}key=" + process.env.PAYMENT_KEY); } },
+} };`;
+
+it("masks the reports and the saved test of a `system`", { tags: "slow" }, () => {
+  const { node, read, expectNoLeak } = project({ "counter.spec": counter, "system.mjs": failingSystem });
+  expect(expectNoLeak(12, "compare", "system.mjs", "--test-out", "saved.test.mjs")).toContain("$PAYMENT_KEY");
+  expectNoLeak(12, "simulate", "system.mjs");
+  const { status, stdout } = node("saved.test.mjs");
+  expect([status, stdout]).toEqual([1, expect.stringContaining("$PAYMENT_KEY")]);
+  expect(stdout + read("saved.test.mjs")).not.toMatch(leak);
+});
+
+it("replays a saved test whose steps are masked", { tags: "slow" }, () => {
+  const { cwd, read } = project({
+    "shop.spec":
+      "model Shop\nprocess Shop as shop {\n  volatile n: 0..2 = 0\n  action add4242x when n < 2 { n += 1 }\n}\nterminal when True\n",
+    "shop.mjs": `const step = ({ n }) => (n < 2 ? { state: { n: n + 1 } } : process.env.FIXED ? undefined : { state: { n: 0 } });
+      export default { model: "shop.spec", processes: { Shop: { recover: () => ({ n: 0 }), step } } };`,
+  });
+  const node = (FIXED: string, ...args: readonly string[]) =>
+    spawnSync(process.execPath, args, { cwd, env: { ...env, FIXED, TOKEN: "add4242x" } }).status;
+  expect(node("", resolve("dist/cli.js"), "compare", "shop.mjs", "--test-out", "saved.test.mjs")).toBe(12);
+  expect(read("saved.test.mjs")).toContain('"shop: $TOKEN from client"');
+  expect([node("", "saved.test.mjs"), node("yes", "saved.test.mjs")]).toEqual([1, 0]);
+});
+
+it("masks what an external program prints before it fails", { tags: "slow" }, () => {
+  const { check, read } = project({
+    "counter.spec": counter,
+    "server.cjs": 'console.error("cannot log in with " + process.env.PAYMENT_KEY); process.exit(1);',
+    "system.mjs":
+      'import { program } from "lockstep";\nexport default { model: "counter.spec", system: program("node server.cjs") };',
+  });
+  const { stdout, stderr } = check("compare", "system.mjs", "--junit", "r.xml");
+  expect(stdout + stderr).toContain("$PAYMENT_KEY");
+  expect(stdout + stderr + read("r.xml")).not.toMatch(leak);
+});
+
+const token = "madeup.token";
+const payment = "model Payment\nstate paid: Bool = False\naction pay when ¬paid { paid := True }\nterminal when paid\n";
+const lines = (...all: readonly unknown[]) =>
+  all.map((one) => `${typeof one === "string" ? one : JSON.stringify(one)}\n`).join("");
+const serviceLog = lines(
+  { op: "pay", token },
+  { op: "login", msg: `logged in with ${token}` },
+  `token: ${token}`,
+  `{"token":"${token}",damaged}`,
+  { op: "pay", token },
+);
+const mapping = (read: string) => `export const mapping = { read: ${read} };`;
+const readsOp = '({ op }) => (op === "pay" ? { action: op } : undefined)';
+const header = {
+  trace: "lockstep/1",
+  model: "Payment",
+  constants: {},
+  nodes: ["a"],
+  logged: { variables: [], args: false, msg: false, pre: false, faults: true },
+  order: ["lines"],
+};
+const operation = { ClientId: 1, Call: 1, Return: 2, token };
+
+it.each([
+  [12, "conform payment.spec service.log --map op.mjs"],
+  [151, "conform payment.spec service.log --map parse.mjs"],
+  [12, "conform payment.spec events.jsonl"],
+  [151, "conform payment.spec damaged.jsonl"],
+  [12, "history history.jsonl"],
+  [151, "history cut.jsonl"],
+])("exits with %d from `%s`, and quotes no unread field", { tags: "slow" }, (exit, command) => {
+  const event = (i: number) => ({ node: "a", i, action: "pay", token });
+  const put = { ...operation, Input: { op: "put", key: "a", value: 1 } };
+  const { expectNoLeak } = project({
+    "payment.spec": payment,
+    "service.log": serviceLog,
+    "op.mjs": mapping(readsOp),
+    "parse.mjs": mapping("(line) => JSON.parse(line.token)"),
+    "events.jsonl": lines(header, event(1), event(2), { end: { a: 2 } }),
+    "damaged.jsonl": lines(header, JSON.stringify(event(1)).replace(",", ""), { ...event(2), i: "two" }),
+    "history.jsonl": lines(put, { ...operation, Call: 3, Return: 4, Input: { op: "get", key: "a" }, Output: 2 }),
+    "cut.jsonl": lines(put, JSON.stringify(put).slice(0, -5), put),
+  });
+  expectNoLeak(exit, ...command.split(" "));
+});
+
+it("leaves the unread fields out of the result and the errors of the function `conform`", async () => {
+  const check = (read) => conform({ file: "payment.spec", text: payment }, { text: serviceLog }, { mapping: { read } });
+  const result = await check(({ op }) => (op === "pay" ? { action: op } : undefined)).catch((error) => error.result);
+  expect(result.failures[0].lines).toEqual(["log:5"]);
+  const error = await check((line) => expect.fail(`unknown record ${JSON.stringify(line)}`)).catch((thrown) => thrown);
+  expect(error.message).toContain("`read` failed on this line: unknown record");
+  expect(JSON.stringify([result, error.stack, error.diagnostics])).not.toMatch(leak);
+});
+
+/** Returns what `conform` prints in a terminal, after checking that its report file has no token. */
+async function inTerminal(log: string, read: string, environment = {}): Promise<string> {
+  const path = join(project({ "map.mjs": mapping(read) }).cwd, "map.mjs");
+  const files = new Map(Object.entries({ "payment.spec": payment, "service.log": log, [path]: "" }));
+  const host = createFakeHost(files, { isTerminal: true, environment });
+  await main(["conform", "payment.spec", "service.log", "--map", path, "--junit", "r.xml"], host);
+  expect(files.get("r.xml")).not.toMatch(leak);
+  return host.written.map(({ text }) => text).join("");
+}
+
+it.each([readsOp, "(line) => JSON.parse(line.token)"])(
+  "quotes the line in a terminal outside CI, with %s",
+  async (read) => {
+    expect(await inTerminal(serviceLog, read)).toContain(`{"op":"pay","token":"${token}"}`);
+    const inCi = await inTerminal(serviceLog, read, { CI: "true" });
+    expect(inCi).toContain("service.log:");
+    expect(inCi).not.toMatch(leak);
+  },
+);
+
+const records = ["login", "pay", "login", "pay"].map((op, at) => ({ op, token: `${token}${at}` }));
+
+it.each([
+  ["a compact array", JSON.stringify(records)],
+  ["an indented array", JSON.stringify(records, undefined, 2)],
+  ["docker compose", lines(...records.map((one) => `\x1b[32mshop-1  |\x1b[0m ${JSON.stringify(one)}`))],
+  ["Docker's files", lines(...records.map((one) => ({ log: lines(one), stream: "stdout" })))],
+])("quotes each event's own record from %s in a terminal", async (_, log) => {
+  expect((await inTerminal(log, readsOp)).match(/(?<=madeup\.token)\d/g)).toEqual(["1", "3"]);
+});
