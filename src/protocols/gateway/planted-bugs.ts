@@ -63,7 +63,7 @@ export const plantedBugs = {
   "a request fails instead of waiting for a cold start": {
     rule: "requests are held while a backend starts",
     edits: [["gateway.ts", 'status === "Starting"', 'status === "Ready"']],
-    shows: "given up needlessly",
+    shows: "the effect of request is undone",
   },
   "a backend stops with requests in flight": {
     rule: "a backend is drained before it stops",

@@ -3,7 +3,7 @@ export const plantedBugs = {
   "a heartbeat does not renew a lease": {
     rule: "leases",
     edits: [["leases.ts", "silent.filter((other) => other !== agent)", "silent.slice()"]],
-    shows: "s1 does not renew the lease of a1",
+    shows: "the code takes a step that its input does not ask for",
   },
   "one sweep ends a lease": {
     rule: "leases",

@@ -72,7 +72,7 @@ export const plantedBugs = {
         input.type === "chooseToAbort" ? (manager as Process).step(state, { ...input, type: "prepare" }, me) : steps,
       ),
     },
-    shows: "r1 is asked to chooseToAbort but is Prepared",
+    shows: "the match begins with prepare, but the request is for chooseToAbort",
     by: "both",
   },
   "a manager never asks for a lost decision": {
