@@ -4,6 +4,9 @@ import { join } from "node:path";
 
 const separator = `\n${"=".repeat(80)}\n\n`;
 
+/** The whole text of the MIT licence, which a package such as imurmurhash has only in its README. */
+const mitLicence = /^Copyright .+\s+Permission is hereby granted[\s\S]+?DEALINGS\s+IN\s+THE\s+SOFTWARE\./m;
+
 /** The files of jiti that are copied to `dist`. They are bundles themselves, and come without notices. */
 export const jitiFiles = ["jiti.cjs", "babel.cjs"];
 export const jitiNoticesFile = new URL("jiti.txt", import.meta.url);
@@ -20,7 +23,8 @@ function noticeOf(folder) {
       .filter((name) => pattern.test(name))
       .sort()
       .map((name) => readFileSync(join(folder, name), "utf8").replaceAll("\r\n", "\n").trim());
-  const licences = read(/^(?:licen[cs]e|copying)/i);
+  const files = read(/^(?:licen[cs]e|copying)/i);
+  const licences = files.some(Boolean) ? files : read(/^readme/i).flatMap((text) => mitLicence.exec(text) ?? []);
   if (!licences.some(Boolean))
     throw new Error(`${idOf(folder)} is bundled, but ${folder} has no licence text. Use another version or package.`);
   return [...licences, ...read(/^(?:third-?party-?)?notice/i)].join("\n\n");

@@ -19,9 +19,17 @@ it("lists a package's version, licence and notices", () => {
   expect(noticesFor(["src/cli.ts", `${folder}/dist/index.js`])).toContain("\n@a/b@1.2.3\n\nterms\n\ncredits\n");
 });
 
-it.each([{}, { LICENSE: "\n" }])("rejects a package without a licence text: %j", (files) => {
-  expect(() => noticesFor([packageWith("a", files)])).toThrow("a@1.2.3 is bundled, but");
+it("takes a whole licence text from the README of a package without a licence file", () => {
+  const notices = noticesFor(["node_modules/imurmurhash/imurmurhash.js"]);
+  expect(notices).toMatch(/\n\nCopyright \(c\) 2013 Gary Court, Jens Taylor\n.*DEALINGS IN THE SOFTWARE\.\n$/s);
 });
+
+it.each([{}, { LICENSE: "\n" }, { "README.md": "## License\n\nMIT\n" }])(
+  "rejects a package without a licence text: %j",
+  (files) => {
+    expect(() => noticesFor([packageWith("a", files)])).toThrow("a@1.2.3 is bundled, but");
+  },
+);
 
 it("rejects a jiti that the committed notices do not cover", () => {
   const folder = packageWith("jiti", { "dist/jiti.cjs": "", "dist/babel.cjs": "node_modules/.pnpm/@a+b@1.0.0_c@2/" });
