@@ -12,7 +12,7 @@ const passwordName = /(?:PASS(?:WORD|WD|PHRASE)?|.PWD|SECRET|TOKEN|(?:API|ACCESS
 const sensitiveName = /KEY|TOKEN|SECRET|PASS|CREDENTIAL|PRIVATE|SALT|COOKIE|WEBHOOK|DSN|AUTH(?!OR(?!IZ))/i;
 /** The variables of the system, of package managers, of test runners and of CI services. */
 const systemName =
-  /^(?:_|\w*PATH|PWD|OLDPWD|USER|LOGNAME|HOSTNAME|LANG\w*|TERM\w*|PS\d|LS_COLORS|NODE_(?:OPTIONS|VERSION)|(?:LC|XDG|npm|GITHUB|RUNNER|CI|VITEST|JEST)_\w+)$/;
+  /^(?:_|\w*PATH|PWD|OLDPWD|USER|LOGNAME|HOSTNAME|LANG\w*|TERM\w*|PS\d|LS_COLORS|NODE_(?:OPTIONS|VERSION)|(?:LC|XDG|npm|BASH_FUNC|GITHUB|RUNNER|CI|VITEST|JEST)_.+)$/;
 
 const placeholder =
   /^(?:password|postgres(?:ql)?|database|changeme|lockstep|production|development|disabled|required|optional|undefined)$/i;
@@ -22,7 +22,7 @@ const path = /^(?:(?:~|\.{0,2})\/|[A-Za-z]:\\)|^[\w./-]+\.[a-z]{2,5}$/;
 const address = /^(?:\w+:\/\/[\w.-]+(?::\d+)?\/?|[\w.-]+:\d+)$/;
 const userInUrl = /\/\/([^\s/:@]*):(\S+)@/;
 
-/** `isPublic` recognizes a value that a report shows anyway, such as the name of the project's folder. */
+/** Whether a password is worth masking. `isPublic` recognizes what a report shows anyway, such as the name of the project. */
 function isPassword(value: string, isPublic: (value: string) => boolean): boolean {
   if (value.length < 6 || number.test(value)) return false;
   return !word.test(value) || (value.length >= 8 && !placeholder.test(value) && !isPublic(value));
@@ -35,8 +35,10 @@ function isSecret(name: string, value: string, isPublic: (value: string) => bool
   // A random key in base 64 may begin with a slash.
   if (path.test(value) && !/^\/[^/]{16}/.test(value)) return false;
   if (sensitiveName.test(name)) return true;
-  const isToken = value.length >= 20 || (value.length >= 8 && /\d/.test(value) && /[A-Za-z]/.test(value));
-  return isToken && !systemName.test(name);
+  if (systemName.test(name)) return false;
+  // `Bearer 4f9a27c1` is a secret, but a command or a sentence is not.
+  if (/\s/.test(value)) return value.split(/\s+/).some((part) => isSecret(name, part, isPublic));
+  return value.length >= 20 || (value.length >= 8 && /\d/.test(value) && /[A-Za-z]/.test(value));
 }
 
 function decoded(text: string): string {

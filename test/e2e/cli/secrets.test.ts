@@ -8,6 +8,7 @@ import { main } from "../../../src/apps/cli/main.ts";
 import { conform, explore } from "../../../src/index.ts";
 import { newFolder } from "../../compat/fixtures.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
+import { connect } from "../../unit/apps/mcp/client.ts";
 
 const secret = "made-up-4242";
 /** Also finds the start of the secret, which remains when a value is cut. */
@@ -64,6 +65,14 @@ it("masks the error of the function `explore`, but gives the code the real value
   const { message, stack, outcome, checks, cause } = error;
   expect(message).toContain("$PAYMENT_KEY");
   expect(JSON.stringify([stack, outcome, checks, cause.stack, { ...cause }])).not.toMatch(leak);
+});
+
+it("masks an answer over MCP", { tags: "slow" }, async () => {
+  const { cwd } = project({ "charges.mjs": `process.env.PAYMENT_KEY = "${secret}";${charges}` });
+  const { client, ask } = await connect(cwd);
+  const answer = JSON.stringify(await ask("explore", { path: "charges.mjs" }).finally(() => client.close()));
+  expect(answer).toContain("Bearer $PAYMENT_KEY");
+  expect(answer).not.toMatch(leak);
 });
 
 const counter = "model Counter\nstate n: 0..2 = 0\naction add when n < 2 { n += 1 }\naction clear { n := 0 }\n";

@@ -26,6 +26,9 @@ const variableSetters = words("declare export local read readonly typeset unset"
 /** The words before a command, and those that end a compound command. */
 const keywords = words("! { } command do done elif else exec fi if nohup then time until while");
 
+/** pnpm installs each Node program as a shell script that computes its path. */
+const pnpmShim = /^#!\/bin\/sh\nbasedir=.*\bexec node /s;
+
 export const findProgram = (name: string, path = "", cwd = "."): string | undefined =>
   path
     .split(delimiter)
@@ -118,14 +121,19 @@ export class ProgramCheck {
   /** A program that has to be identified by its content. */
   *#file(program: string, args: ShellCommand): Generator<Refusal> {
     const name = basename(program);
-    const files = this.#filesOf(program, !program.includes("/"));
+    const isInPath = !program.includes("/");
+    const files = this.#filesOf(program, isInPath);
     if (files.length === 0) yield programRefusal(program, ", which Lockstep cannot find, and so cannot check");
+    const unconfined = programRefusal(name, ", a program that Lockstep cannot confine");
     for (const file of files) {
       const interpreter = interpreterOf(file);
-      if (!interpreter) yield programRefusal(name, ", a program that Lockstep cannot confine");
-      // pnpm installs each Node program as a shell script with a computed path.
-      else if (!/^#!\/bin\/sh\nbasedir=.*\bexec node /s.test(textAt(file) ?? ""))
-        yield* this.#program([...[...interpreter, file].map(literal), ...args], { name, functions: new Set() });
+      if (!interpreter) yield unconfined;
+      else if (!pnpmShim.test(textAt(file) ?? "")) {
+        const command = [...[...interpreter, file].map(literal), ...args];
+        // The user does not know what an installed script runs, such as pyenv's `python3`.
+        for (const refusal of this.#program(command, { name, functions: new Set() }))
+          yield isInPath && refusal.isProgram ? unconfined : refusal;
+      }
     }
   }
 

@@ -88,7 +88,7 @@ it("refuses a program that is started without a shell", async () => {
 it.each([
   ["node child.cjs", "native"],
   [`npm run ${npmFlags} seed`, "native"],
-  [`npx ${npmFlags} native-tool`, "perl"],
+  [`npx ${npmFlags} native-tool`, "native-tool"],
   ["psql -c '\\! ./native started'", "native"],
 ])("refuses the program that `%s` would start", { tags: "slow" }, (command, entry) =>
   expectRefusal(shell(command), entry),

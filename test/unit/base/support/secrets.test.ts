@@ -38,6 +38,7 @@ it.each([
   ["MODEL", "two-phase-commit"],
   ["SPEC", "models/raft2.spec"],
   ["KEY_FILE", "/etc/keys/app1.pem"],
+  ["COMMAND", "node /opt/lockstep/dist/cli.js compare"],
   ["JOB_NAME", "billing-v2"],
   ["API_URL", "http://localhost:3000"],
   ["npm_lifecycle_script", "lockstep explore races.mjs"],
@@ -45,6 +46,7 @@ it.each([
 
 it.each([
   ["STRIPE", "made-up-4242"],
+  ["HEADER", "Bearer made-up-4242"],
   ["DB_PASSWORD", "sunshine"],
   ["PASSPHRASE", "пароль-ключ"],
   ["GITHUB_TOKEN", "madeUpTokenValue"],
