@@ -14,7 +14,8 @@ const { args, warnings } =
   process.env.npm_command === "exec"
     ? (await import("./apps/cli/npm-options.ts")).withOptionsFromNpm(typed, process.env, console.error)
     : { args: typed, warnings: [] };
-const { tryPlainCheck } = await import("./apps/cli/fast-start.ts");
+const { requireWorkingFolder, tryPlainCheck } = await import("./apps/cli/fast-start.ts");
+requireWorkingFolder();
 
 if (warnings.length > 0 || !(await tryPlainCheck(args, import.meta.url))) {
   (await import("./host/startup/module-cache.ts")).enableModuleCache(args);

@@ -4,7 +4,9 @@
  * that needs Node comes from a second copy of the package, which Node itself loads. The helpers for implementations, such
  * as `rules`, work anywhere.
  */
+
 import { runInThisContext } from "node:vm";
+import { refusingDeepModels } from "./api/deep-models.ts";
 import * as own from "./index.ts";
 
 export * from "./index.ts";
@@ -17,13 +19,13 @@ function inMainRealm<T>(name: keyof typeof own, fn: T): T {
 
 // The annotations let a user's bundler leave out the checker.
 export const asyncProcess = /* @__PURE__ */ inMainRealm("asyncProcess", own.asyncProcess);
-export const check = /* @__PURE__ */ inMainRealm("check", own.check);
-export const conform = /* @__PURE__ */ inMainRealm("conform", own.conform);
-export const explore = /* @__PURE__ */ inMainRealm("explore", own.explore);
-export const load = /* @__PURE__ */ inMainRealm("load", own.load);
-export const lockstep = /* @__PURE__ */ inMainRealm("lockstep", own.lockstep);
+export const check = /* @__PURE__ */ inMainRealm("check", /* @__PURE__ */ refusingDeepModels(own.check));
+export const conform = /* @__PURE__ */ inMainRealm("conform", /* @__PURE__ */ refusingDeepModels(own.conform));
+export const explore = /* @__PURE__ */ inMainRealm("explore", /* @__PURE__ */ refusingDeepModels(own.explore));
+export const load = /* @__PURE__ */ inMainRealm("load", /* @__PURE__ */ refusingDeepModels(own.load));
+export const lockstep = /* @__PURE__ */ inMainRealm("lockstep", /* @__PURE__ */ refusingDeepModels(own.lockstep));
 export const postgres = /* @__PURE__ */ inMainRealm("postgres", own.postgres);
 export const program = /* @__PURE__ */ inMainRealm("program", own.program);
-export const prove = /* @__PURE__ */ inMainRealm("prove", own.prove);
+export const prove = /* @__PURE__ */ inMainRealm("prove", /* @__PURE__ */ refusingDeepModels(own.prove));
 export const redis = /* @__PURE__ */ inMainRealm("redis", own.redis);
-export const simulate = /* @__PURE__ */ inMainRealm("simulate", own.simulate);
+export const simulate = /* @__PURE__ */ inMainRealm("simulate", /* @__PURE__ */ refusingDeepModels(own.simulate));

@@ -10,10 +10,25 @@ export interface Caller {
   readonly file?: string;
 }
 
+export type LibraryFunction = (...given: never[]) => unknown;
+
+/** Set while a wrapper calls a library function. */
+let wrapped: { readonly called: LibraryFunction; readonly wrapper: LibraryFunction } | undefined;
+
+/** Calls `called` so that its caller is that of `wrapper`. */
+export function callThrough(wrapper: LibraryFunction, called: LibraryFunction, given: never[]): unknown {
+  wrapped = { called, wrapper };
+  try {
+    return called(...given);
+  } finally {
+    wrapped = undefined;
+  }
+}
+
 /** Captures the caller of `called`. Must run before the first `await`, which discards the stack. */
-export function callerOf(called: (...given: never[]) => unknown): Caller {
+export function callerOf(called: LibraryFunction): Caller {
   const holder = { stack: "" };
-  Error.captureStackTrace(holder, called);
+  Error.captureStackTrace(holder, wrapped?.called === called ? wrapped.wrapper : called);
   const lines = holder.stack.split("\n").filter((line) => /^\s+at /.test(line));
   const file = /(?:\(|at (?:async )?)((?:file:\/\/|(?:[A-Za-z]:)?[\\/]).*?):\d+:\d+\)?$/.exec(lines[0] ?? "")?.[1];
   return {

@@ -5,6 +5,7 @@ import { diagnosticText, printableLines } from "../output/report/index.ts";
 import { reasonLines } from "../output/report/traces/index.ts";
 import { explainEvent, type ModelEvent } from "../traces/logs/index.ts";
 import { callerOf } from "./caller.ts";
+import { refusingDeepModels } from "./deep-models.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { jobOf, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
@@ -57,7 +58,7 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
   const job = jobOf(model, selection, caller);
   const machine = createMachine(job.model);
   const reported = new Set<string>();
-  return {
+  const loaded: LoadedModel = {
     name: job.model.name,
     config: job.configuration.name,
     start() {
@@ -87,5 +88,11 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
       const why = next.length > 0 ? [] : reasonLines(reasons, machine, width);
       return { next, why: why.map((line) => line.replace(/^ {4}/, "")) };
     },
+  };
+  return {
+    ...loaded,
+    start: refusingDeepModels(loaded.start),
+    steps: refusingDeepModels(loaded.steps),
+    explain: refusingDeepModels(loaded.explain),
   };
 }

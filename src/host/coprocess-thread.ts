@@ -12,6 +12,8 @@ export interface CoprocessData {
   readonly words: readonly [file: string, ...given: string[]];
   readonly folder: string;
   readonly end: ThreadEnd;
+  /** The most characters in one answer. */
+  readonly maxLineLength: number;
 }
 
 /**
@@ -20,8 +22,11 @@ export interface CoprocessData {
  */
 export type CoprocessRequest = { readonly lines: readonly string[] } | "end" | "flush" | "kill";
 
-export function runCoprocess(start: typeof spawn, send: typeof sendReply, { words, folder, end }: CoprocessData): void {
-  const maxLineLength = 16 * 2 ** 20;
+export function runCoprocess(
+  start: typeof spawn,
+  send: typeof sendReply,
+  { words, folder, end, maxLineLength }: CoprocessData,
+): void {
   const maxRecentErrors = 2 ** 16;
   // The program runs in its own process group, next to a watchdog shell. The watchdog kills the group when its pipe
   // closes, which also happens if this thread or this process is killed.
@@ -119,7 +124,7 @@ export function runCoprocess(start: typeof spawn, send: typeof sendReply, { word
     if (unfinished.length > maxLineLength) {
       unfinished = unfinished.slice(0, 1000);
       output.destroy();
-      fail("printed a line longer than 16 MB");
+      fail(`printed a line longer than the limit of ${maxLineLength / 2 ** 20} MB`);
     }
     if (lines.length > 0) {
       release();

@@ -26,6 +26,7 @@ import type { Snapshot } from "./spool.ts";
 import { reserveOutput, standardStream } from "./standard-stream.ts";
 import { tuneForConformance } from "./startup/inlining-budget.ts";
 import { withTermination } from "./termination.ts";
+import { readWhole } from "./text-limit.ts";
 import { createWorkerStarter } from "./workers.ts";
 import { writeAll } from "./write-files.ts";
 
@@ -103,7 +104,7 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "destinati
   },
   read(path) {
     try {
-      return readFileSync(path);
+      return readWhole(path);
     } catch (error) {
       return readFailure(error);
     }

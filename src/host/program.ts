@@ -15,7 +15,10 @@ export function programIn(folder: string, command: string): Process | undefined 
 
 /** `name` stands for the program in messages. */
 export function programOf(name: string, words: readonly [string, ...string[]], folder: string): Process {
-  return programProcess(name, (seconds = answerTimeoutSeconds) => new Coprocess(words, folder, seconds));
+  return programProcess(
+    name,
+    (seconds = answerTimeoutSeconds, cancellable) => new Coprocess(words, folder, seconds, cancellable),
+  );
 }
 
 const oneWord = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;

@@ -9,9 +9,11 @@ import type { Output } from "../output/report/index.ts";
  */
 export function standardStream(stream: NodeJS.WriteStream & { readonly fd?: number }): Output {
   let isOpen = true;
+  let onClose = () => {};
   const close = (error: unknown) => {
     if (!isOpen) return;
     isOpen = false;
+    onClose();
     if (codeOf(error) === "EPIPE") return;
     const tell = (line: string) => stream !== process.stderr && process.stderr.write(`${line}\n`);
     tell(`Cannot write to the standard output: ${reasonOf(error)}.`);
@@ -34,6 +36,7 @@ export function standardStream(stream: NodeJS.WriteStream & { readonly fd?: numb
         close(error);
       }
     },
+    closed: new Promise((resolve) => (onClose = resolve)),
     isTerminal: stream.isTTY === true,
     get columns() {
       const configured = Number(process.env.COLUMNS);

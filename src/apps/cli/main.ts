@@ -17,6 +17,7 @@ import { parseArguments } from "./arguments.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
 import { printInternalError } from "./invocation/internal-error.ts";
+import { oversizedError } from "./invocation/oversized.ts";
 
 /** The commands that run the user's code, or read what it has recorded. No other can come across a secret. */
 const maskedCommands = ["compare", "simulate", "explore", "conform", "history", "worker"];
@@ -48,6 +49,8 @@ export async function main(
         return unreachable(parsed);
     }
   } catch (error) {
+    const refusal = oversizedError(error);
+    if (refusal) return concludeWithErrors({}, context, [refusal]);
     const limit = limitOf(error);
     if (limit === undefined) {
       printInternalError(error, host);

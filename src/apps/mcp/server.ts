@@ -2,6 +2,7 @@
  * The Model Context Protocol server. Checks run in child processes; the server keeps only the answers that it had to
  * truncate.
  */
+
 import { Server } from "@modelcontextprotocol/sdk/server/index.js";
 import { StdioServerTransport } from "@modelcontextprotocol/sdk/server/stdio.js";
 import {
@@ -13,11 +14,13 @@ import {
 } from "@modelcontextprotocol/sdk/types.js";
 import * as z from "zod/v4";
 import type { Host } from "../../host/host.ts";
+import { sizeText } from "../../host/text-limit.ts";
 import { type ExitCode, exitCodes } from "../../output/report/index.ts";
 import { skillText } from "../help/topics.ts";
 import { compacted, listFields, type ToolAnswer, truncateAnswer } from "./answer.ts";
 import { CallQueue, type ToolCall } from "./call.ts";
 import { explainTopic } from "./explain.ts";
+import { maxRequestBytes, requestLines } from "./request-lines.ts";
 import { type AgentTool, agentTool, commandTools } from "./tools.ts";
 
 const instructions = `Lockstep checks models of concurrent and distributed systems (.spec files), and checks code and logs against them. \`explore\` checks async code without a model. \
@@ -81,14 +84,22 @@ export async function serveMcp(host: Host): Promise<ExitCode> {
   });
   if (process.stdin.isTTY)
     host.errors.write("Waiting for an MCP client on stdin (see `lockstep explain tools/mcp`). Press Ctrl-D to exit.\n");
+  const requests = requestLines((id) => {
+    const message = `the request is larger than the limit of ${sizeText(maxRequestBytes)}; save the text in a file, and pass its path`;
+    if (id === undefined) host.errors.write(`${message}\n`);
+    else void transport.send({ jsonrpc: "2.0", id, error: { code: ErrorCode.InvalidRequest, message } });
+  });
+  const transport = new StdioServerTransport(requests, process.stdout, { maxBufferSize: maxRequestBytes });
   const closed = new Promise<void>((resolve) => {
     // Give the SDK one tick to dispatch the last request, and one to send the last answer.
-    process.stdin.once("end", () => setImmediate(() => calls.drained().then(() => setImmediate(resolve))));
+    requests.once("end", () => setImmediate(() => calls.drained().then(() => setImmediate(resolve))));
     process.stdout.once("error", () => resolve());
     server.onclose = resolve;
   });
-  await server.connect(new StdioServerTransport());
+  await server.connect(transport);
+  process.stdin.once("error", () => requests.end()).pipe(requests);
   await closed;
+  process.stdin.destroy();
   calls.close();
   await server.close();
   return exitCodes.holds;

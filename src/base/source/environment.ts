@@ -21,6 +21,10 @@ export function unsupportedRuntime(): string | undefined {
 
 export const runtimeAdvice = "run Lockstep with Node 20.19, or 22.12 or later";
 
+/** The most bytes that the JavaScript heap may take, if the runtime tells. */
+export const heapLimit = (): number =>
+  globalThis.process?.getBuiltinModule?.("node:v8").getHeapStatistics().heap_size_limit ?? Number.POSITIVE_INFINITY;
+
 /** Throws an `EnvironmentError` in an unsupported runtime. `feature` is the subject of its message. */
 export function requireNode(feature: string): void {
   const runtime = unsupportedRuntime();

@@ -45,7 +45,7 @@ export const logRules = {
   "input-limit": {
     title: "A log or history exceeds an input limit",
     explanation:
-      "A line is limited to 256 MB, and a record to 32 MB and 500 levels of nesting. Input from a pipe or a gzip file is limited to 4,096 MB, and gzip data larger than 64 MB may expand by a factor of at most 200. Uncompressed files may be any size.",
+      "Lines, records, pipes and gzip data have limits, but an uncompressed file may be any size. The limits are listed in `lockstep explain reference/commands`.",
   },
   mapping: {
     title: "A mapping does not match the model",

@@ -29,7 +29,7 @@ import { maxCell } from "./values/integers.ts";
 import { itemTypeOf } from "./values/items.ts";
 
 /** The maximum number of cells in one variable or message. */
-const maxCells = 2 ** 16;
+export const maxCells = 2 ** 16;
 
 const hint = "use smaller sizes, or `--engine interpreter`, which is slow";
 

@@ -3,6 +3,7 @@
 export { format } from "./format.ts";
 export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";
+export { maxBracketDepth, maxChainLength, maxFileSize, maxFileSizeText, maxNesting } from "./lexer/limits.ts";
 export { operatorForSpelling } from "./lexer/operators.ts";
 export { blameUnfinishedLine, parse } from "./parse.ts";
 export { parseExpression } from "./parse-expression.ts";

@@ -1,6 +1,8 @@
 /** Tokenizes text without error recovery, for syntax highlighting and for navigating incomplete code. */
+
 import { type IToken, type TokenType, tokenMatcher } from "chevrotain";
 import { foreignSymbols } from "./lexer/foreign-symbols.ts";
+import { maxFileSize } from "./lexer/limits.ts";
 import { scan } from "./lexer/scan.ts";
 import { Identifier, Integer, TextToken, tokenTypeFor, UnterminatedText } from "./lexer/tokens.ts";
 
@@ -12,7 +14,9 @@ export interface Lexeme {
   readonly end: number;
 }
 
+/** A text that is too large for the parser has none. */
 export function lexemesOf(text: string): readonly Lexeme[] {
+  if (text.length > maxFileSize) return [];
   const { tokens, lineComments } = scan(text);
   const lexeme = ({ image, startOffset: start }: IToken, kind: Lexeme["kind"]) => ({
     kind,

@@ -3,7 +3,7 @@
  * become strings, keywords with their colon; as the key of a map, a keyword loses it. Lists, vectors and sets become lists, a set
  * in sorted order. Tags and metadata are dropped, so a record `#jepsen.history.Op{…}` is its fields.
  */
-import { inputLimits, type Line, recordTooLong, stripDecoration, tooDeep } from "../input/index.ts";
+import { inputLimits, type Line, recordTooLong, requireRoomForText, stripDecoration, tooDeep } from "../input/index.ts";
 import { canonical, type Datum, type Fields, formatDatum, setOf } from "./datum.ts";
 import { ednCharacter, ednNumber, symbolicValues } from "./edn-atoms.ts";
 
@@ -94,7 +94,9 @@ export class EdnReader {
   }
 
   #checkLength(): void {
-    if (this.#passed + this.column - this.#firstOffset > inputLimits.recordLength) throw recordTooLong(this.#firstLine);
+    const length = this.#passed + this.column - this.#firstOffset;
+    if (length > inputLimits.recordLength) throw recordTooLong(this.#firstLine);
+    requireRoomForText(length);
   }
 
   #skip(pattern: RegExp): void {

@@ -15,4 +15,5 @@ export { newerLogProblem } from "./log-version.ts";
 export { loggerTimeFields, timeInFields, timeInPrefix } from "./logged-time.ts";
 export { exactInteger, isBigInteger, parseTimestamp, showJson } from "./numbers.ts";
 export { isObject, type JsonObject, parseJson } from "./parse-json.ts";
+export { requireRoomForText } from "./record-memory.ts";
 export type { ByteSource, StopCheck } from "./source.ts";

@@ -1,4 +1,4 @@
-/** Size limits for logs and histories (docs/reference/formats.md), and the errors that abort reading. */
+/** Size limits for logs and histories (docs/reference/commands.md), and the errors that abort reading. */
 import type { Diagnostic, RuleId } from "../../base/source/index.ts";
 
 const mebibyte = 1024 * 1024;
@@ -8,6 +8,8 @@ export const inputLimits = {
   lineLength: 256 * mebibyte,
   /** The maximum number of characters in one record. */
   recordLength: 32 * mebibyte,
+  /** The share of the heap that one parsed record may take. */
+  heapShare: 0.5,
   /** The maximum nesting depth of a record. */
   depth: 500,
   /** The maximum number of bytes from a pipe or from gzip, which need a temporary copy. */

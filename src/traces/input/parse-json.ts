@@ -8,6 +8,7 @@ import type { Json } from "../../base/log/index.ts";
 import { isRecord } from "../../base/support/index.ts";
 import { inputLimits } from "./limits.ts";
 import { exactInteger } from "./numbers.ts";
+import { requireRoomForJson, requireRoomForText } from "./record-memory.ts";
 
 export type JsonObject = { readonly [name: string]: Json };
 
@@ -22,8 +23,9 @@ export interface ParsedJson {
   readonly nestedDuplicate?: string;
 }
 
-/** Parses `text`. On failure, `problem` completes the sentence "this line …". */
+/** Parses `text`. On failure, `problem` completes the sentence "this line …". Throws `InputError` if memory is short. */
 export function parseJson(text: string): ParsedJson | { readonly problem: string } {
+  requireRoomForJson(text);
   let value: Json;
   try {
     value = JSON.parse(text) as Json;
@@ -70,6 +72,7 @@ class Repeated {
 const maxExponent = 1000;
 
 function parseExactly(text: string): ParsedJson | { readonly problem: string } {
+  requireRoomForText(text.length);
   const repeated = new Map<Repeated, string>();
   let value: Json;
   try {

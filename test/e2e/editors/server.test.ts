@@ -215,8 +215,11 @@ describe("the server", { tags: "slow" }, () => {
       file.replace(file.text(), text);
       await Promise.all(questions.split(" ").map((what) => file.ask(what, anywhere)));
     }
-    const doubling = Array.from({ length: 40 }, (_, at) => `type T${at + 1} = (T${at}, T${at})\n`);
-    file.replace(file.text(), `model M\ntype T0 = Bool\n${doubling.join("")}state t: T40 = 0`);
+    const doubling = Array.from(
+      { length: 40 },
+      (_, at) => `define T${at + 1}(a: Int) = T${at}(2 * a) + T${at}(2 * a + 1)\n`,
+    );
+    file.replace(file.text(), `model M\ndefine T0(a: Int) = 1\n${doubling.join("")}state t: 0..T40(1) = 0`);
     await file.shows("analysis timed out");
     expect(await file.askAt("hover", "T1")).toBeNull();
     file.replace(file.text(), counter);

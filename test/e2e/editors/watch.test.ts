@@ -63,6 +63,22 @@ describe("--watch", () => {
     await eventually(() => expect(JSON.parse(output()).results).toHaveLength(1));
   });
 
+  it("ends when its output is closed", async () => {
+    const { child, prints, closed } = watch(project({ "counter.spec": counter }), "counter.spec");
+    await prints("Watching");
+    child.stdout.destroy();
+    expect(await closed).toBe(12);
+  });
+
+  it.skipIf(process.platform === "win32")("ends with an error when the working folder is deleted", async () => {
+    const folder = project({ "counter.spec": counter });
+    const { prints, closed } = watch(folder, "counter.spec");
+    await prints("Watching");
+    rmSync(folder, { recursive: true });
+    await prints("error[usage] the working folder has been deleted");
+    expect(await closed).toBe(151);
+  });
+
   it.each([[["typo.spec"]], [[]]])("exits immediately on an error that editing a file cannot fix: %j", async (args) => {
     expect(await watch(project({}), ...args).closed).toBe(151);
   });

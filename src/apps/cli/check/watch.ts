@@ -7,8 +7,11 @@ import { Subprocesses } from "../../../host/subprocess.ts";
 import { type ExitCode, eraseLine, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 
+const probeMilliseconds = 500;
+
 /**
- * `args` is the command line without `--watch`. Status lines go to stderr, so stdout has only the output of the checks.
+ * `args` is the command line without `--watch`. Status lines go to stderr, so stdout has only the output of the checks,
+ * and an empty line after each. That line fails if the reader of a pipe has gone, which ends the watch.
  */
 export async function checkOnSave(
   args: readonly string[],
@@ -19,7 +22,10 @@ export async function checkOnSave(
   context.printDiagnostics(mistyped);
   let code: ExitCode | undefined = mistyped.length > 0 ? exitCodes.usage : undefined;
   const children = new Subprocesses(context.host, { sharesOutput: true });
+  // For a socket or a terminal, even an empty write tells.
+  const probe = setInterval(() => context.host.output.write(""), probeMilliseconds);
   while (code === undefined) code = await checkUntilSaved(args, paths, children, context);
+  clearInterval(probe);
   children.close();
   return code;
 }
@@ -36,6 +42,7 @@ async function checkUntilSaved(
   const stopped = once(stop.signal, "abort");
   let saved: readonly string[] = [];
   let isInterrupted = false;
+  let isClosed = false;
   let hasInputs = false;
   const watcher = watchSaves((changed) => {
     saved = changed;
@@ -43,6 +50,10 @@ async function checkUntilSaved(
   });
   const forget = host.onInterrupt(() => {
     isInterrupted = true;
+    stop.abort();
+  });
+  void host.output.closed?.then(() => {
+    isClosed = true;
     stop.abort();
   });
   const onInput = (path: string, stamp: string) => {
@@ -54,12 +65,14 @@ async function checkUntilSaved(
   else if (code === undefined)
     note(errors.trim() || "No verdict: the operating system killed the check. Try setting `--max-memory`.");
   if (hasInputs && !stop.signal.aborted) {
-    note("\nWatching for changes. Press Ctrl-C to exit.");
+    host.output.write("\n");
+    note("Watching for changes. Press Ctrl-C to exit.");
     await stopped;
   }
   watcher.close();
   forget();
   if (isInterrupted) return exitCodes.interrupted;
+  if (isClosed) return (code as ExitCode | undefined) ?? exitCodes.interrupted;
   // The check failed before it read its input files, so editing them cannot fix it.
   if (!hasInputs) return code === exitCodes.usage ? code : exitCodes.internal;
   const others = saved.length > 1 ? ` and ${saved.length - 1} more` : "";

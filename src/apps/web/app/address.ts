@@ -1,7 +1,7 @@
 /** Keeps the URL in sync with the open model, check and step, and opens whatever a URL describes. */
 import { computed, effect } from "@preact/signals";
 import { type NoVerdict, savedTraceKey } from "../checking/protocol.ts";
-import { linkVersion, packTexts, readLink, unpackTexts, validateVersion, writeLink } from "./link.ts";
+import { exceededLimit, linkVersion, packTexts, readLink, unpackTexts, validateVersion, writeLink } from "./link.ts";
 import type { LiveCheck } from "./live-check.ts";
 import { tab } from "./tab.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
@@ -12,9 +12,8 @@ const delay = 150;
 
 export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   const { model, files, site } = workspace;
-  const packed = computed(() =>
-    packTexts(new Map(live.paths.value.map((path) => [path, files.value.get(path) ?? ""]))),
-  );
+  const openTexts = computed(() => new Map(live.paths.value.map((path) => [path, files.value.get(path) ?? ""])));
+  const packed = computed(() => packTexts(openTexts.value));
   const place = computed(() => ({ file: model.value.path, check: live.target.value, at: live.place.value }));
   const needsText = computed(() => model.value.project !== siteProject || live.paths.value.some(workspace.isEdited));
   const fragment = async (withText: boolean) =>
@@ -86,6 +85,10 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
       effect(syncUrl);
     },
     /** Returns a permalink. It always includes the text, so it stays valid when the site's files change. */
-    link: async (): Promise<string> => new URL(await fragment(true), location.href).href,
+    async link(): Promise<string> {
+      const limit = exceededLimit(openTexts.value);
+      if (limit) throw new RangeError(`A link is limited to ${limit}`);
+      return new URL(await fragment(true), location.href).href;
+    },
   };
 }

@@ -20,8 +20,8 @@ export interface Permalink {
  * The limit on decompressed text, about twenty times the longest bundled model. A kilobyte of link can expand to this
  * much.
  */
-const maxBytes = 2 ** 20;
-const maxFiles = 100;
+export const maxLinkBytes = 2 ** 20;
+export const maxLinkFiles = 100;
 const corruptMessage = "It is corrupt or was truncated in transit. Ask the sender for the link again, or for the file.";
 
 export const readLink = (fragment: string): Permalink => Object.fromEntries(new URLSearchParams(fragment.slice(1)));
@@ -37,6 +37,12 @@ export const validateVersion = ({ v = linkVersion }: Permalink): string | undefi
 export function writeLink(link: Permalink): string {
   const parts = Object.entries(link).filter(([, value]) => value);
   return `#${new URLSearchParams(parts).toString().replaceAll("%2F", "/")}`;
+}
+
+/** Says which limit the files exceed, if `unpackTexts` would refuse a link with them. */
+export function exceededLimit(files: Texts): string | undefined {
+  if (files.size > maxLinkFiles) return `${maxLinkFiles} files`;
+  return new Blob([JSON.stringify([...files])]).size > maxLinkBytes ? `${maxLinkBytes / 2 ** 20} MB` : undefined;
 }
 
 /**
@@ -57,7 +63,7 @@ export async function unpackTexts({ file = "", text = "" }: Permalink): Promise<
     if (json === undefined) return "It contains more than a megabyte of text. Ask the sender for the file instead.";
     const files = new Map<string, string>(JSON.parse(json));
     const isWhole = [...files].every(([path, content]) => isPath(path) && typeof content === "string");
-    return isWhole && files.size <= maxFiles && files.has(file) ? files : corruptMessage;
+    return isWhole && files.size <= maxLinkFiles && files.has(file) ? files : corruptMessage;
   } catch {
     return corruptMessage;
   }
@@ -77,7 +83,7 @@ async function inflate(binary: string): Promise<string | undefined> {
   });
   const reader = pieces.pipeThrough(new DecompressionStream("deflate")).getReader();
   const chunks: BlobPart[] = [];
-  for (let size = 0; size <= maxBytes; ) {
+  for (let size = 0; size <= maxLinkBytes; ) {
     const { value } = await reader.read();
     if (!value) return new Blob(chunks).text();
     chunks.push(value);

@@ -1,6 +1,7 @@
 /** The checker service, which runs in a worker. It checks models and answers queries about the results. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { isStackOverflow } from "../../../base/source/index.ts";
 import type { ProgressStatistics } from "../../../base/support/index.ts";
 import { DisagreementError, limitOf, stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { createPaint, diagnosticText, printable, statesSoFar } from "../../../output/report/index.ts";
@@ -31,8 +32,6 @@ function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
   };
 }
 
-/** Detects a stack overflow by its message, which differs between browsers. */
-const isStackOverflow = (error: unknown): boolean => /call stack size|too much recursion/.test(String(error));
 const tooDeep: NoVerdict = {
   title: "No verdict",
   detail: "The model is nested too deeply for this browser. Shorten its longest chain of definitions or quantifiers.",

@@ -53,8 +53,8 @@ export function CopyButton({ label, text, ...rest }: Copied) {
     try {
       await navigator.clipboard.writeText(await text());
       outcome.value = "Copied";
-    } catch {
-      outcome.value = "Clipboard access denied";
+    } catch (error) {
+      outcome.value = error instanceof RangeError ? error.message : "Clipboard access denied";
     }
   }
   return (

@@ -4,6 +4,7 @@
  * typically one or two are enabled in a state. The generated code first builds a bitmap of the values that occur, and
  * skips the actions for all other values. It also skips the handlers of messages that no process can receive.
  */
+import { groupBy } from "../../../base/support/index.ts";
 import { type Action, canFail, type Expr, type Variable } from "../../../language/ir/index.ts";
 import type { Routine } from "../code/routine.ts";
 import { countedLoop } from "../code/values.ts";
@@ -38,11 +39,9 @@ export function callActions(
 ): Code {
   const requiredValues = new Map(actions.map(({ action }) => [action, requiredValueOf(action)]));
   const bitmaps = new Map<Variable, ValueBitmap>();
-  for (const required of requiredValues.values()) {
-    const waiting = [...requiredValues.values()].filter((other) => other?.variable === required?.variable);
-    if (required && waiting.length >= minDispatchActions && !bitmaps.has(required.variable))
-      bitmaps.set(required.variable, new ValueBitmap(routine, required.variable, state));
-  }
+  for (const [variable, waiting] of groupBy(requiredValues.values(), (required) => required?.variable))
+    if (variable && waiting.length >= minDispatchActions)
+      bitmaps.set(variable, new ValueBitmap(routine, variable, state));
   const code: Code[] = [];
   let run: { readonly bitmap: ValueBitmap; readonly word: number; mask: number; readonly calls: Code[] } | undefined;
   const end = (): void => {

@@ -20,8 +20,8 @@ import type {
 import { type CapacityName, capacityId } from "../layout/capacities.ts";
 import type { Plan } from "../layout/plan.ts";
 import type { Shapes } from "../layout/shapes.ts";
-import { type Code, call, global, i32, type ValueType } from "../wasm/instructions.ts";
-import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
+import { type Code, call, global, i32, i64, standInFor, type ValueType } from "../wasm/instructions.ts";
+import { type FunctionBuilder, type ModuleBuilder, maxLocals } from "../wasm/module.ts";
 import { block, jump, Label, resolve } from "../wasm/structure.ts";
 import type { Runtime } from "./compiled-model.ts";
 import type { ReadSet } from "./reads.ts";
@@ -142,11 +142,21 @@ export class Sites {
   }
 }
 
+/**
+ * V8 needs memory for each pair of a local and a block: 2.5 GB for an action with 10,000 `if`s. So globals stand in for
+ * the locals after these.
+ */
+const maxTrueLocals = 1000;
+/** Procedures are inlined. The code of more statements would be too large for a function, and fill the heap first. */
+const maxStatements = 1_000_000;
+
 export class Routine {
   readonly unit: Compilation;
   readonly builder: FunctionBuilder;
   readonly #outermost = new Label("failing");
   #failing = this.#outermost;
+  /** Sets the globals that stand in for locals to zero, which is how a local starts. */
+  readonly #clearStandIns: Code[] = [];
   /**
    * For the code being compiled: whether quantifiers evaluate all members or stop once the result is known (see
    * `quantify`).
@@ -165,7 +175,20 @@ export class Routine {
   }
 
   local(type: ValueType = "i32"): number {
-    return this.builder.local(type);
+    // Each call of a recursive function needs its own.
+    if (this.builder.locals.length < maxTrueLocals || this.frame || type === "v128") return this.builder.local(type);
+    if (maxTrueLocals + this.#clearStandIns.length >= maxLocals)
+      throw new RangeError("cannot allocate the locals of a compiled function");
+    const index = this.unit.module.global(type);
+    this.#clearStandIns.push(global.set(index, type === "i32" ? i32.const(0) : i64.const(0)));
+    return standInFor(index);
+  }
+
+  #statements = 0;
+
+  /** Too many statements fail like any other allocation, so that the interpreter takes over. */
+  countStatement(): void {
+    if (++this.#statements > maxStatements) throw new RangeError("cannot allocate the code of a compiled function");
   }
 
   /** Allocates `cells` cells in the private area. */
@@ -220,7 +243,7 @@ export class Routine {
   /** Sets the function's body. `failed` runs after an uncaught failure and must return from the function. */
   finish(body: Code, failed: Code = []): void {
     const inside: Code = this.fails ? [block(this.#outermost, [body, 0x0f]), failed, 0x00] : [body];
-    this.builder.body = resolve(inside);
+    this.builder.body = resolve([this.#clearStandIns, inside]);
   }
 }
 

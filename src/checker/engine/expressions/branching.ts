@@ -31,6 +31,9 @@ export function branches(scope: Scope, values: readonly Value[], choose: (codes:
 export const isTrivial = (expr: Expr): boolean =>
   ["literal", "member", "local", "construct"].includes(expr.kind) && partsOf(expr).every(isTrivial);
 
+/** The selections of a table are nested, one level for each arm. */
+const maxTableArms = 256;
+
 export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Value {
   const held = hold(scope.routine, evaluate(expr.subject, scope));
   const values = expr.arms.map((arm) => {
@@ -38,7 +41,8 @@ export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Val
     return evaluate(arm.body, scope);
   });
   const type = values.map((value) => value.type).reduce(joinTypes);
-  const isTable = expr.arms.every(({ body, binds }) => isTrivial(body) && !binds.some(Boolean));
+  const isTable =
+    expr.arms.length <= maxTableArms && expr.arms.every(({ body, binds }) => isTrivial(body) && !binds.some(Boolean));
   if (!isTable || !scope.routine.unit.shapes.isScalar(type))
     return branches(scope, values, (codes) => [held.before, selectArm(expr.arms, held.value, codes)]);
   const cells = values.map((value) => cellOf(convert(scope.routine, value, type)));

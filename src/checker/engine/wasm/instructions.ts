@@ -203,10 +203,14 @@ export const v128 = {
   bitmask64: (a: Code): Code => [a, 0xfd, unsigned(0xc4)],
 } as const;
 
+/** The index by which `local` refers to a global that stands in for a local. */
+export const standInFor = (globalIndex: number): number => ~globalIndex;
+
 export const local = {
-  get: (index: number): Code => [0x20, unsigned(index)],
-  set: (index: number, value: Code): Code => [value, 0x21, unsigned(index)],
-  tee: (index: number, value: Code): Code => [value, 0x22, unsigned(index)],
+  get: (index: number): Code => (index < 0 ? global.get(~index) : [0x20, unsigned(index)]),
+  set: (index: number, value: Code): Code => (index < 0 ? global.set(~index, value) : [value, 0x21, unsigned(index)]),
+  tee: (index: number, value: Code): Code =>
+    index < 0 ? [global.set(~index, value), global.get(~index)] : [value, 0x22, unsigned(index)],
 } as const;
 
 export const global = {

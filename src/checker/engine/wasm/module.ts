@@ -11,8 +11,13 @@ interface FunctionType {
   readonly results: readonly ValueType[];
 }
 
-/** The limit that the WebAssembly JavaScript Interface sets on the parameters and locals of a function. */
-const maxLocals = 50_000;
+/**
+ * The limits of the WebAssembly JavaScript Interface: on the parameters and locals of a function, on its size, and on the
+ * globals of a module. Beyond one of them, compiling fails like any other allocation, so that the interpreter takes over.
+ */
+export const maxLocals = 50_000;
+const maxFunctionBytes = 7_654_321;
+const maxGlobals = 1_000_000;
 
 /** A function under construction. Its parameters are its first locals. */
 export class FunctionBuilder {
@@ -32,7 +37,6 @@ export class FunctionBuilder {
 
   /** Adds a zero-initialized local and returns its index. */
   local(type: ValueType): number {
-    // This fails like any other allocation, so that the interpreter takes over.
     if (this.type.parameters.length + this.#locals.length >= maxLocals)
       throw new RangeError("cannot allocate the locals of a compiled function");
     this.#locals.push(type);
@@ -92,6 +96,7 @@ export class ModuleBuilder {
 
   /** Adds a mutable global and returns its index. */
   global(type: ValueType, initial: number | bigint = 0, exportedAs?: string): number {
+    if (this.#globals.length >= maxGlobals) throw new RangeError("cannot allocate the globals of a compiled model");
     this.#globals.push({ type, initial });
     const index = this.#globals.length - 1;
     if (exportedAs !== undefined) this.#exports.push({ name: exportedAs, kind: "global", index });
@@ -158,7 +163,7 @@ export class ModuleBuilder {
           ),
         ),
       ),
-      section(10, vector(this.#functions.map((builder) => sized([localsOf(builder), builder.body, 0x0b])))),
+      section(10, vector(this.#functions.map(codeOf))),
       section(0, [
         text("name"),
         1,
@@ -179,6 +184,12 @@ const vector = (items: readonly Code[]): Code => [unsigned(items.length), items]
 
 function sized(code: Code): Code {
   const bytes = flatten(code);
+  return [unsigned(bytes.length), bytes];
+}
+
+function codeOf(builder: FunctionBuilder): Code {
+  const bytes = flatten([localsOf(builder), builder.body, 0x0b]);
+  if (bytes.length > maxFunctionBytes) throw new RangeError("cannot allocate the code of a compiled function");
   return [unsigned(bytes.length), bytes];
 }
 

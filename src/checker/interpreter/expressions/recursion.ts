@@ -1,4 +1,5 @@
 /** Evaluates calls of recursive definitions. Each call has its own locals. */
+import { isStackOverflow } from "../../../base/source/index.ts";
 import { type Expr, maxRecursionDepth } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import type { Value } from "../values/values.ts";
@@ -25,8 +26,7 @@ export function recurse(expr: Extract<Expr, { kind: "recurse" }>, scope: Scope):
     return evaluate(body, new Scope(scope.evaluator, scope.view, { ...scope, locals }));
   } catch (problem) {
     // A deeply nested body can exhaust the stack before the limit.
-    if (depth === 1 && problem instanceof RangeError && /call stack/.test(problem.message))
-      tooDeep("too deep for the interpreter's stack");
+    if (depth === 1 && isStackOverflow(problem)) tooDeep("too deep for the interpreter's stack");
     throw problem;
   }
 }

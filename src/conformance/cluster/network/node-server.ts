@@ -42,7 +42,7 @@ export interface Quotas extends Timeouts {
   /** The maximum bytes of a peer's message (default: `maxValueSize.peer`). */
   readonly message?: number;
 }
-const defaultQuotas: Quotas = { ...timeouts, strangers: 64, clients: 256, waiting: 1024 * 1024 };
+export const defaultQuotas: Quotas = { ...timeouts, strangers: 64, clients: 256, waiting: 1024 * 1024 };
 
 /** The quotas for this size of a peer's message. A size above the default gets more time to arrive. */
 export const quotasFor = (message: number): Quotas => ({

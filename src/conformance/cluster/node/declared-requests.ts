@@ -6,7 +6,7 @@ import type { System, SystemNode } from "./system.ts";
 
 /** The maximum length of a client name. */
 export const maxNameLength = 200;
-/** A state wraps a request in further levels, and `canonicalText` takes more than 100 for a cycle. */
+/** A state wraps a request in further levels, and `canonicalText` rejects more than 100. */
 const maxDepth = 80;
 
 class Mismatch extends Error {}

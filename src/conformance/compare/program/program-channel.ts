@@ -32,6 +32,14 @@ export interface Reply {
   readonly stderr?: string;
 }
 
+/** A deeper answer could overflow the stack when it is sent back. */
+export const maxAnswerDepth = 1000;
+
+const isDeeperThan = (levels: number, data: unknown): boolean =>
+  typeof data === "object" &&
+  data !== null &&
+  (levels === 0 || Object.values(data).some((item) => isDeeperThan(levels - 1, item)));
+
 const toStderr = "write logs to stderr instead";
 
 export class ProgramChannel {
@@ -90,6 +98,8 @@ export class ProgramChannel {
         throw this.failure(`answered with invalid JSON; ${toStderr}`);
       }
       this.hasStarted = true;
+      if (text.length > 2 * maxAnswerDepth && isDeeperThan(maxAnswerDepth, parsed))
+        throw this.failure(`answered with JSON that is nested deeper than the limit of ${maxAnswerDepth} levels`);
       return read(parsed, at);
     });
     if (answers.length === lines.length) return answers;

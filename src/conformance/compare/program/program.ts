@@ -5,6 +5,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
+import type { Cancellable } from "../../../base/support/index.ts";
 import { asProgramCall, isProgramCall } from "../../../instrumentation/interception/index.ts";
 import { type Process, type Processes, programControlKey } from "../../protocol/definition/index.ts";
 import { isRecord, type Self } from "../../protocol/runtime/index.ts";
@@ -57,8 +58,8 @@ interface ProgramControl {
   readonly launch?: { readonly command: string; readonly start: StartProgram };
 }
 
-/** `seconds` replaces the default time limit of each answer. */
-type StartProgram = (seconds?: number) => ProgramConnection;
+/** `seconds` replaces the default time limit of each answer, and a long wait for one runs in `cancellable`. */
+type StartProgram = (seconds?: number, cancellable?: Cancellable) => ProgramConnection;
 
 const controlOf = (process: object | undefined): ProgramControl | undefined =>
   (process as { readonly [programControlKey]?: ProgramControl } | undefined)?.[programControlKey];
@@ -91,10 +92,14 @@ export const dropProgramNodes = (process: object): void => controlOf(process)?.d
  * Returns a process that runs its own instance of the same program, with a time limit for each answer. Returns undefined
  * if the given one has been wrapped, or comes from an older copy of this package.
  */
-export function separateProgram(process: Pick<Process, "recover" | "step">, seconds: number): Process | undefined {
+export function separateProgram(
+  process: Pick<Process, "recover" | "step">,
+  seconds: number,
+  cancellable: Cancellable,
+): Process | undefined {
   const launch = controlOf(process)?.launch;
   const isPlain = [process.recover, process.step].every((one) => typeof one === "function" && isProgramCall(one));
-  return launch && isPlain ? programProcess(launch.command, () => launch.start(seconds)) : undefined;
+  return launch && isPlain ? programProcess(launch.command, () => launch.start(seconds, cancellable)) : undefined;
 }
 
 /** The first call starts the program. Copies of the process, `{ ...program("…"), shows }`, share it. */

@@ -15,7 +15,7 @@ interface ExactOptions {
 /** The JSON that a child program wrote for an object, where `JSON.parse` has lost some of it. */
 export const sourceTexts = new WeakMap<object, string>();
 
-/** Deeper data is assumed to be cyclic, which `canonicalText` reports. */
+/** `canonicalText` rejects deeper data. */
 const maxDepth = 110;
 
 const isSimpleName = (key: string | symbol): key is string => typeof key === "string" && /^[\w$]+$/.test(key);

@@ -58,14 +58,14 @@ export const wrapThrown = (node: string, thrown: unknown, call: string): Impleme
         Object(thrown).isUncheckable === true,
       );
 
-/** Data nested deeper than this is assumed to be cyclic. */
-const maxDepth = 100;
+/** The most levels of a state, a message or a program's answer. */
+export const maxDataDepth = 100;
 
 /** Most strings are simple names, for which `JSON.stringify` is needlessly slow. */
 const needsEscape = /[^ !#-[\]-~]/;
 
 /** A path into the data. It is formatted only when an error is reported. */
-type DataPath = string | { readonly within: DataPath; readonly at: unknown };
+type DataPath = string | { readonly within: DataPath; readonly holder: object; readonly at: unknown };
 
 /** Formats a path, as in "`log.0.lock` in the result of `recover`". */
 function formatPath(location: DataPath): string {
@@ -121,8 +121,8 @@ function textOf(data: unknown, location: DataPath, depth: number): string {
 }
 
 function objectText(data: object, location: DataPath, depth: number): string {
-  if (depth > maxDepth) throw new UncheckableError(`${formatPath(location)} contains a cycle, so it is not plain data`);
-  const text = (item: unknown, at: unknown) => textOf(item, { within: location, at }, depth);
+  if (depth > maxDataDepth) throw new UncheckableError(`${formatPath(location)} ${depthProblem(location)}`);
+  const text = (item: unknown, at: unknown) => textOf(item, { within: location, holder: data, at }, depth);
   const listed = (texts: readonly string[]) => texts.toSorted().join(", ");
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
   if (isPlainObject(data)) return fieldsText(data, location, depth);
@@ -133,13 +133,22 @@ function objectText(data: object, location: DataPath, depth: number): string {
   return instanceText(data, location, depth);
 }
 
+/** Says why a path has become too long. */
+function depthProblem(location: DataPath): string {
+  const holders: object[] = [];
+  for (let outer = location; typeof outer !== "string"; outer = outer.within) holders.push(outer.holder);
+  return new Set(holders).size < holders.length
+    ? "contains a cycle, so it is not plain data"
+    : `is nested deeper than the limit of ${maxDataDepth} levels`;
+}
+
 function fieldsText(data: object, location: DataPath, depth: number): string {
   const names = Object.keys(data);
   let fields = "";
   for (const name of sorted(names)) {
     const item = (data as { readonly [name: string]: unknown })[name];
     if (item !== undefined)
-      fields += `${fields === "" ? "" : ", "}${name}: ${textOf(item, { within: location, at: name }, depth)}`;
+      fields += `${fields === "" ? "" : ", "}${name}: ${textOf(item, { within: location, holder: data, at: name }, depth)}`;
   }
   return fields === "" ? "{}" : `{ ${fields} }`;
 }

@@ -2,7 +2,9 @@
  * Lowers procedures, each once, at its first call. Procedures may call each other but cannot be recursive. This file
  * and `statements.ts` import each other, because a procedure contains statements and a statement may call a procedure.
  */
+
 import type { Span } from "../../../base/source/index.ts";
+import { extentOfBody } from "../model/extent.ts";
 import type { Local, Procedure } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
 import type { Names, ProcedureEntry } from "../names/names.ts";
@@ -36,6 +38,7 @@ export function elaborateProcedure(
     parameters.push(local);
     scope = declareLocal(context, scope, parameter.name, local);
   }
+  context.expansion.enter(node.name);
   const body = wholeBody(context, { sends: code.sends }, scope, node.body);
   entry.procedure = {
     id: context.number(),
@@ -45,6 +48,7 @@ export function elaborateProcedure(
     body,
     span: node.span,
   };
+  context.expansion.leave(extentOfBody(entry.procedure));
   entry.state = "done";
   return entry.procedure;
 }

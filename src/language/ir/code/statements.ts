@@ -28,6 +28,7 @@ import {
   negation,
   readOf,
 } from "../model/builders.ts";
+import { extentOfBody } from "../model/extent.ts";
 import type { Expr, Message, Stmt, Variable } from "../model/model.ts";
 import { compatible, includes } from "../model/relations.ts";
 import { hasInterchangeable } from "../model/type-facts.ts";
@@ -255,7 +256,7 @@ function call(context: Context, code: BlockContext, scope: Scope, node: Extract<
     return [];
   }
   const procedure = elaborateProcedure(context, scope.names, entry, code, span);
-  if (!procedure) return [];
+  if (!procedure || !context.expansion.allowsUse(name, extentOfBody(procedure), span)) return [];
   if (procedure.parameters.length !== target.arguments.length) {
     context.report(
       "argument-count",

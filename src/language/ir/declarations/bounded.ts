@@ -4,8 +4,8 @@
  */
 
 import type { Span } from "../../../base/source/index.ts";
-import { unreachable } from "../../../base/support/index.ts";
 import type { Message, Variable } from "../model/model.ts";
+import { componentsOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 
@@ -25,29 +25,8 @@ export function checkBounded(context: Context, variables: readonly Variable[], m
   }
 }
 
-function isUnbounded(type: Type): boolean {
-  switch (type.kind) {
-    case "int":
-      return type.low === Number.NEGATIVE_INFINITY || type.high === Number.POSITIVE_INFINITY;
-    case "variant":
-      return type.cases.some((one) => one.fields.some((field) => isUnbounded(field.type)));
-    case "record":
-      return type.fields.some((field) => isUnbounded(field.type));
-    case "tuple":
-      return type.items.some(isUnbounded);
-    case "map":
-      return isUnbounded(type.key) || isUnbounded(type.value);
-    case "option":
-    case "set":
-    case "seq":
-    case "bag":
-      return isUnbounded(type.item);
-    case "bool":
-    case "symmetric":
-    case "process":
-    case "never":
-      return false;
-    default:
-      return unreachable(type);
-  }
+function isUnbounded(whole: Type): boolean {
+  const types = new Set([whole]);
+  for (const type of types) for (const component of componentsOf(type)) types.add(component);
+  return [...types].some((type) => type.kind === "int" && !(Number.isFinite(type.low) && Number.isFinite(type.high)));
 }

@@ -16,6 +16,7 @@ import type {
 } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
 import { recordSize } from "../model/declared-sizes.ts";
+import { extentOfType } from "../model/extent.ts";
 import type { Variable } from "../model/model.ts";
 import { showType } from "../model/relations.ts";
 import { never, type ProcessKind, type Type } from "../model/types.ts";
@@ -224,9 +225,11 @@ function declareTypes(context: Context, unit: Unit, names: Names, given: Readonl
     if (!chosen && !node) return undefined;
     names.types.set(name.text, "busy");
     if (chosen) declareSubstitutedType(names, chosen);
+    context.expansion.enter(node?.name ?? name);
     const type =
       chosen ??
       (node?.definition ? resolveType(context, names, node.definition, name.text) : abstractType(names, name.text));
+    context.expansion.leave(extentOfType(type));
     names.types.set(name.text, type);
     return type;
   };

@@ -3,8 +3,10 @@
  * lowers its operands with these. `expression` dispatches through the context, which avoids import cycles between the
  * forms.
  */
+
 import { type Guidance, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
+import { extentOfType, maxParts } from "../model/extent.ts";
 import type { Expr } from "../model/model.ts";
 import { join, showType } from "../model/relations.ts";
 import { hasBag } from "../model/type-facts.ts";
@@ -18,6 +20,11 @@ import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
 /** Lowers `node` in `scope`. `expected` is a hint for type inference and is not enforced. */
 export function expression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
   const result = withExactKeys(context, scope, node, context.lowerExpression(context, scope, node, expected), expected);
+  // A type also doubles without any declaration, as in `let b = (a, a)`.
+  if (extentOfType(result.type).parts > maxParts) {
+    context.expansion.refuse("the type of this value", node.span);
+    return context.poison(node.span);
+  }
   context.listener?.expression(node, result.type, expected);
   if (node.kind === "call" && result.type.kind === "never") typeSkipped(context, scope, node.arguments);
   return context.resizing?.rewrite?.(result) ?? result;

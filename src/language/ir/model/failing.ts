@@ -16,6 +16,8 @@ export const maxRecursionDepth = 200;
 const isAlwaysInteger = (type: Type): boolean =>
   type.kind === "int" && type.low >= -Number.MAX_SAFE_INTEGER && type.high <= Number.MAX_SAFE_INTEGER;
 
+const failingBodies = new WeakMap<Expr, boolean>();
+
 export function canFail(expr: Expr): boolean {
   switch (expr.kind) {
     case "checked":
@@ -53,9 +55,12 @@ export function canFail(expr: Expr): boolean {
     case "builtin":
       if (!isTotal(expr)) return true;
       break;
-    case "apply":
-      if (canFail(expr.define.body)) return true;
+    case "apply": {
+      const { body } = expr.define;
+      if (!failingBodies.has(body)) failingBodies.set(body, canFail(body));
+      if (failingBodies.get(body)) return true;
       break;
+    }
     case "literal":
     case "member":
     case "self":

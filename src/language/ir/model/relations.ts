@@ -2,6 +2,7 @@
  * Relations between types. `compatible` ignores ranges and capacities, `join` is the least common supertype, and
  * `includes` is subtyping, under which an assignment needs no run-time check.
  */
+import { extentOfType } from "./extent.ts";
 import { type Field, fieldNamed, integer, never, type Type } from "./types.ts";
 
 const sameLength = (a: readonly unknown[], b: readonly unknown[]) => a.length === b.length;
@@ -22,6 +23,7 @@ function fieldsMatch(a: readonly Field[], b: readonly Field[], matches: (a: Type
  */
 function matches(a: Type, b: Type, strict: boolean): boolean {
   if (b.kind === "never" || (a.kind === "never" && !strict)) return true;
+  if (a === b && (a.kind === "record" || a.kind === "tuple")) return true;
   const both = (x: Type, y: Type) => matches(x, y, strict);
   switch (a.kind) {
     case "bool":
@@ -113,11 +115,14 @@ export function widen(type: Type): Type {
   return type.kind === "int" ? integer(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY) : type;
 }
 
+/** A larger component of a type is left out. */
+const maxShownParts = 10_000;
+
 /**
  * Formats a type in source syntax. Pass `ranges = false` to omit integer ranges, when they are only inferred bounds.
  */
 export function showType(type: Type, ranges = true): string {
-  const show = (inner: Type) => showType(inner, ranges);
+  const show = (inner: Type) => (extentOfType(inner).parts > maxShownParts ? "…" : showType(inner, ranges));
   const fields = (list: readonly Field[]) => list.map((field) => `${field.name}: ${show(field.type)}`).join(", ");
   switch (type.kind) {
     case "bool":

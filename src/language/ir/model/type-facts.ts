@@ -1,5 +1,5 @@
 /** Queries on types: cardinality, maximum size, symmetry and ordering. */
-import { unreachable } from "../../../base/support/index.ts";
+import { cached, unreachable } from "../../../base/support/index.ts";
 import { reachableFrom } from "./nodes.ts";
 import { integer, never, type ProcessKind, type SymmetricType, type Type } from "./types.ts";
 
@@ -7,8 +7,16 @@ import { integer, never, type ProcessKind, type SymmetricType, type Type } from 
 export const maxTicks = (type: Type): number =>
   type.kind === "option" && type.item.kind === "int" ? type.item.high : 0;
 
+const cardinalities = new WeakMap<Type, number>();
+
 /** The number of values of a type. Inexact above 2^53, and possibly Infinity. */
-export function cardinality(type: Type): number {
+export const cardinality = (type: Type): number =>
+  // These have several parts, which may all be the same type.
+  type.kind === "record" || type.kind === "tuple" || type.kind === "variant" || type.kind === "map"
+    ? cached(cardinalities, type, () => countValues(type))
+    : countValues(type);
+
+function countValues(type: Type): number {
   switch (type.kind) {
     case "bool":
       return 2;
@@ -36,11 +44,11 @@ export function cardinality(type: Type): number {
     case "map":
       return cardinality(type.value) ** cardinality(type.key);
     case "seq":
-      if (cardinality(type.item) <= 1) return 1 + cardinality(type.item) * type.max;
-      return sums(cardinality(type.item), type.max, (n, k) => n ** k);
-    case "bag":
-      if (cardinality(type.item) <= 1) return 1 + cardinality(type.item) * type.max;
-      return sums(cardinality(type.item), type.max, (n, k) => choose(n + k - 1, k));
+    case "bag": {
+      const items = cardinality(type.item);
+      if (items <= 1) return 1 + items * type.max;
+      return sums(items, type.max, (n, k) => (type.kind === "seq" ? n ** k : choose(n + k - 1, k)));
+    }
     case "never":
       return 0;
   }
@@ -96,6 +104,10 @@ export function innerTypesOf(type: Type): readonly Type[] {
   if (type.kind === "map") return [type.key, type.value];
   return "item" in type ? [type.item] : [];
 }
+
+/** Like `innerTypesOf`, but with the fields of a variant's cases. */
+export const componentsOf = (type: Type): readonly Type[] =>
+  type.kind === "variant" ? type.cases.flatMap(({ fields }) => fields.map((field) => field.type)) : innerTypesOf(type);
 
 type BoundedType = Extract<Type, { kind: "int" | "set" | "seq" | "bag" }>;
 

@@ -12,6 +12,7 @@ import { never, type Type } from "../model/types.ts";
 import { Reporter } from "../program/reporter.ts";
 import type { FaultKind, Settings } from "../program/settings.ts";
 import type { SizeRecorder } from "../program/size-recorder.ts";
+import { Expansion } from "./expansion.ts";
 import type { LoweringListener } from "./listener.ts";
 import type { Names, OpenDefine } from "./names.ts";
 import type { Resizing } from "./resizing.ts";
@@ -35,6 +36,7 @@ export class Context extends Reporter {
   readonly sizes: SizeRecorder | undefined;
   /** The stack on which Tarjan's algorithm finds the groups of definitions that call each other. */
   readonly openDefines: OpenDefine[] = [];
+  readonly expansion = new Expansion(this);
   /** The symbol tables of the theories from which names were imported. */
   readonly imported = new Map<Unit, Names>();
   /** The symbol tables of the unit that is being lowered. Fault queries refer to its faults, even in a theory's text. */

@@ -3,6 +3,7 @@
 import { closest, didYouMean, foreignWordGuidance, type Span } from "../../../base/source/index.ts";
 import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "../../syntax/tree.ts";
 import { recordSize } from "../model/declared-sizes.ts";
+import { extentOfType } from "../model/extent.ts";
 import type { SizeBounds } from "../model/sizes.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { bool, type Case, type Field, integer, never, type SymmetricType, type Type } from "../model/types.ts";
@@ -19,7 +20,7 @@ const maxInteger = Number.MAX_SAFE_INTEGER;
 /** A set over a type with up to this many values is a bit set. Larger ones need a maximum size. */
 export const maxBitSetValues = 128;
 /** Every member's name is allocated, so a mistyped range must not exhaust memory. */
-const maxMembers = 1_000_000;
+export const maxMembers = 1_000_000;
 
 /** Evaluates a constant integer expression, or reports an error. `what` describes it in the message. */
 export function constantSize(context: Context, names: Names, node: Expression, what: string): number | undefined {
@@ -196,7 +197,7 @@ function named(context: Context, names: Names, node: Extract<TypeNode, { kind: "
   const known = names.resolve(node.name);
   if (known) {
     if (node.arguments.length > 0) context.report("type-arguments", node.span, `${word} takes no type arguments`);
-    return known;
+    return context.expansion.allowsUse(word, extentOfType(known), node.span) ? known : never;
   }
   const near = closest(word, [...names.typeNames(), ...Object.keys(collections), "Bool"]);
   context.report(

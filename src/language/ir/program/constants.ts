@@ -4,7 +4,7 @@
  */
 
 import type { Span } from "../../../base/source/index.ts";
-import { unreachable } from "../../../base/support/index.ts";
+import { cached, unreachable } from "../../../base/support/index.ts";
 import type { BinaryOperator, DefineDeclaration, Expression, UnaryOperator } from "../../syntax/tree.ts";
 import { bitwise, isBitFunction } from "../model/bits.ts";
 import type { Size } from "../model/code.ts";
@@ -37,11 +37,15 @@ export function euclidean(a: number, b: number): { readonly quotient: number; re
 }
 
 const maxDepth = 200;
+/** For each definition. */
+const maxKnownCalls = 1000;
 
 interface Frame {
   readonly locals: ReadonlyMap<string, Constant>;
   /** The definitions being evaluated. A recursive call is not a constant expression. */
   readonly active: readonly DefineDeclaration[];
+  /** The values of the definitions so far, by scope, body and arguments. Each may be used many times. */
+  readonly known: Map<ConstantNames, Map<Expression, Map<string, Constant | undefined>>>;
 }
 
 /**
@@ -53,12 +57,22 @@ export function evaluateConstant(node: Expression, names: ConstantNames): Consta
   return evaluateUnpinned(node, names);
 }
 
+function valueOfBody(body: Expression, names: ConstantNames, depth: number, frame: Frame): Constant | undefined {
+  const bodies = cached(frame.known, names, () => new Map());
+  const values = cached(bodies, body, () => new Map());
+  const key = [...frame.locals.values()].join();
+  if (values.has(key)) return values.get(key);
+  const value = evaluateUnpinned(body, names, depth, frame);
+  if (values.size < maxKnownCalls) values.set(key, value);
+  return value;
+}
+
 /** `evaluateConstant` for a caller that records the size of `node`, or on whose result no proof depends. */
 export function evaluateUnpinned(
   node: Expression,
   names: ConstantNames,
   depth = 0,
-  frame: Frame = { locals: new Map(), active: [] },
+  frame: Frame = { locals: new Map(), active: [], known: new Map() },
 ): Constant | undefined {
   if (depth > maxDepth) return undefined;
   const value = (inner: Expression) => evaluateUnpinned(inner, names, depth + 1, frame);
@@ -74,9 +88,7 @@ export function evaluateUnpinned(
       return value(node.inner);
     case "name": {
       const found = frame.locals.get(node.name) ?? names.constant(node.name, node.span);
-      return typeof found === "object"
-        ? evaluateUnpinned(found, names, depth + 1, { ...frame, locals: new Map() })
-        : found;
+      return typeof found === "object" ? valueOfBody(found, names, depth + 1, { ...frame, locals: new Map() }) : found;
     }
     case "unary":
       return unary(node.operator, value(node.operand));
@@ -97,7 +109,8 @@ export function evaluateUnpinned(
     }
     case "field": {
       const found = qualified(node, names);
-      return found && evaluateUnpinned({ kind: "name", name: found.name, span: node.span }, found.home);
+      const outside = { ...frame, locals: new Map(), active: [] };
+      return found && evaluateUnpinned({ kind: "name", name: found.name, span: node.span }, found.home, 0, outside);
     }
     case "call": {
       const found = qualified(node.callee, names);
@@ -108,7 +121,7 @@ export function evaluateUnpinned(
       if (given.length !== parameters.length || given.includes(undefined) || frame.active.includes(callee.node))
         return undefined;
       const locals = new Map(parameters.map(({ name }, at) => [name.text, given[at]!]));
-      return evaluateUnpinned(body, callee.names, depth + 1, { locals, active: [...frame.active, callee.node] });
+      return valueOfBody(body, callee.names, depth + 1, { ...frame, locals, active: [...frame.active, callee.node] });
     }
     case "binary":
       return binary(node.operator, value(node.left), value(node.right));

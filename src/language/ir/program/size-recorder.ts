@@ -28,6 +28,9 @@ interface RecordedParameter {
   readonly reason?: string;
 }
 
+/** A larger formula is given up, so that its parameters are pinned. */
+const maxFormulaParts = 100_000;
+
 /** Everything in it still names the parameters that are pinned. `finishSizes` substitutes them. */
 export class SizeRecorder {
   /** The values of the parameters that are arbitrary unless they are pinned. */
@@ -46,6 +49,8 @@ export class SizeRecorder {
   readonly standsFor = new Map<Expression, Size>();
   /** The expressions that are being translated, to detect cycles. */
   readonly #open = new Set<Expression>();
+  /** The parts so far of the outermost one. */
+  #parts = 0;
 
   constructor(fixedSettings: ReadonlySet<Expression>) {
     this.fixedSettings = fixedSettings;
@@ -150,7 +155,8 @@ export class SizeRecorder {
 
   /** The counterpart of `evaluateConstant`. Undefined if `node` is not constant. */
   translate(node: Expression, names: ConstantNames, locals: ReadonlyMap<string, Size> = new Map()): Size | undefined {
-    if (this.#open.has(node)) return undefined;
+    if (this.#open.size === 0) this.#parts = 0;
+    if (this.#open.has(node) || ++this.#parts > maxFormulaParts) return undefined;
     this.#open.add(node);
     const size = this.standsFor.get(node) ?? this.#translate(node, names, locals);
     this.#open.delete(node);

@@ -69,7 +69,12 @@ export function collectImports(
 }
 
 /** Adds the names that are neither expressions nor types: a history's clients, and shorthand as in `send Vote { term }`. */
-export function namesUsedBy(node: Declaration): ReadonlySet<string> {
+export const namesUsedBy = (node: Declaration): ReadonlySet<string> =>
+  cached(usedNames, node, () => collectNames(node));
+
+const usedNames = new WeakMap<Declaration, ReadonlySet<string>>();
+
+function collectNames(node: Declaration): ReadonlySet<string> {
   const fields = nodesIn(node)
     .flatMap(({ message, before }) => [message, before])
     .flatMap((message) => (message as Partial<MessageValue> | undefined)?.fields ?? []);

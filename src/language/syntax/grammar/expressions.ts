@@ -5,6 +5,7 @@
 
 import type { IToken, ParserMethod } from "chevrotain";
 import { replace } from "../../../base/source/index.ts";
+import { maxChainLength } from "../lexer/limits.ts";
 import {
   Assign,
   Colon,
@@ -31,7 +32,6 @@ import {
 } from "../lexer/tokens.ts";
 import type { Comprehension, Expression, LocalDefinition, Pattern, TypeNode } from "../tree/index.ts";
 import { CollectionGrammar } from "./collections.ts";
-import { maxChainLength } from "./operators.ts";
 
 /** The built-in types that take arguments. */
 const genericTypes = ["Option", "Set", "Seq", "Bag", "Map"];

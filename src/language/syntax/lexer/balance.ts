@@ -3,12 +3,11 @@
  * rest of the file. If brackets do not match, this pass uses indentation to find the unclosed one, reports it, and
  * inserts a closing bracket. Files whose brackets match are unchanged, whatever their indentation.
  */
+
 import type { IToken } from "chevrotain";
 import { type Diagnostic, type Fix, lineStarts, positionAt, replace, type Source } from "../../../base/source/index.ts";
+import { maxBracketDepth } from "./limits.ts";
 import { retype, tokenSpan, tokenTypeFor } from "./tokens.ts";
-
-/** Limits the parser's recursion depth. */
-const maxBracketDepth = 100;
 
 const closers: ReadonlyMap<string, string> = new Map(Object.entries({ "(": ")", "[": "]", "{": "}" }));
 const isCloser = (image: string) => image === ")" || image === "]" || image === "}";

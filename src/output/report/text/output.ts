@@ -1,6 +1,8 @@
 /** A stream that reports are written to. */
 export interface Output {
   write(text: string): void;
+  /** Resolves once a write has failed, for example because the reader of a pipe has gone. */
+  readonly closed?: Promise<void>;
   readonly isTerminal: boolean;
   /** Width in columns. */
   readonly columns: number;

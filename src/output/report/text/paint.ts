@@ -55,6 +55,7 @@ export const guardOutput = (output: Output): Output => ({
     output.write(
       printableLines(text).replaceAll(eraseLine, guardedEraseLine).replaceAll(escapePlaceholder, escapeCharacter),
     ),
+  closed: output.closed,
   isTerminal: output.isTerminal,
   get columns() {
     return output.columns;

@@ -38,7 +38,7 @@ it.each([
   [
     "never ends its line",
     "head -c 17000000 /dev/zero | tr \\\\0 y 2>&-",
-    `printed a line longer than 16 MB\n${asked}\nprinted  yyyyy`,
+    `printed a line longer than the limit of 16 MB\n${asked}\nprinted  yyyyy`,
   ],
 ])("reports a program that %s", (_what, script, message) => {
   expect(outcomeOf(shell(script)).slice(0, message.length)).toBe(message);

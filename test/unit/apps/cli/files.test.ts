@@ -34,6 +34,15 @@ test("UTF-8 is read with or without a BOM, and other bytes are rejected", () => 
   );
 });
 
+test("JSON is text, whichever characters its strings have", () => {
+  const json = JSON.stringify("\u007f\u0085\ufffd\0".repeat(20));
+  expect(read(Buffer.from(json))).toBe(json);
+});
+
+test("a huge model is refused before it is decoded", () => {
+  expect(read(Buffer.alloc(13e6))).toBe("file-size: `a.spec` is larger than the limit of 4 million characters");
+});
+
 test.each(["a", "long".repeat(8), "long".repeat(20)])("a suggestion does not depend on the folder %s", (folder) => {
   const host = createFakeHost(new Map([[`${folder}/counter.spec`, model]]));
   const hintFor = (name: string) => expandPaths(host, [join(folder, name)]).diagnostics[0]?.hint;
