@@ -165,13 +165,18 @@ export class Cluster {
     child.stdin.on("error", () => {}); // The child has died, which the `close` event reports.
     createInterface({ input: child.stderr }).on("line", (line) => member.errors.push(line));
     return new Promise((resolve) => {
-      const killTimer = setTimeout(() => child.kill("SIGKILL"), timeouts.start);
+      let tooSlow: Failure | undefined;
+      const killTimer = setTimeout(() => {
+        const failure = `${node} did not start: it was not listening after ${timeouts.start / 1000} s, so \`cluster\` killed it`;
+        tooSlow = { about: "usage", failure, hint: "the machine may be overloaded, or its code may hang at the start" };
+        child.kill("SIGKILL");
+      }, timeouts.start);
       let isListening = false;
       let previous = "";
       const lines = createInterface({ input: child.stdout });
       lines.on("line", (line) => {
         const text = line.startsWith(`${node} `) ? line.slice(node.length + 1) : line;
-        if (text.startsWith("listens at ")) {
+        if (text.startsWith("listens at ") && !tooSlow) {
           clearTimeout(killTimer);
           isListening = true;
           member.isServing = true;
@@ -196,7 +201,8 @@ export class Cluster {
           this.#settings.onOutput(node, `has ended: ${why}`);
         }
         const hint = /^ +hint +(.*)$/.exec(hints.join(" "))?.[1]?.replace(/ {2,}/g, " ");
-        resolve({ about: "usage", failure: `${node} did not start: ${why}`, hint, isFull: code === diskFullExitCode });
+        const isFull = code === diskFullExitCode;
+        resolve(tooSlow ?? { about: "usage", failure: `${node} did not start: ${why}`, hint, isFull });
       });
     });
   }

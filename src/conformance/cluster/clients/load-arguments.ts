@@ -3,9 +3,13 @@ import type { ClientObject, DataShape } from "../../protocol/runtime/index.ts";
 
 export interface LoadArguments {
   readonly operations: number;
+  /** At most one for each operation. */
   readonly clients: number | undefined;
   readonly shape: DataShape;
 }
+
+/** A node remembers the connections of no more clients than this. */
+const maxClients = 10_000;
 
 const options = [
   { name: "keys", usage: "[keys=N]", objects: ["kv"], max: 1_000_000_000 },
@@ -19,11 +23,14 @@ const isCount = (number: number): boolean => Number.isSafeInteger(number) && num
 export const loadUsage = (object: ClientObject): string =>
   ["load OPERATIONS [CLIENTS]", ...optionsOf(object).map(({ usage }) => usage)].join(" ");
 
-/** Returns a message if an option is invalid, and undefined if the other words are not one or two counts. */
+/** Returns a message if an option or the number of clients is invalid, and undefined if the other words are not one or two counts. */
 export function parseLoad(words: readonly string[], object: ClientObject): LoadArguments | string | undefined {
   const counts = words.filter((word) => !word.includes("=")).map(Number);
-  const [operations, clients] = counts;
+  const [operations, wanted] = counts;
   if (operations === undefined || counts.length > 2 || !counts.every(isCount)) return undefined;
+  const clients = wanted === undefined ? undefined : Math.min(wanted, operations);
+  if (clients !== undefined && clients > maxClients)
+    return `\`load\` runs at most ${maxClients} concurrent clients, not ${wanted}`;
   const shape: Record<string, number> = {};
   for (const word of words.filter((word) => word.includes("="))) {
     const name = word.slice(0, word.indexOf("="));

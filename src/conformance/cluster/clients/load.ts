@@ -1,4 +1,5 @@
 /** Generates load: many concurrent clients, each performing random operations one at a time. */
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { RefusedError } from "./attempts.ts";
 import type { LoadArguments } from "./load-arguments.ts";
 import type { Worker } from "./worker.ts";
@@ -33,6 +34,9 @@ export function describeLatencies(latencies: readonly number[]): string {
   return `latency: median ${at(0.5)}, 99th percentile ${at(0.99)}, maximum ${at(1)}`;
 }
 
+/** A workload may end an operation without a request. Its client must then still let signals be handled. */
+const operationsPerTurn = 100;
+
 /** `addWorker` supplies a replacement for a client that got no answer. */
 export async function runLoad(
   { operations, shape }: LoadArguments,
@@ -45,6 +49,7 @@ export async function runLoad(
   const latencies: number[] = [];
   const failures: string[] = [];
   const work = async (first: Worker) => {
+    let count = 0;
     for (let worker: Worker | undefined = first; worker && left > 0 && !isUnresponsive; ) {
       worker.isReserved = true;
       left--;
@@ -62,6 +67,7 @@ export async function runLoad(
         else failures.push(worker.failure);
         isUnresponsive ||= done === before;
       } else skipped++;
+      if (++count % operationsPerTurn === 0) await nextTurn();
       worker.isReserved = false;
       if (worker.isRetired && left > 0 && !isUnresponsive) worker = addWorker();
     }

@@ -72,6 +72,7 @@ class SystemShell implements Shell {
   #written = 0;
   /** The number of commands that are running the workload. */
   #workingCount = 0;
+  #isClosed = false;
 
   constructor(protocol: Protocol, system: System, settings: SystemShellSettings) {
     this.#protocol = protocol;
@@ -174,6 +175,7 @@ class SystemShell implements Shell {
   }
 
   close(): void {
+    this.#isClosed = true;
     for (const worker of [...this.#workers.workers, ...this.#commandWorkers]) worker.cancel();
     this.#transport.close();
   }
@@ -247,7 +249,7 @@ class SystemShell implements Shell {
     const available = this.#workers.free.length + this.#names.left;
     if (available < (clients ?? 1)) return this.#refuse(clients ?? 1, available);
     const from = performance.now();
-    const workers = this.#workers.take(clients ?? Math.min(defaultClients, available));
+    const workers = this.#workers.take(clients ?? Math.min(defaultClients, available, load.operations));
     const { done, latencies, unknown, failures, refused, refusal, passed, left, isUnresponsive } = await runLoad(
       load,
       workers,
@@ -283,7 +285,7 @@ class SystemShell implements Shell {
   }
 
   #worker(name: string | undefined): Worker | undefined {
-    if (name === undefined) return undefined;
+    if (name === undefined || this.#isClosed) return undefined;
     const { workload } = this.#protocol;
     const { object } = this.#system;
     const system = this.#system;

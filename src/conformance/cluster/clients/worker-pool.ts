@@ -7,7 +7,8 @@ import type { Worker } from "./worker.ts";
 
 export class WorkerPool {
   readonly #makeWorker: () => Worker | undefined;
-  #all: readonly Worker[] = [];
+  /** By name. */
+  readonly #all = new Map<string, Worker>();
   /** The client that performs the user's own operations, and may hold a lock for the user. */
   #chosen: Worker | undefined;
 
@@ -17,22 +18,26 @@ export class WorkerPool {
   }
 
   get workers(): readonly Worker[] {
-    return this.#all.filter(({ isRetired }) => !isRetired);
+    for (const [name, { isRetired }] of this.#all) if (isRetired) this.#all.delete(name);
+    return [...this.#all.values()];
   }
 
   /** Adds a new client. */
   add(): Worker | undefined {
     const worker = this.#makeWorker();
-    if (worker) this.#all = [...this.workers, worker];
+    if (worker) this.#all.set(worker.name, worker);
     return worker;
   }
 
-  find = (name: string): Worker | undefined => this.#all.find((worker) => worker.name === name && !worker.isRetired);
+  find(name: string): Worker | undefined {
+    const worker = this.#all.get(name);
+    return worker?.isRetired ? undefined : worker;
+  }
 
   /** Removes and returns the client of this name, because the user now acts under that name. */
   remove(name: string): Worker | undefined {
     const found = this.find(name);
-    this.#all = this.workers.filter((worker) => worker !== found);
+    this.#all.delete(name);
     return found;
   }
 
@@ -58,7 +63,7 @@ export class WorkerPool {
 
   /** Returns `count` clients, or fewer if no more can be created. */
   take(count: number): readonly Worker[] {
-    while (this.free.length < count && this.add()) {}
+    for (let missing = count - this.free.length; missing > 0 && this.add(); ) missing--;
     const found = this.free.slice(0, count);
     if (this.#chosen && found.includes(this.#chosen)) this.#chosen = undefined;
     return found;

@@ -1,6 +1,6 @@
 /**
- * Parses node addresses: `127.0.0.1:7001`, `localhost:7001`, `[::1]:7001`, or `:7001` for this machine. Connections are
- * not encrypted, so only loopback addresses are accepted.
+ * Parses node addresses: `127.0.0.1:7001`, `localhost:7001`, `[::1]:7001`, or `:7001` for this machine. Only loopback
+ * addresses are accepted.
  */
 import { createServer } from "node:net";
 import type { Failure } from "../outside/failure.ts";

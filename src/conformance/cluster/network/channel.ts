@@ -1,20 +1,20 @@
 /**
- * Either end of a connection. It authenticates both sides with the shared key, then carries values in both directions.
- * The memory and time that one side can make the other spend are limited.
+ * Either end of a TLS connection. It carries values in both directions, each as one line of JSON. The memory and time
+ * that one side can make the other spend are limited.
  */
-import { randomBytes } from "node:crypto";
-import type { Socket } from "node:net";
+import type { TLSSocket } from "node:tls";
 import type { Json } from "../../../base/log/index.ts";
-import { FrameReader, FrameWriter } from "./frames.ts";
-import { handshake, type Role } from "./handshake.ts";
 
 /** The maximum size of one value in bytes: during the greeting, to or from a client, and by default between nodes. */
 export const maxValueSize = { greeting: 16 * 1024, client: 256 * 1024, peer: 64 * 1024 * 1024 };
 
+/** The maximum number of bytes that wait for a receiver that is not reading. */
+export const maxWaiting = 8 * 1024 * 1024;
+
 /** Called instead of sending a value that is too large. `reason` states its size and the limit. */
 export type OnOversized = (reason: string) => void;
 
-/** In milliseconds: the time allowed for the greeting, and for the rest of a value once it has begun. */
+/** In milliseconds: the time allowed for the handshake and the greeting, and for the rest of a value once it has begun. */
 export interface Timeouts {
   readonly greeting: number;
   readonly value: number;
@@ -22,124 +22,105 @@ export interface Timeouts {
 export const timeouts: Timeouts = { greeting: 5000, value: 30_000 };
 
 export interface ChannelEvents {
-  /** The other side has proved that it knows the key. */
-  proved(): void;
   value(value: Json): void;
-  /**
-   * The other side uses a different protocol, does not know the key, or sent invalid data. The connection has ended.
-   */
-  failed(why: "stranger" | "other-key" | "nonsense"): void;
+  /** The other side has sent a line that is too long, or is not JSON. Nothing more is read. */
+  invalid(): void;
 }
 
-/** Frames are collected until the current task ends or they reach this many bytes, and then written in one system call. */
+/** Values are collected until the current task ends or they reach this many bytes, and then written together. */
 const maxCorkedBytes = 64 * 1024;
-const corked = new Set<Socket>();
+const corked = new Set<TLSSocket>();
 
-/** Hands the collected frames of all channels to the operating system. */
+/**
+ * Writes the collected values of all channels. A TLS socket takes one write in each turn of the event loop, so the
+ * operating system may get them only just before the next `setImmediate` callback.
+ */
 export function flushChannels(): void {
   for (const socket of corked) socket.uncork();
   corked.clear();
 }
 
 export class Channel {
-  readonly socket: Socket;
+  readonly socket: TLSSocket;
+  /** The maximum size of a received value, in bytes. It may change between values. */
+  maxSize = maxValueSize.greeting;
   readonly #events: ChannelEvents;
-  readonly #timeouts: Timeouts;
-  readonly #hand: { readonly role: Role; readonly key: Uint8Array; readonly nonce: Uint8Array };
-  #received = Buffer.alloc(0);
-  #sentLength = 0;
-  #isWelcome = false;
-  #reader: FrameReader | undefined;
-  #writer: FrameWriter | undefined;
+  readonly #valueTimeout: number;
+  /** The start of a line whose end has not arrived, and its size in bytes. */
+  #line = "";
+  #lineSize = 0;
   #deadline: NodeJS.Timeout | undefined;
+  #isClosing = false;
 
-  constructor(socket: Socket, role: Role, key: Uint8Array, events: ChannelEvents, wait: Timeouts = timeouts) {
+  constructor(socket: TLSSocket, events: ChannelEvents, valueTimeout: number = timeouts.value) {
     this.socket = socket;
     this.#events = events;
-    this.#timeouts = wait;
-    this.#hand = { role, key, nonce: randomBytes(32) };
-    this.#setDeadline(wait.greeting);
-    socket.on("error", () => {}); // the socket closes after an error
+    this.#valueTimeout = valueTimeout;
+    // After an error of TLS, such as a damaged record, the socket does not close by itself.
+    socket.on("error", () => socket.destroy());
     socket.on("close", () => clearTimeout(this.#deadline));
-    socket.on("data", (piece) => (this.#reader ? this.#read(piece) : this.#greet(piece)));
-    this.#greet(Buffer.alloc(0));
-  }
-
-  /** Ends the greeting, and sets the maximum size of later values. */
-  welcome(maxSize: number): void {
-    this.#setDeadline(undefined);
-    this.#isWelcome = true;
-    if (this.#reader) this.#reader.maxSize = maxSize;
+    socket.setEncoding("utf8").on("data", (text: string) => this.#read(text));
   }
 
   /**
    * Returns whether the value was handed to the network. It is not if it is too large, or if more than `maxWaiting`
    * bytes are still unsent.
    */
-  send(value: unknown, maxSize: number, maxWaiting: number, onOversized?: OnOversized): boolean {
-    if (!this.#writer || this.socket.destroyed || this.socket.writableLength > maxWaiting) return false;
-    const frame = this.#writer.encode(value, maxSize);
-    if (!frame) {
-      onOversized?.(`it has ${Buffer.byteLength(JSON.stringify(value))} bytes, and the limit is ${maxSize}`);
+  send(value: unknown, maxSize: number, onOversized?: OnOversized): boolean {
+    if (!this.#isOpen || this.socket.writableLength > maxWaiting) return false;
+    const line = Buffer.from(`${JSON.stringify(value)}\n`);
+    if (line.length - 1 > maxSize) {
+      onOversized?.(`it has ${line.length - 1} bytes, and the limit is ${maxSize}`);
       return false;
     }
     if (corked.size === 0) process.nextTick(flushChannels);
     if (!corked.has(this.socket)) this.socket.cork();
     corked.add(this.socket);
-    this.socket.write(frame);
+    this.socket.write(line);
     if (this.socket.writableLength > maxCorkedBytes) flushChannels();
     return true;
   }
 
-  /** Sends a final value and closes. Further input is discarded. */
-  end(value: unknown): void {
-    this.socket.removeAllListeners("data").resume();
-    const frame = this.#writer?.encode(value, maxValueSize.greeting);
-    // A peer that keeps sending, or does not read this, gets no more time than a greeting.
-    this.#setDeadline(this.#timeouts.greeting);
-    this.socket.end(frame ?? Buffer.alloc(0), () => this.socket.destroy());
+  /** Sends and reads nothing more, and closes once the operating system has had its turn to take what was sent. */
+  close(): void {
+    this.#isClosing = true;
+    flushChannels();
+    setImmediate(() => this.socket.destroy());
   }
 
-  #greet(piece: Buffer): void {
-    this.#received = Buffer.concat([this.#received, piece]);
-    const progress = handshake(this.#hand, this.#received);
-    if (progress.kind === "refused") {
-      this.socket.destroy();
-      this.#events.failed(progress.why);
-      return;
+  get #isOpen(): boolean {
+    return !this.#isClosing && !this.socket.destroyed;
+  }
+
+  #read(text: string): void {
+    for (const [at, part] of text.split("\n").entries()) {
+      if (at > 0 && this.#isOpen) this.#endLine();
+      if (!this.#isOpen) return;
+      this.#line += part;
+      this.#lineSize += Buffer.byteLength(part);
+      if (this.#lineSize > this.maxSize) this.#reject();
     }
-    if (progress.says.length > this.#sentLength) this.socket.write(progress.says.subarray(this.#sentLength));
-    this.#sentLength = progress.says.length;
-    if (progress.kind === "waiting") return;
-    this.#reader = new FrameReader(progress.session.receiving, maxValueSize.greeting);
-    this.#writer = new FrameWriter(progress.session.sending);
-    this.#events.proved();
-    const rest = this.#received.subarray(progress.used);
-    this.#received = Buffer.alloc(0);
-    this.#read(rest);
+    if (this.#lineSize > 0) this.#deadline ??= setTimeout(() => this.socket.destroy(), this.#valueTimeout);
   }
 
-  #read(piece: Buffer): void {
-    const reader = this.#reader;
-    if (!reader) return;
-    let whole = 0;
-    for (const value of reader.push(piece)) {
-      if (this.socket.destroyed || this.socket.writableEnded) return;
-      if (value === undefined) {
-        this.#events.failed("nonsense");
-        return;
-      }
-      whole++;
-      this.#events.value(value);
-    }
-    if (!this.#isWelcome) return;
-    if (whole > 0 || !reader.isWaiting) this.#setDeadline(undefined);
-    if (reader.isWaiting && this.#deadline === undefined) this.#setDeadline(this.#timeouts.value);
-  }
-
-  /** Sets or clears a deadline after which the connection is destroyed. */
-  #setDeadline(milliseconds: number | undefined): void {
+  #endLine(): void {
+    const value = parse(this.#line);
     clearTimeout(this.#deadline);
-    this.#deadline = milliseconds === undefined ? undefined : setTimeout(() => this.socket.destroy(), milliseconds);
+    [this.#line, this.#lineSize, this.#deadline] = ["", 0, undefined];
+    if (value === undefined) this.#reject();
+    else this.#events.value(value);
+  }
+
+  #reject(): void {
+    this.#events.invalid();
+    this.close();
+  }
+}
+
+function parse(text: string): Json | undefined {
+  try {
+    return JSON.parse(text) as Json;
+  } catch {
+    return undefined;
   }
 }

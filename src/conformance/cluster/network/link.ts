@@ -1,13 +1,13 @@
 /**
- * An outgoing connection from a peer or client to a node. It performs the handshake and reconnects with exponential
+ * An outgoing connection from a peer or client to a node. It greets the node, and reconnects with exponential
  * backoff. Messages sent while it is disconnected are dropped; protocols retransmit what they still need.
  */
-import { connect } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
 import { codeOf } from "../../../files/index.ts";
 import type { Address } from "./addresses.ts";
-import { Channel, flushChannels, maxValueSize, type OnOversized } from "./channel.ts";
+import { Channel, maxValueSize, maxWaiting, type OnOversized, timeouts } from "./channel.ts";
 import { type ClientHello, type PeerHello, welcomeShape } from "./hello.ts";
+import { connectWithKey, whyServerIsRejected } from "./tls.ts";
 
 export interface LinkEvents {
   /** Called when the remote node has accepted the connection, with the size of its data if it reports one. */
@@ -22,17 +22,12 @@ export interface LinkEvents {
 
 /** The initial and maximum delay between connection attempts, in milliseconds. */
 const backoff = { first: 20, longest: 1000 };
-/**
- * The maximum number of buffered bytes. Further messages to a receiver that is not reading are dropped, since they
- * would be stale.
- */
-export const maxWaiting = 8 * 1024 * 1024;
+/** A node that is killed during a handshake also closes the connection, so that is reported only if it repeats. */
+const maxHangUps = 3;
 
-const failures = {
-  stranger: "the program at that address is not a Lockstep node",
-  "other-key": "the node at that address uses a different key",
-  nonsense: "the node at that address sent an invalid response",
-} as const;
+const invalidResponse = "the node at that address sent an invalid response";
+const hangsUp =
+  "the program at that address closes every TLS connection; if it is Lockstep 0.7.0 or earlier, upgrade all nodes together";
 
 export class Link {
   readonly #address: Address;
@@ -46,6 +41,9 @@ export class Link {
   #open = false;
   #closed = false;
   #lastRefusal: string | undefined;
+  /** The number of consecutive connections that the other side has closed during the handshake. */
+  #hangUps = 0;
+  #greetingTimer: NodeJS.Timeout | undefined;
 
   constructor(
     address: Address,
@@ -73,7 +71,7 @@ export class Link {
 
   /** Returns whether the frame was passed to the socket, which does not guarantee delivery. */
   send(frame: unknown, onOversized?: OnOversized): boolean {
-    return this.#open && this.#channel?.send(frame, this.#maxFrameSize, maxWaiting, onOversized) === true;
+    return this.#open && this.#channel?.send(frame, this.#maxFrameSize, onOversized) === true;
   }
 
   /** Reconnects immediately if a retry is pending. */
@@ -85,54 +83,74 @@ export class Link {
 
   /** Closes the current connection, and then reconnects as usual. Nothing more is sent on it. */
   reset(): void {
-    flushChannels();
-    this.#channel?.socket.destroy();
+    this.#channel?.close();
   }
 
   close(): void {
     this.#closed = true;
+    clearTimeout(this.#greetingTimer);
     clearTimeout(this.#retry);
-    flushChannels();
-    this.#channel?.socket.destroy();
+    this.#channel?.close();
   }
 
   #dial(): void {
     this.#retry = undefined;
-    const socket = connect({ ...this.#address, noDelay: true });
-    socket.on("error", (error) => codeOf(error) === "ECONNREFUSED" && this.#events.absent?.());
-    socket.on("close", () => this.#handleClose());
-    const channel = new Channel(socket, "caller", this.#key, {
-      proved: () =>
-        channel.send(this.#hello, maxValueSize.greeting, maxWaiting, (reason) =>
-          this.#refuse(channel, `the greeting is too large: ${reason}`),
-        ),
+    const socket = connectWithKey(this.#address, this.#key);
+    const channel = new Channel(socket, {
       value: (value) => (this.#open ? this.#events.frame?.(value) : this.#handleWelcome(channel, value)),
-      failed: (why) => this.#refuse(channel, failures[why]),
+      invalid: () => this.#refuse(invalidResponse),
     });
+    const onHandshakeError = (error: Error) => this.#handleHandshakeError(error);
+    socket.on("error", onHandshakeError);
+    socket.on("secureConnect", () => {
+      socket.off("error", onHandshakeError);
+      this.#hangUps = 0;
+      channel.send(this.#hello, maxValueSize.greeting, (reason) =>
+        this.#refuse(`the greeting is too large: ${reason}`),
+      );
+    });
+    socket.on("close", () => this.#handleClose());
+    this.#greetingTimer = setTimeout(() => socket.destroy(), timeouts.greeting);
     this.#channel = channel;
   }
 
+  #handleHandshakeError(error: Error): void {
+    if (this.#closed) return;
+    const code = codeOf(error);
+    const reason = whyServerIsRejected(error);
+    this.#hangUps = code === "ECONNRESET" ? this.#hangUps + 1 : 0;
+    if (reason !== undefined) this.#refuse(reason);
+    else if (code === "ECONNREFUSED") this.#events.absent?.();
+    else if (this.#hangUps >= maxHangUps) this.#report(hangsUp);
+  }
+
   #handleWelcome(channel: Channel, value: Json): void {
-    const answer = welcomeShape(value) ?? { refused: failures.nonsense };
+    const answer = welcomeShape(value) ?? { refused: invalidResponse };
     if ("refused" in answer) {
-      this.#refuse(channel, answer.refused);
+      this.#refuse(answer.refused);
       return;
     }
-    channel.welcome(maxValueSize.client);
+    clearTimeout(this.#greetingTimer);
+    channel.maxSize = maxValueSize.client;
     this.#open = true;
     this.#delay = backoff.first;
     this.#lastRefusal = undefined;
     this.#events.up?.(answer.size);
   }
 
-  #refuse(channel: Channel, reason: string): void {
+  #refuse(reason: string): void {
+    this.#report(reason);
+    this.#delay = backoff.longest;
+    this.#channel?.socket.destroy();
+  }
+
+  #report(reason: string): void {
     if (reason !== this.#lastRefusal) this.#events.refused?.(reason);
     this.#lastRefusal = reason;
-    this.#delay = backoff.longest;
-    channel.socket.destroy();
   }
 
   #handleClose(): void {
+    clearTimeout(this.#greetingTimer);
     const wasOpen = this.#open;
     this.#open = false;
     if (this.#closed) return;

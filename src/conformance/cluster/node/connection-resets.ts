@@ -33,6 +33,8 @@ export function resetNoticesOf(model: Model, me: NodeContext, peer: NodeContext)
 export class ConnectionResets {
   /** Gives the node's code its notices. */
   readonly notify: () => void;
+  /** How often the connection has closed. */
+  closings = 0;
   #mayHaveLost: boolean;
 
   /** A node that `hasRestarted` may have lost messages that it sent before. */
@@ -48,6 +50,7 @@ export class ConnectionResets {
   }
 
   closed(): void {
+    this.closings++;
     this.#mayHaveLost = true;
     this.notify();
   }

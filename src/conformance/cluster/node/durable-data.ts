@@ -75,9 +75,13 @@ export class DurableData {
     );
   }
 
+  /** Returns the log record of a change. Throws an `ImplementationError` if the change cannot be stored. */
+  encode(change: Change): Written {
+    return { change: this.#codec.store({ store: change.fields, append: change.items }) };
+  }
+
   /** Adds a change and its trace lines, which become durable at the next `sync`. */
-  write(change: Change, lines: readonly DurableLine[]): void {
-    const record = { change: this.#codec.store({ store: change.fields, append: change.items }) };
+  write(change: Change, lines: readonly DurableLine[], record: Written = this.encode(change)): void {
     this.#pending.push({ change, entry: { record, events: lines } });
   }
 

@@ -3,8 +3,8 @@
 import type { TypedData } from "../../protocol/runtime/index.ts";
 import type { Identity } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
-import type { OnOversized } from "../network/channel.ts";
-import { Link, maxWaiting } from "../network/link.ts";
+import { maxWaiting, type OnOversized } from "../network/channel.ts";
+import { Link } from "../network/link.ts";
 import { ConnectionResets, isResetFrame } from "./connection-resets.ts";
 import type { System, SystemNode } from "./system.ts";
 
@@ -95,7 +95,19 @@ export class PeerLinks {
     return true;
   }
 
-  send(peer: string, frame: unknown, isReliable: boolean, onOversized: OnOversized): void {
+  /**
+   * Returns a function that sends the frame. With `fault disconnect`, it does nothing if the connection has closed in the
+   * meantime, because a message must not arrive after the notice of a later reset.
+   */
+  prepareSend(peer: string, frame: unknown, isReliable: boolean, onOversized: OnOversized): () => void {
+    const resets = this.#resets.get(peer);
+    const closings = resets?.closings;
+    return () => {
+      if (resets?.closings === closings) this.#send(peer, frame, isReliable, onOversized);
+    };
+  }
+
+  #send(peer: string, frame: unknown, isReliable: boolean, onOversized: OnOversized): void {
     const link = this.#links.get(peer);
     if (this.#holdsMessage(peer, isReliable)) {
       const outbox: Outbox = this.#outboxes.get(peer) ?? { frames: [], size: 0 };
@@ -109,7 +121,7 @@ export class PeerLinks {
   /** Whether a message waits for the connection. With `fault disconnect`, it is lost instead, and both nodes are told. */
   #holdsMessage(peer: string, isReliable: boolean): boolean {
     if (!isReliable || this.#resets.has(peer) || this.#links.get(peer)?.isUp !== false) return false;
-    // Half of what the link buffers leaves room for the headers of the frames.
+    // Half of what the link buffers, so that it takes them all, and what follows them.
     return (this.#outboxes.get(peer)?.size ?? 0) < maxWaiting / 2;
   }
 

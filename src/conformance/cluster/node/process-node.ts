@@ -27,9 +27,9 @@ import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
 import { ClientRegistry } from "./client-registry.ts";
 import { type ControlRequest, controlShape, type NodeReport, StateSnapshot, statusOf } from "./control.ts";
-import type { CrashPoint } from "./crash-point.ts";
 import { DataLimit, type Refusal } from "./data-limit.ts";
 import { DurableData, type Written } from "./durable-data.ts";
+import { EffectQueue } from "./effect-queue.ts";
 import { GroupCommit } from "./group-commit.ts";
 import { InputValidator, type ReceivedInput } from "./input-validator.ts";
 import { type PeerLinkSettings, PeerLinks } from "./peer-links.ts";
@@ -37,14 +37,21 @@ import { RequestTracker } from "./request-tracker.ts";
 import { systemSources } from "./system-sources.ts";
 import { Timers } from "./timers.ts";
 
+/** Injects a crash for tests, between two effects or between an effect and a message. */
+export interface CrashPoint {
+  /** The number of effects and messages before the crash. */
+  readonly dieAfter?: number | undefined;
+  /** Kills the process. Without it, only this node stops. */
+  die?(): void;
+}
+
 /** The resources and settings that a node runs with. */
-export interface NodeResources extends PeerLinkSettings {
+export interface NodeResources extends PeerLinkSettings, CrashPoint {
   readonly log: NodeLog<Written>;
   readonly trace: NodeTraces | undefined;
   readonly start: Start;
   readonly waits: { readonly [name: string]: Wait };
   readonly maxData: number;
-  readonly crashPoint: CrashPoint;
 }
 
 /** The status line that follows the first error that has cost the node an input. A cluster counts it as a failure. */
@@ -66,17 +73,20 @@ export class ProcessNode implements NodeBackend {
   /** The last warning of `#limit` that each client connection has received. */
   readonly #warned = new WeakMap<Answer, string>();
   readonly #timers: Timers;
-  /** The input to deliver when a timer fires, by timer key. */
-  readonly #timerInputs = new Map<string, TypedData>();
+  /** The input to deliver when a timer fires, by timer key. Each start of a timer has its own entry. */
+  readonly #timerInputs = new Map<string, { readonly input: TypedData }>();
   readonly #entrance: NodeServer;
   readonly #links: PeerLinks;
   readonly #batch: GroupCommit;
+  /** Every call of `#batch` that a step causes goes through this queue. */
+  readonly #effects = new EffectQueue((problem) => this.#halt(problem));
   readonly #clients = new ClientRegistry();
   readonly #requests = new RequestTracker();
   readonly #snapshot = new StateSnapshot();
   readonly #reported = new Set<string>();
   #end: (failure: Failure | undefined) => void = () => {};
   #fail: (error: unknown) => void = () => {};
+  #effectCount = 0;
   #hasBegun = false;
   #stopped = false;
 
@@ -111,10 +121,14 @@ export class ProcessNode implements NodeBackend {
       this.#fail = reject;
     });
     this.#timers = new Timers((key) => {
-      const input = this.#timerInputs.get(key);
-      this.#timerInputs.delete(key);
-      this.#limit?.noteExpiry(key);
-      if (input) this.#requests.runTimer(key, () => this.#take({ input }, false));
+      const timer = this.#timerInputs.get(key);
+      // A timer waits for the earlier effects, or a periodic one could add to them faster than they are performed.
+      this.#effects.run(() => {
+        if (!timer || this.#timerInputs.get(key) !== timer) return; // It was stopped or restarted while it waited.
+        this.#timerInputs.delete(key);
+        this.#limit?.noteExpiry(key);
+        this.#requests.runTimer(key, () => this.#take({ input: timer.input }, false));
+      });
     });
     const handlers: ConnectionHandlers = {
       message: (from, value) => this.#onPeerMessage(from, value),
@@ -164,26 +178,27 @@ export class ProcessNode implements NodeBackend {
       const call = this.#live.computeStep({ type, from: this.#name });
       this.#limit?.follow(call);
       this.#live.apply({ ...call, isAfterWipe: isWiped });
-      this.#batch.commit();
-      return undefined;
+      this.#effects.run(() => this.#batch.commit());
+      return this.#stopped ? this.ended : undefined;
     } catch (problem) {
+      this.#effects.discard();
       this.#batch.discard();
       return this.#failureOf(problem);
     }
   }
 
-  /** Shuts down cleanly. */
-  stop(failure?: Failure): void {
-    this.#settle();
-    if (this.#stopped) return;
-    this.#disconnect();
-    try {
-      this.#resources.trace?.close();
-      this.#resources.log.close();
-      this.#end(failure);
-    } catch (error) {
-      this.#end(failure ?? failureOf("trace", `${this.#name} cannot finish its trace`, error));
-    }
+  /** Shuts down cleanly. `ended` resolves when that is done. */
+  stop(): void {
+    this.#finish(() => {
+      this.#disconnect();
+      try {
+        this.#resources.trace?.close();
+        this.#resources.log.close();
+        this.#end(undefined);
+      } catch (error) {
+        this.#end(failureOf("trace", `${this.#name} cannot finish its trace`, error));
+      }
+    });
   }
 
   /** Stops as if the process were killed, without writing or closing anything. */
@@ -192,18 +207,21 @@ export class ProcessNode implements NodeBackend {
     this.#end(undefined);
   }
 
-  /** Completes all effects so far. */
-  #settle = (): void => {
+  /** Takes no more steps, completes all effects so far, and then calls `end`. A disk error halts the node instead. */
+  #finish(end: () => void): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
     try {
-      this.#batch.commit();
-      flushChannels();
+      this.#endBatch();
+      this.#effects.run(end);
     } catch (problem) {
       this.#halt(problem);
     }
-  };
+  }
 
   #disconnect(): void {
     this.#stopped = true;
+    this.#effects.discard();
     this.#batch.discard();
     this.#timers.stopAll();
     this.#entrance.close();
@@ -234,7 +252,7 @@ export class ProcessNode implements NodeBackend {
     const step = () => this.#take(received, isMessage, (call) => this.#admit(call, received, answer));
     const report = (progress: object) => {
       if (confirm && !this.#stopped)
-        this.#batch.send(() => answer({ client: input.from, answer: { taken: true, id, ...progress } }));
+        this.#deliver(() => answer({ client: input.from, answer: { taken: true, id, ...progress } }));
     };
     if (mismatch !== undefined) report({ problem: mismatch, refused: true });
     else if (id !== undefined) this.#requests.runRequest(report, step);
@@ -246,7 +264,7 @@ export class ProcessNode implements NodeBackend {
     const limit = this.#limit;
     const refusal = limit?.admit(call);
     if (attempt === undefined) return refusal;
-    const tell = (notice: object) => this.#batch.send(() => answer({ client: input.from, answer: notice }));
+    const tell = (notice: object) => this.#deliver(() => answer({ client: input.from, answer: notice }));
     const warning = limit?.warning;
     if (warning !== undefined && this.#warned.get(answer) !== warning) {
       this.#warned.set(answer, warning);
@@ -279,7 +297,7 @@ export class ProcessNode implements NodeBackend {
     const status = control === "status" ? statusOf(own, this.#live.state) : {};
     const snapshot = control === "state" ? this.#snapshot.pieceAt(offset, own, this.#live.state) : {};
     const report: NodeReport = { cut: links.cutPeers, connected: links.connectedPeers, ...status, ...snapshot };
-    this.#batch.send(() => answer({ client, answer: { report } }));
+    this.#deliver(() => answer({ client, answer: { report } }));
   }
 
   /**
@@ -323,8 +341,8 @@ export class ProcessNode implements NodeBackend {
         return this.#withoutNodeName(problem);
       }
       // The earlier steps of the batch are not at fault.
-      if (problem instanceof ImplementationError) this.#settle();
-      this.#halt(problem);
+      if (problem instanceof ImplementationError) this.#finish(() => this.#halt(problem));
+      else this.#halt(problem);
     }
     return undefined;
   }
@@ -368,22 +386,21 @@ export class ProcessNode implements NodeBackend {
   // ------------------------------------------------------------------------------------------------ step effects
 
   isUp(): boolean {
-    if (!this.#stopped && this.#resources.crashPoint(this.#settle)) {
-      this.#settle();
-      this.crash();
-    }
+    const { dieAfter = Number.POSITIVE_INFINITY, die } = this.#resources;
+    if (this.#effectCount++ >= dieAfter) this.#finish(die ?? (() => this.crash()));
     return !this.#stopped;
   }
 
   write(change: StorePart, notes: readonly TraceNote[]): void {
     const lines = notes.flatMap((note) => this.#stamp(note));
     this.#requests.noteEffect();
-    this.#data.write(change, [...this.#batch.noteWrite(lines), ...lines]);
-    if (lines.length > 0 && this.isUp()) this.#batch.log(lines);
+    const record = this.#data.encode(change);
+    this.#effects.run(() => this.#data.write(change, [...this.#batch.noteWrite(lines), ...lines], record));
+    if (lines.length > 0 && this.isUp()) this.#log(lines);
   }
 
   note(note: TraceNote): void {
-    this.#batch.log(this.#stamp(note));
+    this.#log(this.#stamp(note));
   }
 
   send({ to, message }: Outgoing): void {
@@ -408,13 +425,11 @@ export class ProcessNode implements NodeBackend {
       this.#reportOnce(text, `oversized ${message.type} ${receiver}`);
       if (!node) this.#clients.answer(to, { oversized: text, type: message.type });
     };
-    if (isPeer) this.#batch.send(() => this.#links.send(receiver, packed, isReliable, onOversized));
-    else if (node) setImmediate(() => this.#onPeerMessage(this.#name, packed));
-    else this.#batch.send(() => this.#clients.answer(to, packed, onOversized));
+    if (isPeer) this.#deliver(this.#links.prepareSend(receiver, packed, isReliable, onOversized));
+    else if (node) setImmediate(() => this.#effects.run(() => this.#onPeerMessage(this.#name, packed)));
+    else this.#deliver(() => this.#clients.answer(to, packed, onOversized));
     // A crash loses all messages of a batch, even if its later writes survive, and a held message could cross a reset.
-    if (!isReliable && !(isPeer && this.#links.reportsResets(receiver))) return;
-    this.#batch.commit();
-    flushChannels();
+    if (isReliable || (isPeer && this.#links.reportsResets(receiver))) this.#endBatch();
   }
 
   /** A request that was stored before `requests` were declared may name no client, and is replayed at every start. */
@@ -431,11 +446,29 @@ export class ProcessNode implements NodeBackend {
       this.#requests.noteTimer(key, undefined);
       return;
     }
-    this.#timerInputs.set(key, input);
+    this.#timerInputs.set(key, { input });
     const declared = waitOf(after, this.#resources.waits);
     const wait = this.#limit?.extended(key, after, declared) ?? declared;
     this.#timers.start(key, wait);
     this.#requests.noteTimer(key, wait[1]);
+  }
+
+  #log(lines: readonly DurableLine[]): void {
+    if (lines.length > 0) this.#effects.run(() => this.#batch.log(lines));
+  }
+
+  /** Calls `send` once all earlier writes are durable. */
+  #deliver(send: () => void): void {
+    this.#effects.run(() => this.#batch.send(send));
+  }
+
+  /** Completes the effects so far. Later ones wait until the operating system has the messages. */
+  #endBatch(): void {
+    this.#effects.run(() => {
+      this.#batch.commit();
+      flushChannels();
+      this.#effects.pause();
+    });
   }
 
   #stamp(note: TraceNote): readonly DurableLine[] {

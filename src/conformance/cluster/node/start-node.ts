@@ -3,14 +3,13 @@ import { ImplementationError, type Wait } from "../../protocol/runtime/index.ts"
 import { type Identity, logVersion } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
-import { type CrashPoint, dieAfter, never } from "./crash-point.ts";
 import { defaultMaxData, maxMessageSize } from "./data-limit.ts";
 import { writtenShape } from "./durable-data.ts";
 import { type NodeFileOptions, openNodeFiles, tornText } from "./node-files.ts";
-import { ProcessNode } from "./process-node.ts";
+import { type CrashPoint, ProcessNode } from "./process-node.ts";
 import type { System } from "./system.ts";
 
-export interface StartSettings extends NodeFileOptions {
+export interface StartSettings extends NodeFileOptions, CrashPoint {
   readonly node: string;
   readonly addresses: ReadonlyMap<string, Address>;
   /** The shared key that peers and clients need in order to connect. */
@@ -19,15 +18,12 @@ export interface StartSettings extends NodeFileOptions {
   readonly waits: { readonly [name: string]: Wait };
   /** The limit for the data that the protocol transfers in one message, in bytes. */
   readonly maxData?: number | undefined;
-  /** For tests: kills the process after this many effects and messages. */
-  readonly dieAfter?: number | undefined;
   /** The peers from which the node is cut until a shell heals the link. */
   readonly cut?: readonly string[] | undefined;
-  readonly crashPoint?: CrashPoint;
 }
 
 export async function startNode(system: System, settings: StartSettings): Promise<ProcessNode | Failure> {
-  const { node, addresses, key, waits, dieAfter: performed, printLine } = settings;
+  const { node, addresses, key, waits, dieAfter, die, printLine } = settings;
   const own = system.nodes.find(({ me }) => me.name === node);
   if (!own) return { about: "usage", failure: `${system.name} has no node ${node}` };
   const nodes = system.nodes.map(({ me }) => me.name);
@@ -36,8 +32,7 @@ export async function startNode(system: System, settings: StartSettings): Promis
   const files = openNodeFiles(options, identity, writtenShape, Object.values(own.me.names), system.header);
   if (isFailure(files)) return files;
   const { log, trace, start, release } = files;
-  const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;
-  const resources = { system, own, identity, key, addresses, log, trace, start, crashPoint, printLine };
+  const resources = { system, own, identity, key, addresses, log, trace, start, dieAfter, die, printLine };
   const { maxData = defaultMaxData } = settings;
   const limits = { maxData, maxMessageSize: maxMessageSize(maxData, system.capacity ? nodes.length : 1) };
   try {
@@ -51,10 +46,14 @@ export async function startNode(system: System, settings: StartSettings): Promis
     else if (log.starts.length > 0) printLine(`has recovered its stored state${tornText(log.torn)}`);
     running.ended.then(release, release);
     const failure = await running.begin();
-    if (failure) running.stop();
+    if (failure) {
+      running.stop();
+      await running.ended;
+      return failure;
+    }
     const address = addresses.get(node);
-    if (!failure && address) printLine(`listens at ${address.host}:${address.port}`);
-    return failure ?? running;
+    if (address) printLine(`listens at ${address.host}:${address.port}`);
+    return running;
   } catch (problem) {
     release();
     if (!(problem instanceof ImplementationError)) throw problem;

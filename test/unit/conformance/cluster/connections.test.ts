@@ -1,13 +1,12 @@
-/** Tests connections: framing, greetings, broken links, and peers that speak another protocol. */
+/** Tests connections: encryption, greetings, broken links, and peers that speak another protocol. */
 // @module-tag clock
+import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
-import fc from "fast-check";
+import { connect as connectSecurely } from "node:tls";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Json } from "../../../../src/base/log/index.ts";
 import { type Address, addressesOf, isFailure, parsePeers } from "../../../../src/conformance/cluster/index.ts";
 import { findFreeAddresses } from "../../../../src/conformance/cluster/network/addresses.ts";
-import { Channel } from "../../../../src/conformance/cluster/network/channel.ts";
-import { FrameReader, FrameWriter } from "../../../../src/conformance/cluster/network/frames.ts";
 import type { PeerHello } from "../../../../src/conformance/cluster/network/hello.ts";
 import { Link } from "../../../../src/conformance/cluster/network/link.ts";
 import {
@@ -15,6 +14,7 @@ import {
   NodeServer,
   type Quotas,
 } from "../../../../src/conformance/cluster/network/node-server.ts";
+import { connectWithKey } from "../../../../src/conformance/cluster/network/tls.ts";
 
 const closing: (() => void)[] = [];
 afterEach(() => {
@@ -23,59 +23,6 @@ afterEach(() => {
 const patient = { timeout: 10_000, interval: 10 };
 
 const key = Buffer.alloc(32, 1);
-
-describe("frames", () => {
-  const framesOf = (values: readonly unknown[]) => {
-    const writer = new FrameWriter(key);
-    return values.map((value) => writer.encode(value, 1e6) ?? Buffer.alloc(0));
-  };
-  const read = (...pieces: readonly Uint8Array[]) => {
-    const reader = new FrameReader(key, 1e6);
-    return pieces.flatMap((piece) => [...reader.push(piece)]);
-  };
-
-  it("decode to the same values however the bytes are split", () => {
-    fc.assert(
-      fc.property(
-        fc.array(fc.jsonValue(), { maxLength: 6 }),
-        fc.array(fc.integer({ min: 1, max: 40 })),
-        (values, cuts) => {
-          const bytes = Buffer.concat(framesOf(values));
-          const pieces: Buffer[] = [];
-          let at = 0;
-          for (const size of [...cuts, bytes.length]) {
-            pieces.push(bytes.subarray(at, at + size));
-            at += size;
-          }
-          expect(JSON.stringify(read(...pieces))).toBe(JSON.stringify(values));
-        },
-      ),
-    );
-  });
-
-  it("that were modified, repeated, reordered, dropped or sealed with another key end the stream", () => {
-    const [one = key, two = key, three = key] = framesOf([1, 2, 3]);
-    for (let at = 0; at < one.length; at++) {
-      const changed = Buffer.from(one);
-      changed.writeUInt8(changed.readUInt8(at) ^ 1, at);
-      expect(
-        read(changed, two).filter((value) => value !== undefined),
-        `byte ${at}`,
-      ).toEqual([]);
-    }
-    expect(read(one, one)).toEqual([1, undefined]);
-    expect(read(two, one)).toEqual([undefined]);
-    expect(read(one, three)).toEqual([1, undefined]);
-    expect([...new FrameReader(Buffer.alloc(32, 2), 100).push(one)]).toEqual([undefined]);
-  });
-
-  it("that are too long are neither written nor read", () => {
-    const [long = key] = framesOf(["x".repeat(100)]);
-    expect(new FrameWriter(key).encode("x".repeat(100), 101)).toBeUndefined();
-    expect([...new FrameReader(key, 101).push(long.subarray(0, 4))]).toEqual([undefined]);
-    expect([...new FrameReader(key, 102).push(long)]).toEqual(["x".repeat(100)]);
-  });
-});
 
 describe("addresses", () => {
   const parsed = (given: string) => {
@@ -102,7 +49,7 @@ describe("addresses", () => {
 const identity = { lockstep: "log/1", protocol: "test", node: "s2", nodes: ["s1", "s2"] } as const;
 const hello: PeerHello = { protocol: "test", nodes: ["s1", "s2"], from: "s1", to: "s2" };
 
-async function createNodeServer(limits?: Quotas) {
+async function createNodeServer(limits?: Quotas, ownKey: Uint8Array = key) {
   const [address] = (await findFreeAddresses(1)) as [Address];
   const heard: Json[] = [];
   const logged: string[] = [];
@@ -116,7 +63,7 @@ async function createNodeServer(limits?: Quotas) {
       disconnected: () => {},
       printLine: (line) => logged.push(line),
     };
-    const server = new NodeServer(identity, key, visitors, limits);
+    const server = new NodeServer(identity, ownKey, visitors, limits);
     expect(await server.listen(address)).toBeUndefined();
     closing.push(() => server.close());
     return server;
@@ -124,9 +71,9 @@ async function createNodeServer(limits?: Quotas) {
   return { address, heard, told: logged, open };
 }
 
-function link(address: Address, greeting: ConstructorParameters<typeof Link>[2] = hello) {
+function link(address: Address, greeting: ConstructorParameters<typeof Link>[2] = hello, ownKey: Uint8Array = key) {
   const events = { up: 0, down: 0, refused: [] as string[], frames: [] as Json[] };
-  const made = new Link(address, key, greeting, {
+  const made = new Link(address, ownKey, greeting, {
     up: () => events.up++,
     down: () => events.down++,
     refused: (reason) => events.refused.push(reason),
@@ -178,16 +125,124 @@ describe("a link", () => {
     expect(heard).toEqual([]);
   });
 
-  it("rejects a server that is not a Lockstep node", async () => {
-    const [address] = (await findFreeAddresses(1)) as [Address];
-    const server = createServer((socket: Socket) => socket.end("220 good day\r\n"));
-    closing.push(() => server.close());
-    await new Promise<void>((resolve) => server.listen(address.port, address.host, () => resolve()));
-    const { events } = link(address);
-    await vi.waitFor(
-      () => expect(events.refused).toEqual(["the program at that address is not a Lockstep node"]),
-      patient,
-    );
+  it.each<[string, (socket: Socket) => void, string]>([
+    ["speaks another protocol", (socket) => socket.end("220 good day\r\n"), "is not a Lockstep node"],
+    ["hangs up, as a node of 0.7.0 does", (socket) => socket.once("data", () => socket.destroy()), "Lockstep 0.7.0"],
+  ])("rejects a server that %s", async (_, serve, reason) => {
+    const { events } = link(await listen(serve));
+    await vi.waitFor(() => expect(events.refused).toEqual([expect.stringContaining(reason)]), patient);
+  });
+
+  it("reports nothing if one handshake breaks off", async () => {
+    const { address, open } = await createNodeServer();
+    await open();
+    let count = 0;
+    const proxy = await listen((socket) => (count++ === 0 ? socket.destroy() : forward(socket, address)));
+    const { events } = link(proxy);
+    await vi.waitFor(() => expect(events.up).toBe(1), patient);
+    expect(events.refused).toEqual([]);
+  });
+
+  it("carries any value up to the size limit, and sends all of them before it closes", async () => {
+    const { address, heard, open } = await createNodeServer();
+    await open();
+    const { made, events } = link(address, { protocol: "test", client: true });
+    await vi.waitFor(() => expect(events.up).toBe(1), patient);
+    const largest = "é".repeat(128 * 1024 - 1);
+    const values = ["a\nb\r\u2028", "\ud800", null, "😀".repeat(30_000), { "\n": [] }];
+    for (const value of values) made.send(value);
+    await vi.waitFor(() => expect(events.frames).toEqual(values.map((echo) => ({ echo }))), patient);
+    const reasons: string[] = [];
+    expect([largest, `${largest}x`].map((value) => made.send(value, (reason) => reasons.push(reason)))).toEqual([
+      true,
+      false,
+    ]);
+    expect(reasons).toEqual(["it has 262145 bytes, and the limit is 262144"]);
+
+    const peer = link(address);
+    await vi.waitFor(() => expect(peer.events.up).toBe(1), patient);
+    // The first value is large enough to be written at once, so the second waits for that write.
+    for (const value of ["x".repeat(70_000), "last"]) peer.made.send(value);
+    peer.made.close();
+    await vi.waitFor(() => expect(heard.at(-1)).toBe('s1 "last"'), patient);
+    expect(events.down).toBe(0);
+  });
+});
+
+/** Starts a plain TCP server. */
+async function listen(serve: (socket: Socket) => void): Promise<Address> {
+  const [address] = (await findFreeAddresses(1)) as [Address];
+  const server = createServer((socket) => {
+    closing.push(() => socket.destroy());
+    serve(socket.on("error", () => {}));
+  });
+  closing.push(() => server.close());
+  await new Promise<void>((resolve) => server.listen(address.port, address.host, () => resolve()));
+  return address;
+}
+
+/** Passes a connection on to `address`. `see` gets the bytes of both directions, and may change them. */
+function forward(socket: Socket, address: Address, see: (bytes: Buffer) => void = () => {}): void {
+  const onward = connect(address).on("error", () => {});
+  for (const [from, to] of [
+    [socket, onward],
+    [onward, socket],
+  ] as const) {
+    from.on("close", () => to.destroy());
+    from.on("data", (bytes) => {
+      see(bytes);
+      to.write(bytes);
+    });
+  }
+}
+
+describe("TLS", () => {
+  it("keeps the greeting, the data and the key off the wire, and delivers nothing that was changed", async () => {
+    const { address, open } = await createNodeServer();
+    await open();
+    const wire: Buffer[] = [];
+    let isDamaging = false;
+    const see = (bytes: Buffer) => {
+      if (isDamaging) bytes.writeUInt8(bytes.readUInt8(bytes.length - 20) ^ 1, bytes.length - 20);
+      wire.push(bytes);
+    };
+    const { made, events } = link(await listen((socket) => forward(socket, address, see)), {
+      protocol: "test",
+      client: true,
+    });
+    await vi.waitFor(() => expect(events.up).toBe(1), patient);
+    const secret = "a secret ".repeat(1000);
+    made.send(secret);
+    await vi.waitFor(() => expect(events.frames).toEqual([{ echo: secret }]), patient);
+    const recorded = Buffer.concat(wire);
+    expect(recorded.length).toBeGreaterThan(2 * secret.length);
+    expect(["a secret", "protocol", "welcome", key].filter((text) => recorded.includes(text))).toEqual([]);
+    isDamaging = true;
+    made.send(secret);
+    await vi.waitFor(() => expect(events.down).toBe(1), patient);
+    expect(events.frames).toHaveLength(1);
+  });
+
+  it.each([32, 47, 4096])("uses every byte of a key of %i bytes, and both sides report a wrong key", async (length) => {
+    const right = Buffer.alloc(length, 7);
+    const wrong = Buffer.concat([right.subarray(1), Buffer.of(8)]);
+    const { address, told, open } = await createNodeServer(undefined, right);
+    await open();
+    const [known, unknown] = [link(address, hello, right), link(address, hello, wrong)];
+    await vi.waitFor(() => {
+      expect([known.events.up, unknown.events.up]).toEqual([1, 0]);
+      expect(unknown.events.refused).toEqual(["the node at that address uses a different key"]);
+      expect(told).toEqual(["rejected a connection that does not know the key"]);
+    }, patient);
+  });
+
+  it.each(["TLSv1.2", "TLSv1.3"] as const)("admits no caller that speaks %s without a key", async (maxVersion) => {
+    const { address, told, open } = await createNodeServer();
+    await open();
+    const socket = connectSecurely({ ...address, maxVersion, rejectUnauthorized: false });
+    closing.push(() => socket.destroy());
+    await expect(once(socket, "secureConnect")).rejects.toThrow(/alert/);
+    await vi.waitFor(() => expect(told).toEqual([expect.stringContaining("from another program")]), patient);
   });
 });
 
@@ -208,6 +263,7 @@ describe("a peer that sends invalid data", () => {
       socket.resume().write(bytes);
       await closed;
     }
+    expect(logged.slice(1)).toEqual(["rejected a connection from another program, or from Lockstep 0.7.0 or earlier"]);
     client.made.send({ a: 1 });
     await vi.waitFor(() => expect(client.events.frames).toEqual([{ echo: { a: 1 } }]), patient);
     expect(client.events.down).toBe(0);
@@ -215,12 +271,11 @@ describe("a peer that sends invalid data", () => {
 });
 
 describe("a node's admission control and quotas:", () => {
-  const limits: Quotas = { greeting: 300, value: 300, strangers: 4, clients: 2, waiting: 1000 };
+  const limits: Quotas = { greeting: 300, value: 300, strangers: 4, clients: 2 };
   const client = { protocol: "test", client: true } as const;
 
   /** Opens a raw connection that the test controls. */
-  function call(address: Address) {
-    const socket = connect(address);
+  function call(address: Address, socket: Socket = connect(address)) {
     socket.on("error", () => {});
     const state = { closed: false };
     socket.on("close", () => (state.closed = true)).resume();
@@ -228,29 +283,19 @@ describe("a node's admission control and quotas:", () => {
     return { socket, state };
   }
 
-  it("rejects a caller without the key, and both sides report it", async () => {
-    const { address, heard, told: logged, open } = await createNodeServer();
-    await open();
-    const refused: string[] = [];
-    const other = new Link(address, Buffer.alloc(32, 9), hello, { refused: (reason) => refused.push(reason) });
-    closing.push(() => other.close());
-    await vi.waitFor(() => expect(refused).toEqual(["the node at that address uses a different key"]), patient);
-    expect([other.isUp, heard]).toEqual([false, []]);
-    const { socket, state } = call(address);
-    socket.write(Buffer.concat([Buffer.from("lockstep/2 hello"), Buffer.alloc(64)]));
-    await vi.waitFor(() => expect(state.closed).toBe(true), patient);
-    expect(logged).toEqual(["rejected a connection that does not know the key"]);
-  });
-
   it("closes a connection whose greeting is too slow, even if bytes keep arriving", async () => {
     const { address, open } = await createNodeServer(limits);
     const server = await open();
-    const [silent, slow] = [call(address), call(address)];
-    const greeting = Buffer.concat([Buffer.from("lockstep/2 hello"), Buffer.alloc(64)]);
+    const [silent, slow, keyed] = [call(address), call(address), call(address, connectWithKey(address, key))];
+    // The start of a TLS record of 256 bytes.
+    const greeting = Buffer.concat([Buffer.of(22, 3, 1, 1, 0), Buffer.alloc(200)]);
     let at = 0;
     const trickle = setInterval(() => at < greeting.length && slow.socket.write(greeting.subarray(at, ++at)), 20);
     closing.push(() => clearInterval(trickle));
-    await vi.waitFor(() => expect([silent.state.closed, slow.state.closed]).toEqual([true, true]), patient);
+    await vi.waitFor(
+      () => expect([silent, slow, keyed].map(({ state }) => state.closed)).toEqual([true, true, true]),
+      patient,
+    );
     expect(at).toBeLessThan(greeting.length);
     expect(server.connectionCounts).toEqual({ strangers: 0, clients: 0, peers: 0 });
   });
@@ -272,34 +317,42 @@ describe("a node's admission control and quotas:", () => {
 
   /** Opens a connection that completes the handshake, and that the test then controls. */
   async function connectAuthenticated(address: Address) {
-    const visitor = call(address);
-    const events = { values: 0 };
-    const channel = new Channel(visitor.socket, "caller", key, {
-      proved: () => channel.send(client, 1000, 1000),
-      value: () => events.values++,
-      failed: () => {},
-    });
-    await vi.waitFor(() => expect(events.values).toBe(1), patient);
-    return { ...visitor, channel };
+    const visitor = call(address, connectWithKey(address, key));
+    visitor.socket.write(`${JSON.stringify(client)}\n`);
+    await once(visitor.socket, "data");
+    return visitor;
   }
 
-  it("closes a connection whose frame is incomplete or too long", async () => {
+  it.each([
+    ["incomplete", '{"a":', 300, []],
+    ["too long", `"${"é".repeat(128 * 1024)}`, 60_000, ["a client sent invalid data; connection closed"]],
+    ["not JSON", "{]\n", 60_000, ["a client sent invalid data; connection closed"]],
+  ])("closes a connection whose value is %s", async (_, text, value, lines) => {
+    const { address, told, open } = await createNodeServer({ ...limits, greeting: 60_000, value });
+    await open();
+    const { socket, state } = await connectAuthenticated(address);
+    socket.write(text);
+    await vi.waitFor(() => expect(state.closed).toBe(true), patient);
+    expect(told).toEqual(lines);
+  });
+
+  it("keeps an admitted connection open beyond the time for its greeting", async () => {
     const { address, open } = await createNodeServer(limits);
     await open();
-    const unfinished = await connectAuthenticated(address);
-    unfinished.socket.write(Buffer.from([0, 0, 1, 0, 7]));
-    await vi.waitFor(() => expect(unfinished.state.closed).toBe(true), patient);
-    const long = await connectAuthenticated(address);
-    long.socket.write(Buffer.from([3, 0, 0, 0]));
-    await vi.waitFor(() => expect(long.state.closed).toBe(true), patient);
+    const { made, events } = link(address, client);
+    await vi.waitFor(() => expect(events.up).toBe(1), patient);
+    const later = call(address);
+    await vi.waitFor(() => expect(later.state.closed).toBe(true), patient);
+    made.send(1);
+    await vi.waitFor(() => expect(events).toMatchObject({ down: 0, frames: [{ echo: 1 }] }), patient);
   });
 
   it("disconnects a client that does not read its responses", async () => {
-    const { address, open } = await createNodeServer({ ...limits, value: 60_000 });
+    const { address, open } = await createNodeServer({ ...limits, greeting: 60_000, value: 60_000 });
     const server = await open();
-    const { socket, channel } = await connectAuthenticated(address);
+    const { socket } = await connectAuthenticated(address);
     socket.pause();
-    const asking = setInterval(() => channel.send("x".repeat(200_000), 1e6, 1e9), 1);
+    const asking = setInterval(() => socket.write(`"${"x".repeat(200_000)}"\n`), 1);
     closing.push(() => clearInterval(asking));
     await vi.waitFor(() => expect(server.connectionCounts.clients).toBe(0), patient);
   });

@@ -6,6 +6,9 @@ import { OperationGenerator } from "../../../../src/conformance/protocol/runtime
 it.each([
   ["5", "kv", { operations: 5, shape: {} }],
   ["5 2 size=9 keys=7", "kv", { operations: 5, clients: 2, shape: { keys: 7, size: 9 } }],
+  ["10 1000000", "kv", { operations: 10, clients: 10, shape: {} }],
+  ["20000 10000", "kv", { operations: 20_000, clients: 10_000, shape: {} }],
+  ["20000 10001", "kv", "`load` runs at most 10000 concurrent clients, not 10001"],
   ["keys=7", "kv", undefined],
   ["5 0", "kv", undefined],
   ["5 keys=7", "register", "`load` has no option `keys` for this protocol's object"],

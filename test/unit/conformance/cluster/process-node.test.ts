@@ -222,3 +222,25 @@ it("a timer runs for its whole duration, even beyond the limit of `setTimeout`",
   vi.advanceTimersByTime(1);
   expect(expired).toEqual(["month"]);
 });
+
+it("a timer that sends messages which the model cannot lose waits for them before it fires again", async () => {
+  let [sent, received, lead] = [0, 0, 0];
+  const hello = { send: { type: "Hello", n: 1, to: "b" } };
+  const again = { later: { type: "first", after: 0 } };
+  const send = () => {
+    lead = Math.max(lead, sent - received);
+    sent += 3;
+    return [hello, hello, hello, ...(sent < 600 ? [again] : [])];
+  };
+  const processes: Protocol["processes"] = {
+    A: { recover: () => ({ done: 0 }), step: (_, { type }) => (type === "first" ? send() : undefined) } as Process,
+    B: {
+      recover: () => ({ got: 0, count: 0 }),
+      step: (_, { type }) => void (type === "Hello" && received++),
+    } as Process,
+  };
+  running = await RunningSystem.start({ model: "pair.spec", processes }, "test/unit/conformance/cluster/pair.spec");
+  await running.ask("first");
+  await expect.poll(() => received, { timeout: 10_000 }).toBe(600);
+  expect(lead).toBeLessThan(100);
+});

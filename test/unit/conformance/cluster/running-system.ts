@@ -87,13 +87,12 @@ export class RunningSystem {
 
   /** Starts or restarts a node. It crashes after `dieAfter` effects. */
   async begin(name: string, dieAfter = Number.POSITIVE_INFINITY): Promise<void> {
-    let left = dieAfter;
     const node = must(
       await startNode(this.system, {
         ...{ node: name, addresses: this.#addresses, key, folder: path.join(this.folder, name) },
         ...{ trace: path.join(this.folder, `${name}.jsonl`), waits: {} },
         printLine: (line) => this.#onStatusLine(name, line),
-        crashPoint: () => left-- <= 0,
+        dieAfter,
       }),
     );
     this.#nodes.set(name, node);
