@@ -9,19 +9,22 @@ if (!process.getBuiltinModule) {
   process.exit(151);
 }
 
-const typed = process.argv.slice(2);
-const { args, warnings } =
-  process.env.npm_command === "exec"
-    ? (await import("./apps/cli/npm-options.ts")).withOptionsFromNpm(typed, process.env, console.error)
-    : { args: typed, warnings: [] };
+const args = process.argv.slice(2);
+const refusal =
+  process.env.npm_command === "exec" && (await import("./apps/cli/npm-options.ts")).refusalOfNpm(args, process.env);
+if (refusal) {
+  const { printableLines } = await import("./output/report/index.ts");
+  console.error(printableLines(refusal));
+  process.exit(151);
+}
 const { requireWorkingFolder, tryPlainCheck } = await import("./apps/cli/fast-start.ts");
 requireWorkingFolder();
 
-if (warnings.length > 0 || !(await tryPlainCheck(args, import.meta.url))) {
+if (!(await tryPlainCheck(args, import.meta.url))) {
   (await import("./host/startup/module-cache.ts")).enableModuleCache(args);
   const [{ mainOfProcess }, { createHost }] = await Promise.all([
     import("./apps/cli/main.ts"),
     import("./host/host.ts"),
   ]);
-  await mainOfProcess(args, createHost(import.meta.url), warnings);
+  await mainOfProcess(args, createHost(import.meta.url));
 }

@@ -8,11 +8,11 @@ import { join } from "node:path";
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** By the name of the option, without dashes in front. npm exports `false` as "", and a list with blank lines in it. */
-export type NpmSettings = ReadonlyMap<string, string>;
+type NpmSettings = ReadonlyMap<string, string>;
 
 const prefix = "npm_config_";
 
-export const npmVariable = (name: string): string => prefix + name.replaceAll("-", "_");
+const npmVariable = (name: string): string => prefix + name.replaceAll("-", "_");
 
 export function npmCommandLineSettings(environment: Environment, read = readOrEmpty): NpmSettings {
   const { npm_config_globalconfig, npm_config_userconfig, npm_config_local_prefix = "." } = environment;

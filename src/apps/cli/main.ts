@@ -62,11 +62,7 @@ export async function main(
 }
 
 /** Runs `main` as the whole process and sets `process.exitCode`. */
-export async function mainOfProcess(
-  args: readonly string[],
-  host: Host,
-  warnings?: readonly Diagnostic[],
-): Promise<void> {
+export async function mainOfProcess(args: readonly string[], host: Host): Promise<void> {
   // A user's mapping may call `process.exit` or await a promise that never settles. Node would then exit with 0 or 13,
   // which would be mistaken for verdicts.
   const onEarlyExit = () => {
@@ -78,7 +74,7 @@ export async function mainOfProcess(
   const { exit } = process;
   let verdict: number | undefined;
   process.exit = (code) => exit(Number(code) || process.exitCode || verdict);
-  verdict = await main(args, host, undefined, warnings);
+  verdict = await main(args, host);
   process.exitCode = verdict;
   process.off("exit", onEarlyExit).on("exit", () => {
     process.exitCode ||= verdict;

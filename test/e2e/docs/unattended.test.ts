@@ -39,12 +39,12 @@ it.each(["--no-install lockstep --all models --json --strict", "--no-install loc
     expect(execFileSync("npx", line.split(" "), projectWith('printf %s "$*"'))).toBe(line.split("lockstep ")[1]),
 );
 
-it("is strict although npm has taken `--strict` for itself", () => {
+it("refuses to run if npm has taken `--strict` for itself", () => {
   const project = projectWith(`exec node "${resolve("dist/cli.js")}" "$@"`);
   const model = "model Unused state x: 0..1 = 0 action flip { x := 1 - x } action never when x > 1 { x := 0 }";
   writeFileSync(join(project.cwd, "a.spec"), model);
   const exitOf = (line: string) => spawnSync("npx", ["--no", "lockstep", ...line.split(" ")], project).status;
-  expect(["a.spec", "a.spec --strict", "--strict a.spec"].map(exitOf)).toEqual([0, 15, 15]);
+  expect(["a.spec", "a.spec --strict", "--strict a.spec"].map(exitOf)).toEqual([0, 15, 151]);
 });
 
 function projectWithFailingConfiguration(): ReturnType<typeof projectWith> {
@@ -56,13 +56,10 @@ function projectWithFailingConfiguration(): ReturnType<typeof projectWith> {
   return project;
 }
 
-it.each([
-  ["--all", 1],
-  ["--models .", 151],
-])("does not pass when npm has taken `%s`", (option, exit) => {
+it.each(["--all", "--models .", "-cwide"])("does not pass when npm has taken `%s`", (option) => {
   const args = `--no lockstep ${option} a.spec`.split(" ");
   const { status, stderr } = spawnSync("npx", args, projectWithFailingConfiguration());
-  expect([status, stderr]).toEqual([exit, expect.stringContaining("npm took")]);
+  expect([status, stderr]).toEqual([151, expect.stringContaining("npm took")]);
 });
 
 it("takes no option from `.npmrc` or from an enclosing `npm run`", { tags: "slow" }, () => {
@@ -71,5 +68,5 @@ it("takes no option from `.npmrc` or from an enclosing `npm run`", { tags: "slow
   writeFileSync(join(project.cwd, "package.json"), JSON.stringify({ scripts }));
   writeFileSync(join(project.cwd, ".npmrc"), "depth=0\naudit=false\nengine-strict=true\n");
   const { status, stderr } = spawnSync("npm", ["run", "models", "--config=wide"], project);
-  expect([status, stderr]).toEqual([0, expect.not.stringContaining("note:")]);
+  expect([status, stderr]).toEqual([0, expect.not.stringContaining("npm took")]);
 });
