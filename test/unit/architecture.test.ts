@@ -210,7 +210,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "explore",
     "output/report",
   ],
-  queue: ["base/source", "bullmq", "ioredis", "node:"],
+  queue: ["base/source", "files", "bullmq", "ioredis", "node:"],
   host: [...layersBefore("host"), "host/startup", "host/typescript", "jiti", "node:"],
   "host/startup": ["files", "node:"],
   "host/code-inputs": ["instrumentation", "conformance", "queue", "host", "zod", "node:"],
