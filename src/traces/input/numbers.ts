@@ -32,7 +32,9 @@ export function showJson(value: unknown): string {
   return text.replace(/\{"#bigint":"(-?\d+)"\}/g, "$1");
 }
 
-const isoTime = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))? ?(Z|[+-]\d\d(?::?\d\d)?)?$/i;
+/** The time, its fraction and its zone. In a line, text such as ` Zookeeper` or ` +12ms` after the time is no zone. */
+export const timeOfDay = String.raw`(\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))?(?:(?: (?=(?:Z|[+-](?:0\d|1[0-4])(?::?[0-5]\d)?)(?![\w-]|\.\d)))?(Z|[+-]\d\d(?::?\d\d)?))?`;
+const isoTime = new RegExp(String.raw`^(\d{4}-\d\d-\d\d)[T ]${timeOfDay} ?$`, "i");
 
 /**
  * Returns a number unchanged, and converts an ISO 8601 time to nanoseconds since 1970. A time without a zone is UTC.

@@ -29,6 +29,11 @@ describe("timestamps outside the operation", () => {
     ["kubectl", (record, second) => `[pod/p/c] ${iso(second)} ${json(record)}`],
     ["compose and Jepsen's text", (record, second) => `control-1  | ${iso(second)} ${columns(record)}`],
     ["Go's log", (record, second) => `2025/03/01 08:00:0${second} op ${json(record)}`],
+    [
+      "a zone after a space",
+      (record, second) => `2025-03-01 1${5 - second}:00:0${second}.5 +0${5 - second}:00 [INF] ${json(record)}`,
+    ],
+    ["text that starts like a zone", (record, second) => `2025-03-01 08:00:0${second} +0${second}ms ${json(record)}`],
     ["Docker's files", (record, second) => json({ log: `${json(record)}\n`, time: iso(second) })],
     ["pino's nestedKey", (record, second) => json({ level: 30, time: second, payload: record })],
     ["@timestamp", (record, second) => json({ ...record, "@timestamp": iso(second) })],
