@@ -27,3 +27,12 @@ describe.each(releasesWith("bundled-traces"))("the traces of bundled models and 
     expect(code).toBe(0);
   });
 });
+
+it("a choice is saved like the same value in a state", async () => {
+  const session = createSession();
+  await session.run([`${fixtures}/next/counterexamples/picks.spec`, "--trace-out", "t.json"]);
+  const { states } = JSON.parse(String(session.files.get("t.json")));
+  for (const { "mbt::nondetPicks": picks, last, pair, opt } of states.slice(1))
+    expect([picks.op.value, picks.p.value, picks.o.value]).toEqual([last, pair, opt]);
+  expect(states).toHaveLength(3);
+});

@@ -41,6 +41,7 @@ import {
   type TraceOrigin,
   variableNames,
 } from "./itf/document.ts";
+import { untypedPick } from "./itf/untyped-picks.ts";
 import { decodeValue } from "./itf/values.ts";
 import { sameValue } from "./match.ts";
 import { actionText, actor, arrow } from "./text/label.ts";
@@ -264,14 +265,20 @@ function savedSteps(machine: Machine, state: State, saved: { readonly [name: str
   const wanted = canonical(choices);
   const { steps, cuts, failures } = machine.expand(state);
   const isNamed = (label: Label): boolean => typeof action !== "string" || actionName(label) === action;
+  // A trace that `--json` embeds has no version, so either encoding is accepted. The saved state settles any doubt.
+  const encodingsOf = (label: Label) => [nondetPicks(label), nondetPicks(label, (_, value) => untypedPick(value))];
   // The label of a step that ends early lacks its later choices, and other settings may add a choice.
   const startsAlike = (label: Label): boolean =>
     isNamed(label) &&
-    Object.entries(nondetPicks(label) as typeof choices).every(
-      ([name, value]) => !Object.hasOwn(choices, name) || canonical(value) === canonical(choices[name]!),
+    encodingsOf(label).some((picks) =>
+      Object.entries(picks).every(
+        ([name, value]) => !Object.hasOwn(choices, name) || canonical(value) === canonical(choices[name]!),
+      ),
     );
   const named = steps.filter(({ label }) => isNamed(label));
-  const matching = named.filter((step) => wanted === "{}" || canonical(nondetPicks(step.label)) === wanted);
+  const matching = named.filter(
+    ({ label }) => wanted === "{}" || encodingsOf(label).some((picks) => canonical(picks) === wanted),
+  );
   const failure = failures.find(({ label }) => startsAlike(label))?.failure;
   const similar = named.filter(({ label }) => startsAlike(label));
   return { action, named, matching, similar, isCut: cuts.some(startsAlike), failure, startsAlike };

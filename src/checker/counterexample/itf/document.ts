@@ -8,7 +8,7 @@ import type { Json } from "../../../base/log/index.ts";
 import type { Message, Model, Network, Variable } from "../../../language/ir/index.ts";
 import type { Envelope, Label, State } from "../../interpreter/index.ts";
 import type { Trace } from "../behaviours/trace.ts";
-import { encodeLoosely, encodeValue } from "./values.ts";
+import { encodeValue } from "./values.ts";
 
 /** The metadata of a saved trace. */
 export interface TraceOrigin {
@@ -97,11 +97,13 @@ export const actionName = (label: Label): string =>
  * Encodes the choices that distinguish a step from others of the same action. Each value is wrapped in `Some`, as in
  * Quint.
  */
-export function nondetPicks(label: Label): { readonly [name: string]: Json } {
+export function nondetPicks(label: Label, encode = encodeValue): { readonly [name: string]: Json } {
   const some = (value: Json): Json => ({ tag: "Some", value });
   const chosen: Record<string, Json> = {};
   if (label.self !== undefined) chosen.self = some(label.self);
-  for (const item of [...label.parameters, ...label.picks]) chosen[item.name] = some(encodeLoosely(item.value));
+  for (const [at, { name, value }] of label.parameters.entries())
+    chosen[name] = some(encode(label.action.parameters[at]!.local.type, value));
+  for (const { name, type, value } of label.picks) chosen[name] = some(encode(type, value));
   if (label.envelope) chosen.message = some(encodeEnvelope(label.envelope));
   if (label.forged) chosen.forged = some(true);
   return chosen;

@@ -6,7 +6,15 @@
 
 import type { Json } from "../../../base/log/index.ts";
 import type { Case, Type } from "../../../language/ir/index.ts";
-import { bagValue, ImmutableMap, ImmutableSet, List, mapValue, type Value, variant } from "../../interpreter/index.ts";
+import {
+  bagValue,
+  ImmutableMap,
+  type ImmutableSet,
+  List,
+  mapValue,
+  type Value,
+  variant,
+} from "../../interpreter/index.ts";
 import { isMapValue, isVariant } from "../text/changes.ts";
 
 /** Encodes a value. Sets and maps are sorted by their JSON text, so that equal values give equal JSON. */
@@ -159,24 +167,4 @@ function decodeArguments(found: Case, json: Json | undefined): readonly Value[] 
       ? [decodeValue(only.type, json)]
       : found.fields.map((field) => decodeValue(field.type, member(json, field.name)));
   return values.every((value) => value !== undefined) ? (values as Value[]) : undefined;
-}
-
-/** Encodes a value without its type, as needed for parameters and picks. Sequences and tuples both become lists. */
-export function encodeLoosely(value: Value): Json {
-  if (typeof value === "boolean" || typeof value === "string") return value;
-  if (typeof value === "number") return { "#bigint": String(value) };
-  if (isVariant(value))
-    return {
-      tag: value.tag,
-      value: value.arguments.size === 0 ? { "#tup": [] } : value.arguments.map(encodeLoosely).toArray(),
-    };
-  if (isMapValue(value))
-    return {
-      "#map": sorted([...value.entries.entries()].map(([key, item]) => [encodeLoosely(key), encodeLoosely(item)])),
-    };
-  if (List.isList(value)) return (value as List<Value>).map(encodeLoosely).toArray();
-  if (ImmutableSet.isSet(value)) return { "#set": sorted((value as ImmutableSet<Value>).toArray().map(encodeLoosely)) };
-  return Object.fromEntries(
-    [...(value as ImmutableMap<string, Value>).entries()].map(([name, item]) => [name, encodeLoosely(item)]),
-  );
 }

@@ -116,6 +116,7 @@ function forge(message: Message, from: string, to: string, universe: Universe, b
   const chosen = branch.choices.choose(contents.length + 1);
   const record = ImmutableMap(message.fields.map(({ name }, at) => [name, contents[chosen - 1]?.[at] as Value]));
   const value = chosen === 0 ? none : some(record);
-  branch.picks.push({ name: `${message.name} from ${from} to ${to}`, value });
+  const type = { kind: "option", item: { kind: "record", fields: message.fields } } as const;
+  branch.picks.push({ name: `${message.name} from ${from} to ${to}`, value, type });
   return value;
 }

@@ -8,7 +8,7 @@ import type { Span } from "../../../base/source/index.ts";
 import type { Expr, Message, Network, Variable } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
-import type { Named, Parcel, State, Step } from "./steps.ts";
+import type { Parcel, Picked, State, Step } from "./steps.ts";
 import type { Universe } from "./universe.ts";
 
 export interface View {
@@ -67,7 +67,7 @@ export class Branch implements View {
   readonly slots: Value[];
   readonly networks: (readonly Parcel[])[];
   readonly choices: Choices;
-  readonly picks: Named[] = [];
+  readonly picks: Picked[] = [];
   readonly sent: Step["sent"][number][] = [];
   discarded?: Step["discarded"];
   handshake?: Step["label"]["handshake"];

@@ -43,7 +43,7 @@ export interface Label {
   /** The action's parameters, in order. */
   readonly parameters: readonly Named[];
   /** The values chosen by `pick`, in execution order. This includes the initial values chosen by a restart. */
-  readonly picks: readonly Named[];
+  readonly picks: readonly Picked[];
   /** Present for handlers, loss and duplication. */
   readonly envelope?: Envelope;
   /** The message that the step sent on a network with `capacity 0`, and the handler that received it. */
@@ -57,8 +57,11 @@ export interface Label {
 export interface Named {
   readonly name: string;
   readonly value: Value;
-  /** The declared type, if known. It distinguishes tuples from sequences. */
-  readonly type?: Type;
+}
+
+export interface Picked extends Named {
+  /** It distinguishes tuples from sequences. */
+  readonly type: Type;
 }
 
 export interface Step {
