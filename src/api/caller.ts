@@ -3,6 +3,7 @@
 import { normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { secretMask } from "../host/secrets.ts";
+import { quoteCiCommands } from "../output/report/index.ts";
 
 export interface Caller {
   /** The stack frames from the caller upwards. */
@@ -39,7 +40,8 @@ export function callerOf(called: LibraryFunction): Caller {
 
 /** Creates an error with the caller's stack trace instead of that of the asynchronous code that found the problem. */
 export function errorAt({ frames }: Caller, text: string): Error {
-  const message = secretMask().text(text);
+  // A test runner prints it.
+  const message = quoteCiCommands(secretMask().text(text));
   const error = new Error(message);
   error.stack = `Error: ${message}\n${frames}`;
   return error;

@@ -25,6 +25,7 @@ export type CoprocessRequest = { readonly lines: readonly string[] } | "end" | "
 export function runCoprocess(
   start: typeof spawn,
   send: typeof sendReply,
+  escapeCommands: (chunk: Uint8Array) => Buffer,
   { words, folder, end, maxLineLength }: CoprocessData,
 ): void {
   const maxRecentErrors = 2 ** 16;
@@ -58,7 +59,8 @@ export function runCoprocess(
   let held: Buffer[] | undefined = [];
 
   // This thread's `process.stderr` would wait for the calling thread, which is blocked.
-  const passThrough = (bytes: Buffer) => {
+  const passThrough = (chunk: Buffer) => {
+    const bytes = escapeCommands(chunk);
     for (let at = 0; at < bytes.length; )
       try {
         at += writeSync(2, bytes, at);

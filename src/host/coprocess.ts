@@ -8,6 +8,7 @@ import { Worker } from "node:worker_threads";
 import type { Cancellable } from "../base/support/index.ts";
 import type { ProgramConnection, Reply } from "../conformance/compare/index.ts";
 import { BlockingChannel, sendReply } from "../threads/index.ts";
+import { ciCommandFilter } from "./ci-commands.ts";
 import { type CoprocessData, type CoprocessRequest, runCoprocess } from "./coprocess-thread.ts";
 
 /** The most characters in one answer. */
@@ -32,7 +33,7 @@ export class Coprocess implements ProgramConnection {
     const data: CoprocessData = { words, folder, end: this.#channel.threadEnd, maxLineLength: maxAnswerLength };
     // Some TypeScript loaders wrap every function in a call to `__name`.
     const text = `const __name = (named) => named;
-(${runCoprocess})(require("node:child_process").spawn, ${sendReply}, require("node:worker_threads").workerData);`;
+(${runCoprocess})(require("node:child_process").spawn, ${sendReply}, (${ciCommandFilter})(), require("node:worker_threads").workerData);`;
     new Worker(text, { eval: true, execArgv: [], workerData: data, transferList: [data.end.port] }).unref();
     this.#seconds = seconds;
     this.#cancellable = cancellable;

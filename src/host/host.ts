@@ -15,6 +15,7 @@ import { codeOf, destinationOf, reasonOf, type WriteKind } from "../files/index.
 import type { Output } from "../output/report/index.ts";
 import type { JobQueue } from "../queue/job-queue.ts";
 import { cancellable } from "./cancellable.ts";
+import { filterUserOutput } from "./ci-commands.ts";
 import { collectGarbage } from "./collect-garbage.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
@@ -56,6 +57,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   containLeftovers?(): void;
   /** Sends what the user's code prints to `errors`, so that `output` has only the command's own text. */
   reserveOutput?(): void;
+  /** Escapes CI commands in what the user's code prints. */
+  filterUserOutput?(): void;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
   readonly withTermination?: typeof withTermination;
   /** Reports a warning about a loaded module, such as an outdated build. It may get the same warning repeatedly. */
@@ -163,6 +166,7 @@ export function createHost(
     withDeadline,
     containLeftovers,
     reserveOutput,
+    filterUserOutput,
     tuneForConformance,
     // Node's options may change how code loads, or attach a debugger.
     localWorkers:

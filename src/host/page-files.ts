@@ -1,6 +1,7 @@
 /** Reads the built web UI from the package's `dist/page`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { jsonText } from "../output/report/index.ts";
 import type { PageData } from "../output/view/run/index.ts";
 import type { Host } from "./host.ts";
 
@@ -18,7 +19,7 @@ export function pageFiles(host: Package): Map<string, string> {
 
 /** A self-contained HTML file that displays `data`. */
 export function pageAlone(host: Package, data: unknown): string {
-  const json = JSON.stringify(data).replaceAll("<", "\\u003c");
+  const json = jsonText(data).replaceAll("<", "\\u003c");
   return textOf(host, template).replace('id="data">', (opening) => opening + json);
 }
 

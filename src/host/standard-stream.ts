@@ -38,6 +38,7 @@ export function standardStream(stream: NodeJS.WriteStream & { readonly fd?: numb
     },
     closed: new Promise((resolve) => (onClose = resolve)),
     isTerminal: stream.isTTY === true,
+    isFile: file !== undefined,
     get columns() {
       const configured = Number(process.env.COLUMNS);
       return stream.columns ?? (Number.isInteger(configured) && configured > 0 ? configured : 80);

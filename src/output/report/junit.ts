@@ -9,7 +9,8 @@ import { isProblem, ruleOfProblem } from "./checks/conclusion.ts";
 import { distinctNames } from "./checks/distinct-names.ts";
 import { escapeXml } from "./text/escape.ts";
 
-export function junitText(given: readonly Checked[]): string {
+/** `pathOf` gives the path by which the report names a file. */
+export function junitText(given: readonly Checked[], pathOf: (file: string) => string): string {
   const names = distinctNames(given);
   const checks = given.map((check) => ({ ...check, name: names.get(check)! }));
   const suites = new Map<string, Checked[]>();
@@ -23,7 +24,7 @@ export function junitText(given: readonly Checked[]): string {
     if (!first) continue;
     lines.push(
       `  <testsuite name="${escapeXml(first.suite)}" ${countAttributes(members)}>`,
-      ...members.flatMap(testCase),
+      ...members.flatMap((check) => testCase(check, pathOf)),
       "  </testsuite>",
     );
   }
@@ -43,9 +44,9 @@ function countAttributes(checks: readonly Checked[]): string {
   return `tests="${checks.length}" failures="${count("failure")}" errors="${count("error")}" skipped="${count("skipped")}" time="${time.toFixed(3)}"`;
 }
 
-function testCase(check: Checked): readonly string[] {
+function testCase(check: Checked, pathOf: (file: string) => string): readonly string[] {
   const { suite, name, seconds = 0, place } = check;
-  const file = place === undefined ? check.file : fileOf(place);
+  const file = pathOf(place === undefined ? check.file : fileOf(place));
   const line = place === undefined ? undefined : lineOf(place);
   const where = `${file === "" ? "" : ` file="${escapeXml(file)}"`}${line === undefined ? "" : ` line="${line}"`}`;
   const head = `    <testcase classname="${escapeXml(suite)}" name="${escapeXml(name)}"${where} time="${seconds.toFixed(3)}"`;

@@ -27,7 +27,7 @@ interface LcovFile {
  * defines are reported as functions, and each condition as two branches, true and false. A line counts the points that
  * start on it.
  */
-export function lcovText(name: string, coverage: Coverage): string {
+export function lcovText(name: string, coverage: Coverage, pathOf: (file: string) => string): string {
   return lineCoverage(coverage.points)
     .map(({ source, lines }) => {
       const points = coverage.points.filter(({ span }) => span.source === source);
@@ -40,7 +40,7 @@ export function lcovText(name: string, coverage: Coverage): string {
           const { count, truths = 0 } = point;
           return { line: lineOf(point), branches: count === 0 ? (["-", "-"] as const) : [truths, count - truths] };
         });
-      return lcovRecord(name, source.path, { functions, decisions, lines });
+      return lcovRecord(name, pathOf(source.path), { functions, decisions, lines });
     })
     .join("");
 }

@@ -27,6 +27,8 @@ interface SarifRun {
    * later one.
    */
   readonly category: string;
+  /** The path by which the report names a file. */
+  pathOf(file: string): string;
 }
 
 /** The exit codes of runs that ended without a verdict. */
@@ -79,12 +81,14 @@ export function sarifText({ checks, exit, warnings: all = [], failing = [] }: Co
           message: { text: textOf(check) },
           locations: [
             {
-              physicalLocation: physical(check),
+              physicalLocation: physical(check, run),
               logicalLocations: [{ fullyQualifiedName: `${check.suite}: ${check.name}` }],
             },
           ],
           // Identifies the same finding in later runs, even if lines have moved.
-          partialFingerprints: { "checkName/v1": `${ruleOf(check)} ${check.file} ${check.suite} ${names.get(check)}` },
+          partialFingerprints: {
+            "checkName/v1": `${ruleOf(check)} ${run.pathOf(check.file)} ${check.suite} ${names.get(check)}`,
+          },
         })),
       },
     ],
@@ -119,8 +123,8 @@ function textOf({ suite, reason, details }: FailedCheck): string {
 }
 
 /** GitHub requires a region, so an item about a whole file points at its first line. */
-function physical({ file, place = { file, line: 1 } }: Pick<Checked, "file" | "place">): object {
-  return { artifactLocation: { uri: uriOf(fileOf(place)) }, region: regionOf(place) };
+function physical({ file, place = { file, line: 1 } }: Pick<Checked, "file" | "place">, run: SarifRun): object {
+  return { artifactLocation: { uri: uriOf(run.pathOf(fileOf(place))) }, region: regionOf(place) };
 }
 
 function regionOf(place: Location): object {
@@ -133,7 +137,7 @@ function regionOf(place: Location): object {
   return { startLine: start.line, startColumn: start.column, endLine: end.line, endColumn: end.column };
 }
 
-/** A path as a URI reference: relative ones stay relative to where the program was started. */
+/** A path as a URI reference: a relative one stays relative. */
 function uriOf(path: string): string {
   const parts = path.replaceAll("\\", "/").split("/").map(encodeURIComponent);
   const joined = parts.join("/").replace(/^\.\//, "");

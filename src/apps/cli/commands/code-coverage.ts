@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { isProgram } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveOutput } from "../../../host/outputs.ts";
+import { repositoryPath } from "../../../host/repository-path.ts";
 import {
   type CodeCoverage,
   codeCoverageLcov,
@@ -66,7 +67,8 @@ export function printCoverage(
   // After a violation, most gaps only show where the search stopped, and they would hide the counterexample.
   if (isShown) print(`\n${codeCoverageText(coverage, !isViolated || !coverage.isPartial, paint, width)}`);
   if (!path) return [];
-  const failure = saveOutput("lcov", codeCoverageLcov(name, coverage), path, host);
+  const text = codeCoverageLcov(name, coverage, (file) => repositoryPath(file, host));
+  const failure = saveOutput("lcov", text, path, host);
   if (failure) printDiagnostics([failure]);
   else if (isShown) print(`  ${paint.faint(`coverage saved to ${path}`)}`);
   return failure ? [failure] : [];

@@ -13,6 +13,7 @@ import {
   openWarnings,
   type Paint,
   printable,
+  quoteCiCommands,
   type Severity,
   type Warning,
   WarningCollector,
@@ -34,7 +35,7 @@ export interface CommandContext {
   print(text: string): void;
   /** Writes exactly one line to stdout, escaping any control characters in it. */
   printLine(line: string): void;
-  /** Writes file content, such as a formatted model, to stdout. It is escaped only if stdout is a terminal. */
+  /** Writes file content, such as a formatted model, to stdout. It is escaped only for a terminal or a CI log. */
   printVerbatim(text: string): void;
   /** Writes the report of `--html`, so that `conclude` can count a failure, which is printed later. */
   saveHtml?(judged: JudgedWarnings): Diagnostic | undefined;
@@ -50,6 +51,9 @@ export interface CommandContext {
 
 /** The maximum number of diagnostics to print at once. */
 const maxDiagnostics = 50;
+
+/** The runners that read commands from a job's output set these. */
+const ciVariables = ["GITHUB_ACTIONS", "TF_BUILD", "TEAMCITY_VERSION"];
 
 function revealed(span: Span): Span {
   const { reveal, ...source } = span.source;
@@ -81,7 +85,14 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     },
     printWarnings: (all) => context.printDiagnostics(openWarnings(all).filter(isNew), "warning"),
     printLine: (line) => host.output.write(`${printable(line)}\n`),
-    printVerbatim: (text) => (given.output.isTerminal ? host : given).output.write(text),
+    printVerbatim(text) {
+      if (given.output.isTerminal) return host.output.write(text);
+      const mayBeLog = !given.output.isFile && ciVariables.some((name) => host.environment[name]);
+      const safe = mayBeLog ? quoteCiCommands(text) : text;
+      if (safe !== text)
+        host.errors.write("note: CI commands in the output are escaped; for the exact text, redirect it to a file\n");
+      given.output.write(safe);
+    },
     print: (text) => host.output.write(`${text}\n`),
     printDiagnostics(diagnostics, severity = "error") {
       if (severity === "error") listener?.({ kind: "errors", diagnostics });

@@ -1,8 +1,10 @@
 /** The report files that every checking command can write. To add a format, add a row to `reportFormats` and to the option table. */
 import { basename } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { saveOutput } from "../../../host/outputs.ts";
+import { repositoryPath } from "../../../host/repository-path.ts";
 import { type Conclusion, junitText, sarifText } from "../../../output/report/index.ts";
 
 interface ReportInput {
@@ -11,6 +13,7 @@ interface ReportInput {
   readonly file: string;
   /** The version of Lockstep. */
   readonly version: string;
+  pathOf(file: string): string;
 }
 
 interface ReportFormat {
@@ -20,11 +23,11 @@ interface ReportFormat {
 /** Each key is a lower-case word that names the option (`--junit <file>`), its `FileKind` and the field of `ReportRequest`. */
 const reportFormats = {
   junit: {
-    render: ({ conclusion }) => junitText(conclusion.checks),
+    render: ({ conclusion, pathOf }) => junitText(conclusion.checks, pathOf),
   },
   sarif: {
-    render: ({ conclusion, file, version }) =>
-      sarifText(conclusion, { version, category: basename(file).replace(/(\.sarif)?(\.json)?$/, "") }),
+    render: ({ conclusion, file, version, pathOf }) =>
+      sarifText(conclusion, { version, pathOf, category: basename(file).replace(/(\.sarif)?(\.json)?$/, "") }),
   },
 } satisfies Record<string, ReportFormat>;
 
@@ -41,9 +44,14 @@ export interface ReportRequest extends Readonly<Partial<Record<FormatName, strin
 
 /** Writes the reports that `request` asks for. Returns a diagnostic for each file that could not be written. */
 export function saveReports(request: ReportRequest, conclusion: Conclusion, host: Host): readonly Diagnostic[] {
+  const known = new Map<string, string>();
+  const pathOf = (file: string) => cached(known, file, () => repositoryPath(file, host));
   return reportFormatNames.flatMap((name) => {
     const file = request[name];
     if (file === undefined) return [];
-    return saveOutput(name, reportFormats[name].render({ conclusion, file, version: host.version }), file, host) ?? [];
+    return (
+      saveOutput(name, reportFormats[name].render({ conclusion, file, version: host.version, pathOf }), file, host) ??
+      []
+    );
   });
 }

@@ -4,6 +4,8 @@ export interface Output {
   /** Resolves once a write has failed, for example because the reader of a pipe has gone. */
   readonly closed?: Promise<void>;
   readonly isTerminal: boolean;
+  /** Whether it is redirected to a regular file. */
+  readonly isFile?: boolean;
   /** Width in columns. */
   readonly columns: number;
 }

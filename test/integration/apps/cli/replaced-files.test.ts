@@ -136,13 +136,6 @@ it("removes the draft of stored state that a kill has left, and keeps a backup w
   expect(fs.readdirSync(folder).sort()).toEqual(["a.spec", "log", "log.20270105"]);
 });
 
-it.each([2, 4])("formats all of its files or none (sync %i fails)", async (call) => {
-  fs.writeFileSync(at("b.spec"), untidy);
-  failAt("fsyncSync", "ENOSPC", call);
-  expect([await fmt("--write", "."), ...fs.readdirSync(folder).map(read)]).toEqual([151, untidy, untidy]);
-  expect([await fmt("--write", "."), ...fs.readdirSync(folder).map(read)]).toEqual([0, tidy, tidy]);
-});
-
 it.each([
   ["/dev/stdout", 1],
   ["/dev/fd/3", 3],

@@ -117,10 +117,11 @@ describe("a history", () => {
 
 it.each([
   ["a\n\t ::error file=a::b", 'a\n\t "::error" file=a::b'],
-  ["##vso[task.complete]", '"##vso\\[task.complete]"'],
+  ["##vso[task.complete]", "##vso\\[task.complete]"],
+  ["a = ##[error]b, ##teamcity[c]", "a = ##\\[error]b, ##teamcity\\[c]"],
   ["::1 is a::host\n", '"::1" is a::host\n'],
   ["::1\n## Title\na ::b::", "::1\n## Title\na ::b::"],
-])("begins no line of %j with a CI command", (text, expected) => {
+])("leaves no CI command in %j", (text, expected) => {
   expect(printableLines(text)).toBe(expected);
   expect(printableLines(expected)).toBe(expected);
 });

@@ -226,7 +226,9 @@ describe("reports with arbitrary text", () => {
   };
 
   it("round-trip through XML, with characters that XML forbids replaced", () => {
-    const xml = readXml(junitText([check, { ...check, verdict: "not requested" }, { ...check, verdict: "holds" }]));
+    const xml = readXml(
+      junitText([check, { ...check, verdict: "not requested" }, { ...check, verdict: "holds" }], String),
+    );
     const kept = `a & b < c > "d" 'e' ]]> \ufffd\ufffd[31m\ufffd \ufffd tab\tnew\nline\r\n €😀`;
     const item = xml.children[0]?.children[0];
     expect(xml.children[0]?.children.map(({ attributes }) => attributes.name)).toEqual(
@@ -238,7 +240,9 @@ describe("reports with arbitrary text", () => {
   });
 
   it("have absolute paths as file URIs in SARIF", () => {
-    const { document, schemaErrors } = readSarif(sarifText(conclusionOf([check]), { version: "1", category: "run" }));
+    const { document, schemaErrors } = readSarif(
+      sarifText(conclusionOf([check]), { version: "1", category: "run", pathOf: String }),
+    );
     expect(schemaErrors).toEqual([]);
     expect(document.runs[0]?.results[0]?.locations[0]?.physicalLocation.artifactLocation.uri).toBe(
       "file:///abs/dir%20with%20space/a%23b%3F.spec",

@@ -170,7 +170,7 @@ export function codeCoverageJson({ files, isPartial, unmeasured }: CodeCoverage)
 }
 
 /** Returns the tracefile. `name` becomes its test name. */
-export function codeCoverageLcov(name: string, { files }: CodeCoverage): string {
+export function codeCoverageLcov(name: string, { files }: CodeCoverage, pathOf: (file: string) => string): string {
   return files
     .map((file) => {
       const { source } = file;
@@ -184,7 +184,11 @@ export function codeCoverageLcov(name: string, { files }: CodeCoverage): string 
         const { line, column } = positionAt(source, head.start);
         return { name: printable(own ?? "(anonymous)"), suffix: `${line}:${column}`, line, count: hits.compared };
       });
-      return lcovRecord(name, source.path, { functions, decisions: [...decisions.values()], lines: linesOf(file) });
+      return lcovRecord(name, pathOf(source.path), {
+        functions,
+        decisions: [...decisions.values()],
+        lines: linesOf(file),
+      });
     })
     .join("");
 }
