@@ -36,7 +36,7 @@ it("shows the time of each event instead of the batch, and the lag that it needs
   const { report, failures } = await checkLines(["create:5@0 pay:5@30 ship@10"], { lag: 5 });
   expect(report).toMatch(/create\(cents: 5\) +log:1 at time 0\n +✗ ship +log:1 at time 10\n.*`lag: 20`/s);
   expect(report).not.toContain("batch");
-  expect(failures[0]!.example.steps.at(-1)).toMatchObject({ time: 10, text: expect.stringContaining("batch") });
+  expect(failures[0]!.example.steps.at(-1)).toEqual({ action: "ship", file: "log", line: 1, time: 10 });
 });
 
 it("keeps that order whatever the times of other keys in the line", async () => {
