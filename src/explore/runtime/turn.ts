@@ -4,7 +4,7 @@
  */
 import { executionAsyncResource } from "node:async_hooks";
 import { Script } from "node:vm";
-import { Inspector, withoutDeprecation } from "../../instrumentation/interception/index.ts";
+import { Inspector, withoutNodeWarning } from "../../instrumentation/interception/index.ts";
 import { atSite, NodeError } from "./errors/node-error.ts";
 import { realNextTick, yieldToEventLoop } from "./globals/real-functions.ts";
 import { type Attempt, attempt, currentActivity, resumeActivity } from "./step/activity.ts";
@@ -27,10 +27,10 @@ export function drainMicrotasks(): void {
 export function runTurn<Result>(work: () => Result, timeout: number | undefined): Promise<Result> {
   return new Promise((resolve, reject) => {
     realNextTick(() => {
-      withoutDeprecation(runNextTicks);
+      withoutNodeWarning(runNextTicks);
       const { prepareStackTrace, stackTraceLimit } = Error;
       isInTurn = true;
-      const outcome = withoutDeprecation(() => watched(work, timeout));
+      const outcome = withoutNodeWarning(() => watched(work, timeout));
       isInTurn = false;
       if (outcome) return outcome.ok ? resolve(outcome.value) : reject(outcome.error);
       // The work may have been terminated while it was capturing a stack.

@@ -44,7 +44,7 @@ export {
   startsThread,
   usesFiles,
   usesUdp,
-  withoutDeprecation,
+  withoutNodeWarning,
   writesToSocket,
 } from "./io-functions.ts";
 export { hidesState, isModule, isRequire } from "./object-kinds.ts";

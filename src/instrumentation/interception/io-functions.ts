@@ -40,7 +40,7 @@ export function isSourceRead(frames: readonly NodeJS.CallSite[]): boolean {
 export const isStandardOutput = (descriptor: unknown): descriptor is 1 | 2 => descriptor === 1 || descriptor === 2;
 
 /** Runs code that uses deprecated functions of Node's, without a warning. */
-export function withoutDeprecation<Result>(call: () => Result): Result {
+export function withoutNodeWarning<Result>(call: () => Result): Result {
   const { noDeprecation } = process;
   try {
     Reflect.set(process, "noDeprecation", true);
@@ -56,7 +56,7 @@ type Binding = Record<string, { readonly prototype?: object } | undefined>;
 /** The native part of one of Node's modules. Undefined under the permission model, and outside Node. */
 export function bindingOf(name: string): Binding | undefined {
   try {
-    return withoutDeprecation(() => (process as unknown as { binding(name: string): Binding }).binding(name));
+    return withoutNodeWarning(() => (process as unknown as { binding(name: string): Binding }).binding(name));
   } catch {
     return undefined;
   }

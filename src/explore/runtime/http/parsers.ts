@@ -3,7 +3,7 @@
  * and a parser that is in use is never collected, nor is the instance that it refers to.
  */
 import type { ClientRequest } from "node:http";
-import { withoutDeprecation } from "../../../instrumentation/interception/index.ts";
+import { withoutNodeWarning } from "../../../instrumentation/interception/index.ts";
 import { outsideActivity } from "../step/activity.ts";
 
 interface Parser {
@@ -22,7 +22,7 @@ interface HttpCommon {
 let loaded: HttpCommon | undefined;
 
 function httpCommon(): HttpCommon {
-  loaded ??= outsideActivity(() => withoutDeprecation(() => process.getBuiltinModule("_http_common") as HttpCommon));
+  loaded ??= outsideActivity(() => withoutNodeWarning(() => process.getBuiltinModule("_http_common") as HttpCommon));
   return loaded;
 }
 
