@@ -1,6 +1,6 @@
-/// The handshake and the frames of `check cluster` (docs/internals/cluster-runtime.md), against an attacker who replays,
-/// reflects and redirects. A process is one end of one connection. Both ends prove that they have the key with a MAC
-/// over their role and both nonces. Each frame then has a MAC over the same, its position and its content.
+/// A handshake with a shared key, and authenticated frames, against an attacker who replays, reflects and redirects. A
+/// process is one end of one connection. Both ends prove that they have the key with a MAC over their role and both
+/// nonces. Each frame then has a MAC over the same, its position and its content.
 ///
 /// All nodes share the key, so the handshake does not say which node answers. The first frame names both nodes, and
 /// `Prefix` shows that the attacker cannot change it. A connection that is refused would be closed; here it stays
