@@ -19,7 +19,7 @@ function run(text: string, ...args: readonly string[]) {
 
 const defines = chain(3000, "define d0 = x", `define d$1 = d$0${" + 1".repeat(8)}`);
 /** Lowering takes this chain in short pieces, so only the later passes overflow. */
-const inPieces = `${defines}invariant I: ${Array.from({ length: 301 }, (_, at) => `d${10 * at} >= 0`).join(" and ")}`;
+const inPieces = `${defines}invariant I: ${Array.from({ length: 151 }, (_, at) => `d${20 * at} >= 0`).join(" and ")}`;
 
 describe("a chain that overflows the stack", { tags: "slow" }, () => {
   it.each([
@@ -34,7 +34,10 @@ describe("a chain that overflows the stack", { tags: "slow" }, () => {
   });
 
   it.each(["prove", "--engine=interpreter", "--json"])("is refused by `%s`", async (argument) => {
-    expect(await run(inPieces, argument)).toMatchObject({ code: 150, text: expect.stringContaining("too-deep") });
+    expect(await run(inPieces, argument)).toMatchObject({
+      code: 150,
+      text: expect.stringContaining("limit of the call stack"),
+    });
   });
 
   it("is refused by the library", async () => {
@@ -98,7 +101,7 @@ describe("a wide model", { tags: "slow" }, () => {
     const text = `model M\nstate n: 0..34 = 0\naction mix(k in 0..2) {\nn := (n + k) mod 35\n${steps}}`;
     const [compiled, interpreted] = await Promise.all(
       ["compiled", "interpreter"].map(
-        async (engine) => JSON.parse((await run(text, "--json", "--engine", engine)).output).results[0].statistics,
+        async (engine) => JSON.parse((await run(text, "--json", "--engine", engine)).output).results[0],
       ),
     );
     expect(compiled.states).toBeGreaterThan(2);
