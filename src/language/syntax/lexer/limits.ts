@@ -6,5 +6,5 @@ export const maxFileSizeText = `${Math.floor(maxFileSize / 1e6)} million charact
 export const maxBracketDepth = 100;
 /** The levels of expressions and statements. */
 export const maxNesting = 150;
-/** The operands in a chain such as `a + b + c`, whose tree is as deep as the chain is long. */
+/** The operands and operators in a chain such as `a + b + c`, whose tree is as deep as the chain is long. */
 export const maxChainLength = 500;

@@ -19,7 +19,7 @@ function run(text: string, ...args: readonly string[]) {
 
 const defines = chain(3000, "define d0 = x", `define d$1 = d$0${" + 1".repeat(8)}`);
 /** Lowering takes this chain in short pieces, so only the later passes overflow. */
-const inPieces = `${defines}invariant I: ${Array.from({ length: 151 }, (_, at) => `d${20 * at} >= 0`).join(" and ")}`;
+const inPieces = `${defines}invariant I: (x < 4 or ${Array.from({ length: 151 }, (_, at) => `d${20 * at}`).join(" + ")} >= 0) and d3000 >= 0`;
 
 describe("a chain that overflows the stack", { tags: "slow" }, () => {
   it.each([
