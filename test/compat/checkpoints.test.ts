@@ -64,20 +64,21 @@ it.each(searchesIn(own))(
 describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled models by %s", (release) => {
   const root = `${release}/bundled-checkpoints`;
 
-  it.each(searchesIn(root))(
-    "continues $name with the text that it started with",
-    slowIf(release !== newestRelease),
-    async ({ name, line, counts }) => {
-      const { output } = await resume(`${root}/${name}`, line);
-      const [result] = JSON.parse(output).results;
-      expect(result).toMatchObject(counts);
-      // The code that is generated for this model has changed, so its search has to start again.
-      if (name === "quorum") expect(result.disk.restarted).toBe(true);
-      else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
-      // The models of the older releases were chosen because their text has changed.
-      if (["e7064343", "587ab68e"].includes(release)) expect(result.warnings[0].rule).toBe("earlier-text");
-    },
-  );
+  for (const { name, line, counts } of searchesIn(root))
+    it(
+      `continues ${name} with the text that it started with`,
+      slowIf(release !== newestRelease || name !== "raft"),
+      async () => {
+        const { output } = await resume(`${root}/${name}`, line);
+        const [result] = JSON.parse(output).results;
+        expect(result).toMatchObject(counts);
+        // The code that is generated for this model has changed, so its search has to start again.
+        if (name === "quorum") expect(result.disk.restarted).toBe(true);
+        else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
+        // The models of the older releases were chosen because their text has changed.
+        if (["e7064343", "587ab68e"].includes(release)) expect(result.warnings[0].rule).toBe("earlier-text");
+      },
+    );
 });
 
 it("continues a search of engine version 6, with the full network that it had found", async () => {

@@ -30,8 +30,9 @@ function fieldsOf(value: unknown, at = ""): readonly string[] {
   return [`${at}: object`, ...Object.entries(value).flatMap(([key, item]) => fieldsOf(item, `${at}.${key}`))];
 }
 
-export function runNode(cwd: string, args: readonly string[]): CallResult {
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
+export function runNode(cwd: string, args: readonly string[], variables: Record<string, string> = {}): CallResult {
+  const env = { ...process.env, ...variables };
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
   return { code: status ?? -1, text: stdout + stderr, output: stdout };
 }
 

@@ -20,10 +20,15 @@
  * raft                 put a [1]; cas a [1] 2; kill s1; start s1; put b 3; put c 4; put d 5
  * recovery             put a [1]; checkpoint; cas a [1] 2; put b 3
  * registry             set a [1]; cas a [1] 2; set b 3
+ *
+ * a2a68938, each with its `--trace-dir` in `NAME-traces`:
+ * commit   prepare r1; run
+ * gateway  add 7
+ * raft     put a [1]; cas a [1] 2; kill s1; start s1; put b 3
  */
 // @module-tag clock
 import { appendFileSync, chmodSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { expect, it } from "vitest";
 import { slowIf } from "../tiers.ts";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
@@ -80,9 +85,9 @@ for (const command of [
     expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(["2", "3"]) });
   });
 
-// Written by 9312cc89 with `prepare r1; run`. The key protects nothing else.
-it("a key in the format key/1 is reused", async () => {
-  const cwd = copyOfFixture("9312cc89/key-file");
+// Both were written with `prepare r1; run`. The keys protect nothing else.
+it.each(["9312cc89/key-file", "a2a68938/clusters/commit"])("the key/1 of %s is reused", async (fixture) => {
+  const cwd = copyOfFixture(fixture);
   const key = join(cwd, "key");
   const original = readFileSync(key, "utf8");
   // Git does not keep this permission.
@@ -92,3 +97,21 @@ it("a key in the format key/1 is reused", async () => {
   expect(ended).toMatchObject({ exit: 0, answers: ['coordinator: outcome outcome="Committed"'] });
   expect(readFileSync(key, "utf8")).toBe(original);
 });
+
+it.each([
+  ["raft", "--nodes 2", "get a; get b", ["2", "3"]],
+  ["gateway", "--set Backends=1", "read", ["7"]],
+])(
+  "the data of `%s` of a2a68938 opens, and its continued trace conforms",
+  { tags: "slow" },
+  async (name, options, script, answers) => {
+    const cwd = copyOfFixture("a2a68938/clusters");
+    const words = `cluster ${name} ${options} --data ${name} --trace-dir ${name}-traces`.split(" ");
+    const ended = await runProgram([...words, "--do", script], { cwd });
+    expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });
+    const checked = await runProgram(["conform", resolve(`models/${name}.spec`), `${name}-traces/trace.jsonl`], {
+      cwd,
+    });
+    expect(checked.exit, checked.output + checked.errors).toBe(0);
+  },
+);

@@ -2,9 +2,37 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { readLink, unpackTexts, validateVersion } from "../../src/apps/web/app/link.ts";
+import { createSession } from "../e2e/docs/session.ts";
 import { fixtures, releasesWith } from "./fixtures.ts";
 
 const textOf = (path: string): string => readFileSync(`${fixtures}/${path}`, "utf8");
+
+it("opens a link of a2a68938 with a model and the file that it uses", async () => {
+  const link = readLink(textOf("a2a68938/links/mine.txt").trim());
+  expect(link).toMatchObject({ file: "models/mine.spec", check: "Mine.forgetful", at: "2" });
+  expect(validateVersion(link)).toBeUndefined();
+  const files = ["models/mine.spec", "models/block.spec"];
+  expect(await unpackTexts(link)).toEqual(new Map(files.map((file) => [file, textOf(`a2a68938/${file}`)])));
+});
+
+it("a link of a2a68938 without a text still names a check of a bundled model", { tags: "slow" }, async () => {
+  const link = readLink(textOf("a2a68938/links/bundled.txt").trim());
+  expect(validateVersion(link)).toBeUndefined();
+  const [model = "", config = ""] = link.check!.split(".");
+  const { output } = await createSession().run([
+    link.file!,
+    "--model",
+    model,
+    "--config",
+    config,
+    "--max-states",
+    "1",
+    "--engine",
+    "interpreter",
+    "--json",
+  ]);
+  expect(JSON.parse(output).results).toMatchObject([{ model: "Gateway", config: "replacement" }]);
+});
 
 it.each(releasesWith("links/faults.txt"))("opens a link of %s", async (release) => {
   const link = readLink(textOf(`${release}/links/faults.txt`).trim());

@@ -36,3 +36,14 @@ it("a test of a7a83108 passes with the repaired HTTP service", { tags: "slow" },
   const folder = join(project.folderOf("a7a83108/saved-tests"), "http-service");
   expect(runNode(folder, ["cancel.test.mjs"])).toMatchObject({ code: 0 });
 });
+
+it.each([
+  ["duplicate", "the code takes a step that the model does not allow"],
+  ["compared", "after withdraw(1), the system differs from the model"],
+  ["simulated", "after withdraw(10), the system differs from the model"],
+])("the test `%s` of a2a68938 fails until the code is repaired", (name, failure) => {
+  const folder = project.folderOf("a2a68938/saved-tests");
+  const args = [`${name}.saved.mjs`];
+  expect(runNode(folder, args)).toMatchObject({ code: 1, text: expect.stringContaining(`✗ ${failure}`) });
+  expect(runNode(folder, args, { REPAIRED: "1" })).toMatchObject({ code: 0 });
+});

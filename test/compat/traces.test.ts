@@ -1,9 +1,12 @@
-/** The counterexamples that releases saved with `--trace-out` still replay. */
+/** The counterexamples and witnesses that releases saved with `--trace-out` still replay. */
 import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";
+import { slowIf } from "../tiers.ts";
 import { fixtures, releasesWith } from "./fixtures.ts";
 import { useProject } from "./project.ts";
+
+const project = useProject();
 
 const tracesIn = (fixture: string): readonly string[] =>
   readdirSync(`${fixtures}/${fixture}`).filter((name) => name.endsWith(".itf.json"));
@@ -18,14 +21,13 @@ describe.each(releasesWith("counterexamples"))("the traces of %s", (release) => 
 });
 
 describe.each(releasesWith("bundled-traces"))("the traces of bundled models and their variants by %s", (release) => {
-  const project = useProject();
-
-  it.each(tracesIn(`${release}/bundled-traces`))("%s replays", async (name) => {
-    const folder = project.folderOf(`${release}/bundled-traces`);
-    const { code, text } = await project.run(folder, ["--replay", name, "--json"]);
-    expect(text).toContain('"verdict": "confirmed"');
-    expect(code).toBe(0);
-  });
+  for (const name of tracesIn(`${release}/bundled-traces`))
+    it(`${name} replays`, slowIf(!name.startsWith("raft.")), async () => {
+      const folder = project.folderOf(`${release}/bundled-traces`);
+      const { code, text } = await project.run(folder, ["--replay", name, "--json"]);
+      expect(text).toContain('"verdict": "confirmed"');
+      expect(code).toBe(0);
+    });
 });
 
 it("a choice is saved like the same value in a state", async () => {
