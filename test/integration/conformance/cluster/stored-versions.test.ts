@@ -131,7 +131,7 @@ let left;
 for (const name of ["openSync", "writeSync", "fsyncSync", "renameSync"]) {
   const real = fs[name];
   fs[name] = (...args) => {
-    const counts = name !== "openSync" || args[1] === "wx";
+    const counts = name !== "openSync" || args[1] === "w";
     if (name === "openSync" && args[1] === "a+") process.reallyExit(0);
     if (counts && left-- === 0) {
       if (name === "writeSync") real(args[0], args[1].subarray(0, args[1].length >> 1));
@@ -166,8 +166,8 @@ require("node:module").syncBuiltinESMExports();
       ]);
       expect(readFileSync(`${file}.legacy`)).toEqual(oldJournal);
     }
-    // Create, write, sync, rename and sync the folder: for the original, and then for the journal. The last run is not killed.
-    expect(states).toEqual([...Array(9).fill("old"), "new", "new"]);
+    // Create, write twice, sync, rename and sync the folder: for the original, and then for the journal. The last run is not killed.
+    expect(states).toEqual([...Array(11).fill("old"), "new", "new"]);
   });
 });
 
