@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { maxRequestBytes } from "../../../src/apps/mcp/request-lines.ts";
 import { exceededLimit, maxLinkBytes, maxLinkFiles, packTexts, unpackTexts } from "../../../src/apps/web/app/link.ts";
 import { maxCells } from "../../../src/checker/engine/limits.ts";
+import { maxLoadClients } from "../../../src/conformance/cluster/clients/load-arguments.ts";
 import { maxValueSize } from "../../../src/conformance/cluster/network/channel.ts";
 import { defaultQuotas } from "../../../src/conformance/cluster/network/node-server.ts";
 import { maxMessageSize } from "../../../src/conformance/cluster/node/data-limit.ts";
@@ -44,6 +45,7 @@ it("the table has the numbers of the source", () => {
     [maxValueSize.client / 1024],
     [maxMessageSize(1, 1), megabytes(maxMessageSize(Number.POSITIVE_INFINITY, 1))],
     [defaultQuotas.clients],
+    [maxLoadClients],
   ]);
 });
 

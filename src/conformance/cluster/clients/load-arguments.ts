@@ -9,7 +9,7 @@ export interface LoadArguments {
 }
 
 /** A node remembers the connections of no more clients than this. */
-const maxClients = 10_000;
+export const maxLoadClients = 10_000;
 
 const options = [
   { name: "keys", usage: "[keys=N]", objects: ["kv"], max: 1_000_000_000 },
@@ -29,8 +29,8 @@ export function parseLoad(words: readonly string[], object: ClientObject): LoadA
   const [operations, wanted] = counts;
   if (operations === undefined || counts.length > 2 || !counts.every(isCount)) return undefined;
   const clients = wanted === undefined ? undefined : Math.min(wanted, operations);
-  if (clients !== undefined && clients > maxClients)
-    return `\`load\` runs at most ${maxClients} concurrent clients, not ${wanted}`;
+  if (clients !== undefined && clients > maxLoadClients)
+    return `\`load\` runs at most ${maxLoadClients} concurrent clients, not ${wanted}`;
   const shape: Record<string, number> = {};
   for (const word of words.filter((word) => word.includes("="))) {
     const name = word.slice(0, word.indexOf("="));
