@@ -64,7 +64,7 @@ it("runs only the chosen input in each state but a sample and the last", () => {
   expect(calls.size).toBe(400 - 13 + 6 * 7 + 8);
 });
 
-it("checks the untaken steps at a depth that depends on the seed", () => {
+it("checks the untaken requests at a depth that depends on the seed", () => {
   const model = modelOf(`model Deep
 process Clerk as clerk {
   volatile n: 0..100 = 0
