@@ -7,8 +7,8 @@ import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 
 const pauseMilliseconds = 30;
 /**
- * The time limit for each slice of an analysis. Even a short file can take very long, for example if its types double
- * in size on each line.
+ * The time limit for each slice of an analysis. Even a short file can take very long, for example if the size of
+ * a type takes billions of calls to compute.
  */
 export const secondsForAnalysis = 5;
 
