@@ -4,8 +4,8 @@
  */
 import { createRequire } from "node:module";
 
-/** The oldest versions that work. The queue needs BullMQ's `Job.deferredFailure`. */
-const minimumVersions = { bullmq: "5.50.0", ioredis: "5.0.0", "ts-morph": "24.0.0" } as const;
+/** The oldest versions that work. The queue needs BullMQ to deliver a job that keeps stalling with a `deferredFailure`. */
+const minimumVersions = { bullmq: "5.56.0", ioredis: "5.0.0", "ts-morph": "24.0.0" } as const;
 
 type PackageName = keyof typeof minimumVersions;
 
