@@ -176,7 +176,8 @@ export class Routine {
 
   local(type: ValueType = "i32"): number {
     // Each call of a recursive function needs its own.
-    if (this.builder.locals.length < maxTrueLocals || this.frame || type === "v128") return this.builder.local(type);
+    const isLocal = this.builder.locals.length < maxTrueLocals || this.frame || type === "v128";
+    if (isLocal || !this.unit.features.standInGlobals) return this.builder.local(type);
     if (maxTrueLocals + this.#clearStandIns.length >= maxLocals)
       throw new RangeError("cannot allocate the locals of a compiled function");
     const index = this.unit.module.global(type);

@@ -1,11 +1,11 @@
 /**
  * The versions of the engine. A checkpoint is valid only for the code that wrote it, so it records a version, which
- * selects the features of the resumed search. Release 0.6.0 has version 5, 0.5.0 has version 4, 0.4.0 has version 3,
- * and earlier releases have version 1.
+ * selects the features of the resumed search. Release 0.7.0 has version 6, 0.6.0 has version 5, 0.5.0 has version 4,
+ * 0.4.0 has version 3, and earlier releases have version 1.
  */
 
 /** The version of a new search. Raise it for the first feature after a release. */
-export const engineVersion = 6;
+export const engineVersion = 7;
 
 /** The features of a search that the given version started. */
 export const featuresOf = (version: number = engineVersion) => ({
@@ -33,6 +33,10 @@ export const featuresOf = (version: number = engineVersion) => ({
   networkMarks: version >= 6,
   /** The branches of a `pick` share one list of its candidates. */
   listedPicks: version >= 6,
+  /** Globals stand in for the locals of a function beyond `maxTrueLocals`. */
+  standInGlobals: version >= 7,
+  /** A `match` with more than `maxTableArms` arms branches, and is no table. */
+  shortTables: version >= 7,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A send may replace an envelope in the slack of unlimited duplication. This is a correction too. */

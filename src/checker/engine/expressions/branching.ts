@@ -41,8 +41,8 @@ export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Val
     return evaluate(arm.body, scope);
   });
   const type = values.map((value) => value.type).reduce(joinTypes);
-  const isTable =
-    expr.arms.length <= maxTableArms && expr.arms.every(({ body, binds }) => isTrivial(body) && !binds.some(Boolean));
+  const isShort = expr.arms.length <= maxTableArms || !scope.routine.unit.features.shortTables;
+  const isTable = isShort && expr.arms.every(({ body, binds }) => isTrivial(body) && !binds.some(Boolean));
   if (!isTable || !scope.routine.unit.shapes.isScalar(type))
     return branches(scope, values, (codes) => [held.before, selectArm(expr.arms, held.value, codes)]);
   const cells = values.map((value) => cellOf(convert(scope.routine, value, type)));
