@@ -5,6 +5,7 @@
  * `ItfDocument` has the layout of version 1, which is also what `--json` embeds.
  */
 import type { Json } from "../../../base/log/index.ts";
+import { isFaultKind, settingsOfFaults } from "../../../language/ir/index.ts";
 import type { ItfDocument, TraceOrigin } from "./document.ts";
 
 const versionField = "format-version";
@@ -53,11 +54,21 @@ export function readDocument(text: string): { readonly document: ItfDocument; re
       configuration: typeof origin.configuration === "string" ? origin.configuration : "default",
       parameters: origin.parameters ?? {},
       set: texts(origin.set),
-      fault: texts(origin.fault),
+      fault: texts(origin.fault).flatMap(migratedFault),
       kind: origin.kind ?? "violated",
       property: typeof origin.property === "string" ? origin.property : undefined,
     },
   };
+}
+
+/**
+ * A trace before version 3 may have a `--fault` argument that its fault does not have. Such an argument had no effect,
+ * except that `loss.atOnce=0` meant `loss.total=0`.
+ */
+function migratedFault(argument: string): readonly string[] {
+  const [, kind = "", setting, value] = /^\s*(\w+)\s*\.\s*(atOnce|who|forges|restart)\s*[=:](.*)$/.exec(argument) ?? [];
+  if (!isFaultKind(kind) || settingsOfFaults[kind].some((one) => one === setting)) return [argument];
+  return setting === "atOnce" && value?.trim() === "0" ? [`${kind}.total=0`] : [];
 }
 
 /** Converts `#meta` to the layout of version 1. */

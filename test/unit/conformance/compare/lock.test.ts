@@ -127,8 +127,8 @@ it("reports a value that is not in the model's type", async () => {
 });
 
 it("is inconclusive when it reaches the limit on product states", async () => {
-  expect(await failureOf("lock.spec", { Server: server }, { pairs: 20 })).toContain("inconclusive");
-  expect((await lockstep("lock.spec", { Server: server }, { pairs: 20, partial: true })).pairs).toBeGreaterThan(19);
+  expect(await failureOf("lock.spec", { Server: server }, { maxStates: 20 })).toContain("inconclusive");
+  expect((await lockstep("lock.spec", { Server: server }, { maxStates: 20, partial: true })).pairs).toBeGreaterThan(19);
 });
 
 it("throws an error whose stack starts at the calling test", async () => {
