@@ -15,10 +15,9 @@ const isRecord = (node) => ts.isTypeLiteralNode(node) && node.members.some(isFie
 const oneLine = (text) => text.replace(/\s+/g, " ").trim();
 
 function commentOf(node) {
-  const { comment, tags = [] } = node.jsDoc?.at(-1) ?? {};
+  const { comment } = node.jsDoc?.at(-1) ?? {};
   const textOf = (part) => (ts.getTextOfJSDocComment(part) ?? "").replace(/\{@link ([^\s}]+) ?\}/g, "`$1`");
-  const deprecation = tags.filter(ts.isJSDocDeprecatedTag).map((tag) => `Deprecated. ${textOf(tag.comment)}`);
-  return [textOf(comment), ...deprecation].join(" ").trim();
+  return textOf(comment).trim();
 }
 
 /** Returns the source text of a node on one line, without the fields of its `records`. */

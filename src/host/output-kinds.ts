@@ -20,8 +20,8 @@ export const fileKinds: Readonly<Record<FileKind, Kind>> = {
     name: "a SARIF report",
     start: /^\{[^[]*"runs":\s*\[\s*\{\s*"tool":\s*\{\s*"driver":\s*\{\s*"name":\s*"lockstep"/,
   },
-  // Test runners such as Jest leave the test's name empty.
-  lcov: { name: "a coverage report", start: /^TN:(?:\w+\s+SF:|\s+SF:.*\.spec\s)/ },
+  // Up to 0.7.0 the name of the test had no prefix, so only the coverage of a model can be told from that of other tools.
+  lcov: { name: "a coverage report", start: /^TN:(?:lockstep\w*\s+SF:|\w*\s+SF:.*\.spec\s)/ },
   svg: {
     name: "a timeline",
     start: /^<\?xml[^>]*>\s*<svg\b[^>]*>\s*<title>[^<]*<\/title>\s*<style>\s*\.ground\s*\{[^<]*\.placed\s*\{/,
@@ -34,7 +34,7 @@ export const fileKinds: Readonly<Record<FileKind, Kind>> = {
   // A second test in the file is the user's.
   test: {
     name: "a saved test",
-    start: /^\/\*\*\s+\* Saved by (?:Lockstep|`check \w+`)\.(?!(?:[\s\S]*?\n(?:test|it|describe)\b){2})/,
+    start: /^\/\*\*\s+\* Saved by (?:Lockstep|`check \w+`)\.(?!(?:[\s\S]*?\n[^\n"*]*\b(?:test|it|describe)[.(]){2})/,
   },
   types: { name: "a file of types", start: /^\/\/ .*(?:Generated|Written) by `\w+ types[^`]*`[;:] do not edit\./ },
   // The logs of real nodes have the same format, and cannot be written again.

@@ -26,7 +26,6 @@ it.each([
   ["inherited fields", "library-options", "ConformOptions", /^\* `` set\?/m],
   ["nested fields", "result-fields", "CheckResult", /^ {2}\* `` peakBytes: number/m],
   ["the types of fields", "result-fields", "KeyTotals", /conforming: number/],
-  ["deprecations", "result-fields", "SimulateResult", /undecided\?.*Deprecated\. /],
 ])("shows %s", (_, page, name, pattern) => expect(sectionOf(page, name)).toMatch(pattern));
 
 it.each(Object.keys(pages))("adds to %s only links to its own sections", (name) => {

@@ -75,13 +75,12 @@ export const withoutFaults = (plan: RunPlan): RunPlan => ({
 });
 
 /**
- * Adds changes of the membership to a plan. Fewer members may not tolerate a crash that is permanent, so a plan that may
- * have one gets the changes instead of its crashes if the seed is odd, and stays as it is otherwise.
+ * Returns the same plan with changes of the membership. It omits crashes if one could be permanent, because fewer members
+ * may not tolerate that.
  */
-export function withMembershipChanges(plan: RunPlan, { crash, restart }: EnabledFaults, seed: number): RunPlan {
-  const mayBePermanent = [...crash].some((node) => !restart.has(node));
-  const faults = plan.faults.filter(({ kind }) => kind !== "crash" || !mayBePermanent);
-  return faults.length < plan.faults.length && seed % 2 === 0 ? plan : { ...plan, changes: maxChanges, faults };
+export function withMembershipChanges(plan: RunPlan, { crash, restart }: EnabledFaults): RunPlan {
+  const isPermanent = [...crash].some((node) => !restart.has(node));
+  return { ...plan, changes: maxChanges, faults: plan.faults.filter(({ kind }) => kind !== "crash" || !isPermanent) };
 }
 
 /** Draws a random plan. `scale` is the length of the protocol's timers relative to a typical election timeout. */

@@ -30,12 +30,13 @@ import {
   isModelDriven,
   type Models,
   planForSeed,
+  plansForSeed,
 } from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
 import { startRun } from "./run.ts";
 import { type RunPlan, withoutFaults } from "./run-plan.ts";
-import type { SimulatedRun, SimulationConfig } from "./run-types.ts";
+import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
 import { SeededWalks } from "./seeded-walks.ts";
 import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
 import { stepKindsOf } from "./step-kinds.ts";
@@ -54,7 +55,7 @@ export interface SimulatedFailure {
     | { readonly kind: "walk"; readonly walk: DivergenceExplanation };
   /** Set if the run passed its rules, and the validation of its trace found the violation. */
   readonly conformance?: Conformance;
-  /** Whether nodes join and leave in the failing run. */
+  /** Whether the failing run is the one in which nodes join and leave. */
   readonly hasChanges?: boolean;
   /** The trace that was rejected. */
   readonly trace?: readonly string[];
@@ -101,7 +102,7 @@ export interface Attempt
 export interface SimulationScope extends ReturnType<typeof unofferedRequestsOf> {
   readonly hasGoal: boolean;
   readonly hasWorkload: boolean;
-  /** Whether nodes join and leave during the runs. */
+  /** Whether each seed has a second run, in which nodes join and leave. */
   readonly changesMembership: boolean;
   /** Whether each seed has a further, model-driven run for the sake of `matching: "exact"`. */
   readonly hasExactWalks: boolean;
@@ -242,36 +243,83 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
     neverTaken: (taken) => neverTakenIn(models.model, taken, unseen),
     missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
     *start(seed, write) {
-      const { attempt, lines } = yield* runPlan(config, seed, planForSeed(config, seed), write !== undefined);
+      const { attempt, lines } = yield* runPlans(config, seed, plansForSeed(config, seed), write !== undefined);
       const trace = config.tracesClients && write ? mapClientsToProcesses(lines, models, protocol) : lines;
       for (const line of trace ?? lines) write?.(line);
       return attempt;
     },
     *startWithoutFaults(seed) {
-      return (yield* runPlan(config, seed, withoutFaults(planForSeed(config, seed)), false)).attempt;
+      return (yield* runPlans(config, seed, plansForSeed(config, seed).map(withoutFaults), false)).attempt;
     },
-    validate: validator && ((seed, maxEvents) => validateRun(config, models, validator, seed, maxEvents)),
+    validate: validator && ((seed, maxEvents) => validateSeed(config, models, validator, seed, maxEvents)),
   };
 }
 
-/** Makes the run of a seed. Returns its trace too if `isTraced`. */
-function* runPlan(config: SimulationConfig, seed: number, plan: RunPlan, isTraced: boolean) {
+/** Makes the runs of a seed until one fails. Returns the trace of that run, or else of the first, if `isTraced`. */
+function* runPlans(config: SimulationConfig, seed: number, plans: readonly RunPlan[], isTraced: boolean) {
   const pilot = config.silentPilot;
   if (pilot)
     return { attempt: attemptOfRun(config, pilot.seed, planForSeed(config, pilot.seed), pilot.run), lines: [] };
-  const lines: string[] = [];
-  const run = yield* startRun(config, { seed, plan, write: isTraced ? (line) => lines.push(line) : undefined });
-  return { attempt: attemptOfRun(config, seed, plan, run), lines };
+  let result: { readonly attempt: Attempt; readonly lines: readonly string[] } | undefined;
+  for (const plan of plans) {
+    const lines: string[] = [];
+    const run = yield* startRun(config, { seed, plan, write: isTraced ? (line) => lines.push(line) : undefined });
+    const attempt = attemptOfRun(config, seed, plan, run);
+    result = result
+      ? { attempt: combine(result.attempt, attempt), lines: run.violation ? lines : result.lines }
+      : { attempt, lines };
+    if (run.violation || run.isCutShort) break;
+  }
+  return result!;
 }
 
-function* validateRun(
+/** Adds a seed's second run to its first, which has passed. */
+const combine = (first: Attempt, second: Attempt): Attempt => ({
+  ...second,
+  steps: first.steps + second.steps,
+  operations: first.operations + second.operations,
+  reads: (first.reads ?? 0) + (second.reads ?? 0),
+  readResults: (first.readResults ?? 0) + (second.readResults ?? 0),
+  taken: [...new Set([...first.taken, ...second.taken])],
+  isActive: first.isActive || second.isActive,
+  isUndecided: first.isUndecided || second.isUndecided,
+  isUnfinished: first.isUnfinished || second.isUnfinished,
+  expectsAnswer: first.expectsAnswer || second.expectsAnswer,
+  isAnswered: first.isAnswered || second.isAnswered,
+});
+
+/** Validates all runs of a seed in full, or a part of the last, which is the one that `summary` describes. */
+function* validateSeed(
   config: SimulationConfig,
   models: Models,
   validator: TraceValidator,
   seed: number,
   maxEvents: number,
 ): Pausable<Validation> {
-  const plan = planForSeed(config, seed);
+  let [events, work] = [0, 0];
+  const taken = new Set<string>();
+  const sequences: Sequences[number][] = [];
+  let unchecked: TraceVerdict | undefined;
+  for (const plan of plansForSeed(config, seed).slice(Number.isFinite(maxEvents) ? -1 : 0)) {
+    const one = yield* validateRun(config, models, validator, { seed, plan, maxEvents });
+    const { verdict } = one;
+    work += one.work;
+    if (verdict.kind === "violated" || verdict.kind === "stopped") return { ...one, work };
+    if (verdict.kind === "accepted") {
+      events += verdict.events;
+      sequences.push(...(verdict.sequences ?? []));
+      for (const key of verdict.taken) taken.add(key);
+    } else if (unchecked?.kind !== "undecided") unchecked = verdict;
+  }
+  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken], sequences }, work };
+}
+
+function* validateRun(
+  config: SimulationConfig,
+  models: Models,
+  validator: TraceValidator,
+  { seed, plan, maxEvents }: Required<Omit<RunSettings, "write">>,
+): Pausable<Validation> {
   const lines: string[] = [];
   const eventOfLine: number[] = [];
   const write = (line: string, event: number) => {

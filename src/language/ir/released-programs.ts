@@ -4,6 +4,7 @@ import { link, sourcesOf } from "./link.ts";
 import type { Library, Program } from "./program/program.ts";
 import {
   libraryOfRelease,
+  parseBundledPath,
   releasedPath,
   releaseName,
   releaseOfPath,
@@ -45,7 +46,7 @@ function filesFrom(path: string, library: Library): readonly string[] {
 export function withEarlierTextWarning({ release, program }: ReleasedProgram, reason: string, hint: string): Program {
   const files = sourcesOf(program)
     .filter(({ path }) => releaseOfPath(path))
-    .map(({ path }) => `\`${path.split(/[\\/]/).at(-1)}\``);
+    .map(({ path }) => `\`${parseBundledPath(path)!.file.replace(/^models[\\/]/, "")}\``);
   if (files.length === 0) return program;
   const message = `using the text of ${files.join(" and ")} from release ${releaseName(release)}${reason}`;
   const warning: Diagnostic = { rule: "earlier-text", message, hint };

@@ -49,7 +49,7 @@ const lineOf = ({ span }: CoveredPoint): number => positionAt(span.source, span.
 
 export function lcovRecord(test: string, path: string, { functions, decisions, lines }: LcovFile): string {
   const records = [
-    `TN:${test.replace(/\W+/g, "_").replace(/_$/, "") || "lockstep"}`,
+    `TN:${`lockstep_${test}`.replace(/\W+/g, "_").replace(/_$/, "")}`,
     `SF:${printable(path)}`,
     ...functionRecords(functions),
     ...decisions.flatMap(({ line, branches }, block) =>

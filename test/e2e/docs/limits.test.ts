@@ -12,6 +12,7 @@ import { maxAnswerDepth } from "../../../src/conformance/compare/program/program
 import { maxDataDepth } from "../../../src/conformance/protocol/runtime/plain-data.ts";
 import { maxAnswerLength } from "../../../src/host/coprocess.ts";
 import { maxTextBytes } from "../../../src/host/text-limit.ts";
+import { maxProcessMembers } from "../../../src/language/ir/declarations/declare.ts";
 import { maxParts } from "../../../src/language/ir/model/extent.ts";
 import { maxMembers } from "../../../src/language/ir/names/type-nodes.ts";
 import { maxBracketDepth, maxChainLength, maxFileSize, maxNesting } from "../../../src/language/syntax/lexer/limits.ts";
@@ -31,6 +32,7 @@ it("the table has the numbers of the source", () => {
     [maxChainLength],
     [],
     [maxParts],
+    [maxProcessMembers],
     [maxMembers],
     [maxCells],
     [megabytes(maxTextBytes)],

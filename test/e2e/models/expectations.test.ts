@@ -6,18 +6,19 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { expectsAllToHold, expectsAxiomViolation } from "../../../src/apps/cli/check/examples.ts";
-import { runScenario } from "../../../src/checker/counterexample/index.ts";
 import { axiomsOf } from "../../../src/checker/driver/index.ts";
 import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
+import { runLine } from "../../integration/apps/cli/option-effects.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
 import { expectVerdict, models, specs } from "./expectations.ts";
 import { configurationsOf, machineOf, modelOf, nameOf, root, unitOf } from "./model.ts";
 
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
-  it.each(machine.model.runs.map((run) => [run.name, run] as const))("passes the scenario %s", (_, run) => {
-    expect(runScenario(machine, run).failure?.message).toBeUndefined();
+  it.each(machine.model.runs.map(({ name }) => name))("passes the scenario %s", async (name) => {
+    const { exit, output } = await runLine(`${path} --scenario ${name}`, {});
+    expect(exit, output).toBe(0);
   });
 
   for (const own of configurationsOf(path).filter(({ name }) => name !== "deep"))

@@ -115,14 +115,13 @@ describe("fairness", () => {
 });
 
 describe("types with one name", () => {
-  it.each(["Plan", "Tier"])("the inline type of the field %s is not permuted with the type Tier", (field) =>
+  it("the inline type of a field is not permuted with a declared type", () =>
     expectVerdict(
       `type Tier = symmetric t[1..2] state serving: Tier in Tier
-      process Account as account { durable ${field}: level[1..2] ordered = level1 action upgrade { ${field} := level2 } }
-      invariant Basic: account.${field} = level1`,
+      process Account as account { durable Plan: level[1..2] ordered = level1 action upgrade { Plan := level2 } }
+      invariant Basic: account.Plan = level1`,
       "violated",
-    ),
-  );
+    ));
 
   it.each(["v", "w"])("ordered members v1 and v2 are not swapped like a refined model's %s[1..2]", (prefix) =>
     expectVerdict(

@@ -159,7 +159,7 @@ it.each([
   expect([exit, again]).toEqual([code, `a.spec --set Max=40 --only ${claim}`]);
 });
 
-it("a loop invariant named `deadlock` is not taken for granted", async () => {
+it("a loop invariant named `deadlock` is an error, and so not taken for granted", async () => {
   const model = `model Clash
     param N = 2
     state x: 0..1 = 0
@@ -167,7 +167,7 @@ it("a loop invariant named `deadlock` is not taken for granted", async () => {
     action rest when x = 0 { }
     loop invariant deadlock in scan for i: x = 0
     invariant Zero: x = 0`;
-  expect(await run(model, "prove a.spec --only deadlock")).toMatchObject({ exit: 12 });
+  expect(await run(model, "prove a.spec --only deadlock")).toMatchObject({ exit: 150 });
 });
 
 describe("an open claim", () => {

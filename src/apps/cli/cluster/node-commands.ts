@@ -92,7 +92,7 @@ async function status({ shell, nodes, names }: NodeSession, only?: string): Prom
     const parts = [summary.join(" "), report?.problem, peers.length > 0 && `(cut from ${peers.join(", ")})`];
     const head = `${pad(node, width)}${pad(condition, 6)}  ${parts.filter(Boolean).join("  ")}`.trimEnd();
     const lines = [head, ...(only ? fields.map(([name, value]) => `  ${name}=${value}`) : [])];
-    return { lines, unknown: result === "silent" || result === "old" || report?.problem !== undefined };
+    return { lines, unknown: result === "silent" || report?.problem !== undefined };
   };
   const all = await Promise.all((only ? [only] : names).map(describe));
   return { lines: all.flatMap(({ lines }) => lines), unknown: all.some(({ unknown }) => unknown) };
@@ -102,7 +102,6 @@ const conditions = {
   down: "down",
   paused: "paused",
   silent: "does not answer",
-  old: "runs an earlier release, which lacks this command",
 } as const;
 
 async function cut(session: NodeSession, one: string, other: string): Promise<Feedback> {
@@ -150,7 +149,7 @@ async function tellEnds({ shell, nodes }: NodeSession, control: "cut" | "heal", 
 
 function unconfirmed(results: ReadonlyMap<string, ControlResult>): Feedback {
   const lines = [...results].flatMap(([node, result]) =>
-    result === "silent" || result === "old" ? [`${node} ${conditions[result]}`] : [],
+    result === "silent" ? [`${node} ${conditions[result]}`] : [],
   );
   return { lines, unknown: lines.length > 0 };
 }

@@ -26,7 +26,7 @@ type NodeAnswer =
   | { readonly warning: string };
 /** Takes the place of a message that is too large to send. */
 type OversizedNotice = { readonly oversized: string; readonly type: string };
-/** A node's confirmation of a request. Nodes of earlier releases send only `taken`. */
+/** A node's confirmation of a request. */
 type Confirmation = RequestProgress & { readonly taken: true; readonly id?: number };
 interface NodeMessage {
   readonly message: Json;

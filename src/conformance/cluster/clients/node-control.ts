@@ -4,8 +4,8 @@ import { isRecord } from "../../protocol/runtime/index.ts";
 import { type ControlRequest, type NodeReport, reportShape } from "../node/control.ts";
 import type { ClientTransport } from "./client-transport.ts";
 
-/** `down`: no connection can be made. `silent`: the node did not answer in time. `old`: it has no control requests. */
-export type ControlResult = NodeReport | "down" | "silent" | "old";
+/** `down`: no connection can be made. `silent`: the node did not answer in time. */
+export type ControlResult = NodeReport | "down" | "silent";
 
 /** In milliseconds. */
 const pollInterval = 5;
@@ -45,7 +45,7 @@ export class NodeControl {
     const client = this.#newName();
     let result: ControlResult | undefined;
     const stopListening = links.listen(client, (_, answer: unknown) => {
-      result = (isRecord(answer) && reportShape(answer.report)) || "old";
+      if (isRecord(answer)) result = reportShape(answer.report);
     });
     const end = performance.now() + this.#timeout;
     const refusals = links.refusalsOf(node);

@@ -55,7 +55,7 @@ export class OutputVerifier {
     const states = new Map<string, unknown>();
     for (const { me } of this.#system.nodes) {
       const state = await control.stateOf(me.name);
-      if (state === "silent" || state === "old") return `${me.name} does not report its state`;
+      if (state === "silent") return `${me.name} does not report its state`;
       if (state !== "down" && state.text !== undefined) states.set(me.name, stateOfText(state.text));
     }
     return states.size === 0 ? "no node is running" : states;

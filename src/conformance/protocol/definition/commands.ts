@@ -93,7 +93,7 @@ export interface Membership {
   join(node: string, client: CommandClient): CommandRun;
   /** Removes a node. If that succeeds, the shell stops the node's process. */
   leave(node: string, client: CommandClient): CommandRun;
-  /** Whether nodes join and leave in simulated runs (default: true). */
+  /** Whether simulation gives each seed a second run, in which nodes join and leave (default: true). */
   readonly simulate?: boolean;
 }
 

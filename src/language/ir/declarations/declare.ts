@@ -33,6 +33,8 @@ import { checkParameterTypes, declareParameters, lowerStructured, type MappedVal
 import { reportShadowedNames } from "./shadowed-names.ts";
 import { warnOfSubstitutions } from "./substitutions.ts";
 
+export const maxProcessMembers = 1_000;
+
 export type MutableVariable = { -readonly [K in keyof Variable]: Variable[K] };
 
 /** The result of the first pass. */
@@ -146,8 +148,13 @@ function declareProcesses(
     const range = node.range && constantRange(context, names, node.range, `the members of ${node.name.text}`);
     if (node.range && !range) continue;
     const length = range ? range.high - range.low + 1 : 1;
-    if (length > 1_000) {
-      context.report("too-many-members", node.span, `${node.name.text} has ${length} members, but the limit is 1,000`);
+    if (length > maxProcessMembers) {
+      const limit = maxProcessMembers.toLocaleString("en");
+      context.report(
+        "too-many-members",
+        node.span,
+        `${node.name.text} has ${length} members, but the limit is ${limit}`,
+      );
       continue;
     }
     const members = range ? Array.from({ length }, (_, i) => `${node.alias.text}${range.low + i}`) : [node.alias.text];

@@ -31,6 +31,8 @@ const foreign = [
   '{ "version": "2.1.0", "runs": [{ "tool": { "driver": { "name": "ESLint" } } }] }',
   '{ "#meta": { "format": "ITF", "description": "Created by Quint" }, "states": [] }',
   "TN:\nSF:src/index.js\nend_of_record\n",
+  "TN:unit\nSF:src/a.c\nend_of_record\n",
+  '/**\n * Saved by Lockstep. This test fails:\n */\ntest("saved", f);\nfor (const n of all) {\n  test(n, g);\n}\n',
   'import { test } from "node:test";\n',
   '/**\n * Saved by Lockstep. This test fails until the code is fixed:\n */\ntest("saved", f);\ntest("mine", g);\n',
   inputs["node.jsonl"],

@@ -217,7 +217,10 @@ describe("a limit that expires", () => {
     await main(["m.spec", "--trace-out", "t.itf.json"], host);
     const files = Object.fromEntries(host.files) as Record<string, string>;
     expect((await run(files, ["--replay", "t.itf.json"])).exit).toBe(0);
-    for (const n of [1, 2])
+    const whole = { calls: 0 };
+    await run(files, ["--replay", "t.itf.json"], {}, endingAt(Infinity, "time", whole));
+    expect(whole.calls).toBeGreaterThan(0);
+    for (let n = 1; n <= whole.calls; n++)
       expect((await run(files, ["--replay", "t.itf.json"], {}, endingAt(n, "time", { calls: 0 }))).exit).toBe(3);
   });
 

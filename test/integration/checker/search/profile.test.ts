@@ -141,6 +141,8 @@ terminal when True
       ({ kind, span }) => kind === "statement" && spanText(span) === "seen := seen union {k}",
     );
     expect(inLoop.map(({ count }) => count)).toEqual([2]);
-    expect(lcovText("Loop (small)", found, String)).toMatch(/^TN:Loop_small\nSF:test\.spec\n[\s\S]*end_of_record\n$/);
+    expect(lcovText("Loop (small)", found, String)).toMatch(
+      /^TN:lockstep_Loop_small\nSF:test\.spec\n[\s\S]*end_of_record\n$/,
+    );
   });
 });

@@ -24,6 +24,9 @@ function modelOf(text: string): string {
 const counterModel = (type: string, head = "", more = "", body = "") =>
   modelOf(`process Node as node {\n  volatile n: ${type} = 0\n  action add ${head} { n += 1; ${body} }\n}\n${more}`);
 
+/** Lets one request add several times. */
+const repeatedly = { sequences: [["add:", "add+"]] };
+
 const counter: Process = {
   recover: () => ({ n: 0 }),
   inputs: () => [{ type: "add" }],
@@ -158,7 +161,7 @@ describe("`reachable` claims", () => {
       ...counter,
       step: ({ n }, { type }) => (type === "add" ? { state: { n: n + 2 } } : undefined),
     };
-    expect((await run(bounded("reachable One: node.n = 1"), twice)).reachable?.reached).toEqual(["One"]);
+    expect((await run(bounded("reachable One: node.n = 1"), twice, repeatedly)).reachable?.reached).toEqual(["One"]);
   });
 
   it("do not fail a search if the model cannot reach them either, or if no step is cut", async () => {
@@ -177,16 +180,16 @@ describe("a search that its bounds stop before every claim", () => {
 
   it("is inconclusive, with the settings that let the first cut step through", async () => {
     const model = counterModel("0..Other", "bound n < Max", "reachable Far: node.n ≥ 2");
-    const error = await errorOf(run(model, leaping, { set: { Other: 2 } }));
+    const error = await errorOf(run(model, leaping, { ...repeatedly, set: { Other: 2 } }));
     expect(error.raise).toEqual({ bound: "Max = 2", set: { Max: 4, Other: 4 } });
     expect(error.checks).toMatchObject([{ verdict: "undecided" }]);
-    expect((await run(model, leaping, { set: error.raise.set })).reachable?.reached).toEqual(["Far"]);
+    expect((await run(model, leaping, { ...repeatedly, set: error.raise.set })).reachable?.reached).toEqual(["Far"]);
   });
 
   it("is not saved by claims that hold without the code", async () => {
     const more = `process Clock as clock {\nvolatile rang: Bool = False\naction ring { rang := True }\n}
       reachable Start: node.n = 0\nreachable Rang: clock.rang\nreachable Far: node.n ≥ 2`;
-    const error = await errorOf(run(counterModel("0..9", "bound n < 3", more), leaping));
+    const error = await errorOf(run(counterModel("0..9", "bound n < 3", more), leaping, repeatedly));
     expect(error.reachable).toEqual({ reached: ["Start", "Rang"], unreached: ["Far"], undecided: [] });
     expect(error.checks[0].reason).toBe(
       "steps were cut, and the code reaches no `reachable` claim that depends on its steps; relax `n < 3` (line 6)",

@@ -108,23 +108,24 @@ describe("the limit on the search for a match", () => {
     step: ({ position }, { type }) =>
       type === "open" && position === 1 ? { state: { position: opened }, action } : undefined,
   });
+  const sequences = [["open:", ...Array.from({ length: 7 }, () => ["triple+", "double+"]).flat()]];
   const reason = expect.stringContaining("its limit of 60 states; raise `maxMatchStates`");
 
   it("makes the result inconclusive", async () => {
-    const error = await lockstep(dialLock, { Dial: dial() }, { maxMatchStates }).catch((problem) => problem);
+    const error = await lockstep(dialLock, { Dial: dial() }, { maxMatchStates, sequences }).catch((problem) => problem);
     expect(error.checks).toMatchObject([{ verdict: "undecided", reason }]);
     expect(error.message).not.toContain("does not conform");
   });
 
   it("makes a simulation inconclusive", async () => {
-    const protocol = { model: dialLock, processes: { Dial: dial() }, maxMatchStates };
+    const protocol = { model: dialLock, processes: { Dial: dial() }, maxMatchStates, sequences };
     const error = await simulate(protocol, { seeds: 3 }).catch((problem) => problem);
     expect(error.checks).toContainEqual(expect.objectContaining({ verdict: "undecided", reason }));
     expect(error.checks).not.toContainEqual(expect.objectContaining({ verdict: "violated" }));
   });
 
   it("is not reached if the step names its actions", async () => {
-    expect(await lockstep(dialLock, { Dial: dial(turns) }, { maxMatchStates })).toMatchObject({ pairs: 2 });
+    expect(await lockstep(dialLock, { Dial: dial(turns) }, { maxMatchStates, sequences })).toMatchObject({ pairs: 2 });
   });
 
   it("must be a positive integer", async () => {

@@ -245,7 +245,7 @@ process Clerk as clerk {
   const reportOf = (Class: typeof Counter) =>
     simulate(protocolOf(programOf(Class).process), { seeds: 3, sizes: [] }).catch(({ message }) => message);
 
-  it.each([-1, -2, -3])("takes the run of pure functions with seed %i, and replays it only once", (seed) => {
+  it.each([1, 2, 3])("takes the run of pure functions with seed %i, and replays it only once", (seed) => {
     const asked: string[] = [];
     class Recording extends Counter {
       override step(input: Input) {
@@ -261,7 +261,8 @@ process Clerk as clerk {
     const expected = new Set(asked.splice(0));
     const { process, usage } = programOf(Recording);
     expect(walk(process, seed)).toEqual(plain);
-    expect(new Set(asked)).toEqual(expected);
+    // Only pure functions also get a sample of the requests that the walk does not take.
+    expect(asked.filter((one) => !expected.has(one))).toEqual([]);
     // Each input is given once, and those that had an effect once more. The last state needs a replay too.
     expect(usage.steps).toBeLessThan(4 * expected.size);
   });

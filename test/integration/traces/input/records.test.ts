@@ -177,6 +177,6 @@ describe("limits", () => {
   it("allow a diagnostic at a huge line number at no extra cost", () => {
     const { source, start } = lineSpan("a.log", 2_000_000_000, "text", 1);
     expect(positionAt(source, start)).toEqual({ line: 2_000_000_000, column: 2 });
-    expect(lineText(source, 2_000_000_000)).toBe("text");
+    expect([lineText(source, 2_000_000_000), source.reveal?.()]).toEqual(["    ", "text"]);
   });
 });

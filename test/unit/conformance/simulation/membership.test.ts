@@ -1,9 +1,8 @@
 /** Tests that simulation runs a definition's `membership`. */
 import { simulate } from "lockstep";
 import { expect, it } from "vitest";
-import { planForSeed } from "../../../../src/conformance/simulation/config.ts";
 import { ballot } from "./ballot.mjs";
-import { simulationConfigOf, simulatorOf } from "./simulators.ts";
+import { simulatorOf } from "./simulators.ts";
 
 /** The voters of `ballot.spec`, of which the first also keeps a list of members. */
 function club({ membership = {}, ...more } = {}) {
@@ -33,6 +32,11 @@ const rule = (isWrong) => () => ({
 const neverThree = rule(({ length }) => length === 3);
 const seeds = [1, 2, 3, 4, 5, 6];
 
+function traceOf(protocol, seed: number) {
+  const lines: string[] = [];
+  return { ...simulatorOf(protocol).run(seed, (line) => lines.push(line)), lines };
+}
+
 it("finds a bug that needs a change, shrinks the changes, and repeats it from the seed", async () => {
   const wrong = club({ properties: neverThree });
   const { message } = await simulate(wrong, { seeds: 6, validate: "none" }).catch((error) => error);
@@ -44,20 +48,14 @@ it("finds a bug that needs a change, shrinks the changes, and repeats it from th
   await simulate(club({ properties: neverThree, membership: { simulate: false } }), { seeds: 6, validate: "none" });
 });
 
-it("has either changes or permanent crashes in a run, and each in some", () => {
-  const config = simulationConfigOf(club());
-  const plansWith = (restart: ReadonlySet<string>) => {
-    const enabledFaults = { ...config.enabledFaults, crash: new Set(["v1"]), restart };
-    return Array.from({ length: 20 }, (_, seed) => {
-      const { changes, faults } = planForSeed({ ...config, enabledFaults }, seed);
-      return [
-        ...(changes ? ["changes"] : []),
-        ...(faults.some(({ kind }) => kind === "crash") ? ["crashes"] : []),
-      ].join();
-    });
-  };
-  expect(new Set(plansWith(new Set()))).toEqual(new Set(["changes", "crashes"]));
-  expect(new Set(plansWith(new Set(["v1"])))).toEqual(new Set(["changes", "changes,crashes"]));
+it("keeps the run that a seed selects without a membership", () => {
+  const [changing, fixed] = [traceOf(club(), 7), traceOf({ ...club(), membership: undefined }, 7)];
+  expect(changing.lines).toEqual(fixed.lines);
+  expect(changing.steps).toBeGreaterThan(fixed.steps);
+  const wrong = club({ properties: () => ({ Rule: (states) => (states.get("v2")?.won ? "no" : undefined) }) });
+  const { violation, steps } = traceOf({ ...wrong, membership: undefined }, 7);
+  expect(violation).toBeDefined();
+  expect(traceOf(wrong, 7)).toMatchObject({ violation, steps });
 });
 
 it("never removes the last member, restores the initial ones for the goal, and stays out of the final output", () => {
@@ -102,4 +100,12 @@ it("reports a command that throws, and an invalid list of initial members", () =
   };
   expect(ruleOf({ join: broken, leave: broken })).toMatch(/^`membership\.(join|leave)` throws Error: oops/);
   expect(ruleOf({ initial: () => ["v9"] })).toBe("`membership.initial` must return some of v1, v2, v3");
+});
+
+it("finds a bug that every change of the membership repairs", async () => {
+  const { Voter } = club().processes;
+  const step = (state, input, me) => Voter.step(input.node ? { ...state, isRepaired: true } : state, input, me);
+  const goal = { missing: (states) => (states.get("v1").isRepaired ? undefined : "it is not repaired") };
+  const protocol = club({ processes: { Voter: { ...Voter, step } }, goal });
+  await expect(simulate(protocol, { seeds: 6, validate: "none" })).rejects.toThrow("it is not repaired");
 });

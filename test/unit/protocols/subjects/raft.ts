@@ -52,10 +52,6 @@ export const raft: Subject = {
   },
   bugs: plantedBugs,
   explained: {
-    "replication.ts limitsOf: drop operand 4": {
-      kind: "missed",
-      why: "it differs only for a model that has `SingleSteps` but no `BatchSize`, and no bundled model does",
-    },
     "replication.ts replication.AppendEntriesResponse: swap plus with minus 5": {
       kind: "missed",
       why: "the model lets a leader back up by one entry, and a wrong jump needs a longer log than any search has",
