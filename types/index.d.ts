@@ -1053,7 +1053,10 @@ export interface CommandClient extends Client {
    * with a usage error. Lockstep always provides this method; a client that a test builds may omit it.
    */
   readRecords?(path: string, options: RecordOptions): readonly FileRecord[];
-  /** Creates or replaces a file. If that fails, the command ends with a usage error. */
+  /**
+   * Creates a file, or replaces one that this command has read or this shell has written. For any other file with a
+   * different content, or if the write fails, the command ends with a usage error.
+   */
   writeFile(path: string, text: string): void;
   /** Ends the command with a usage error. */
   reject(message: string, hint?: string): never;

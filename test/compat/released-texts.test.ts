@@ -59,6 +59,12 @@ describe("a bundled model that was removed", () => {
     expect(JSON.parse(output).results).toMatchObject([continued]);
   });
 
+  it("continues its search among those of its folder", async () => {
+    const { output } = await resume("models/guarded", "folder", "--max-states", "300", "--json");
+    const resumed = JSON.parse(output).results.map(({ model, disk }) => [model, disk.resumedFrom > 0]);
+    expect(resumed).toEqual(["Gateway", "Jobs", "Registry", "Failover"].map((name) => [`Guarded${name}`, true]));
+  });
+
   it("continues its search in the library", async () => {
     const options = { disk: copyOfFixture(`${root}/removed`), resume: true, maxStates: 200, workers: 1 };
     expect(await check(model, options)).toMatchObject(continued);

@@ -186,7 +186,6 @@ it("leaves to the modules only what a child's script does not support", () => {
     "implementation-repair",
     "mutate",
     "queued",
-    "read-hooks",
     "snapshot",
     "watch",
   ]);

@@ -82,7 +82,6 @@ it("imports modules on demand only for what it leaves to the whole program", () 
     "dot",
     "mutate",
     "queued",
-    "read-hooks",
     "result-renderer",
     "scenario",
     "snapshot",

@@ -153,16 +153,6 @@ describe("a stored search", { tags: "slow" }, () => {
     expect(result.text).toMatch(/9 states.*resumed at/s);
   });
 
-  it("of a folder survives the removal of one of its models", async () => {
-    const session = sessionWith({ [bundled]: long, "package/models/other.spec": long.replace("Counter", "Other") });
-    const line = ["package/models", "--disk", newFolder(), "-w", "1"];
-    expect((await session.run([...line, "--max-states", "3"])).code).toBe(3);
-    upgrade(session, undefined);
-    const { results } = JSON.parse((await session.run([...line, "--resume", "--json"])).output);
-    const resumed = { verdict: "holds", disk: { resumedFrom: expect.any(Number) } };
-    expect(results).toMatchObject([resumed, resumed]);
-  });
-
   it("is refused after an edit of the user's file, and resumes once that is undone", async () => {
     const { session, resume } = await started("mine.spec");
     session.files.set("mine.spec", variant("replace state n: 0..20 = 1"));
