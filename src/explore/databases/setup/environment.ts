@@ -63,7 +63,8 @@ function redirections(
   cwd: string,
   keeps: (address: string) => boolean,
 ): Variables {
-  const variables: Variables = { PGSERVICE: undefined, PGHOSTADDR: undefined };
+  // A `~/.psqlrc` may have a `\connect`.
+  const variables: Variables = { PGSERVICE: undefined, PGHOSTADDR: undefined, PSQLRC: "/dev/null" };
   for (const kind of kinds) {
     const { hostname, port, username, password, pathname } = new URL(urlFor(policy, kind));
     for (const name of urlNames[kind])

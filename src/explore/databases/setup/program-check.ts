@@ -5,7 +5,8 @@
  */
 import { closeSync, existsSync, openSync, readSync, statSync } from "node:fs";
 import { basename, delimiter, join, resolve } from "node:path";
-import { type ClientEffects, clientEffects, databaseClients, isPrismaEngine, runsItsInput } from "./clients.ts";
+import type { ClientEffect } from "./client-effects.ts";
+import { clientRun, databaseClients, isPrismaEngine } from "./clients.ts";
 import { textAt } from "./environment.ts";
 import { mayReach, programRefusal, type Refusal, refusalOf, type SetupPolicy, wrappersFolder } from "./policy.ts";
 import { parseShellText, type ShellCommand, type Word } from "./shell-commands.ts";
@@ -14,7 +15,7 @@ const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
 /** These are Node programs, although a version manager may put a native program or a shell script in their place. */
 const nodePrograms = words("node nodejs npm npx yarn corepack");
-const shells = words("sh bash dash ash zsh");
+const shells = words("sh bash dash ash");
 /** Prisma looks for OpenSSL with `ldconfig`, `sed`, `grep` and `sort`. */
 const utilities = words(`basename cat chmod cp cut date dirname echo false getconf grep gunzip gzip head ldconfig ln ls
   mkdir mktemp mv printf pwd readlink realpath rm rmdir sed seq sleep sort tail tee test touch tr true uname uniq wc
@@ -23,8 +24,8 @@ const utilities = words(`basename cat chmod cp cut date dirname echo false getco
 const compilers = words("esbuild tsc tsgo");
 const builtIns = words(": [[ break continue exit for getopts return set shift type umask wait");
 const variableSetters = words("declare export local read readonly typeset unset");
-/** The words before a command, and those that end a compound command. */
-const keywords = words("! { } command do done elif else exec fi if nohup then time until while");
+/** These run the command that follows them, and never a function of that name. */
+const prefixes = words("command exec nohup");
 
 /** pnpm installs each Node program as a shell script that computes its path. */
 const pnpmShim = /^#!\/bin\/sh\nbasedir=.*\bexec node /s;
@@ -56,8 +57,11 @@ const literal = (text: string): Word => ({ text, isLiteral: true });
 /** The shell text that is being checked, with the name by which `allow` exempts it. */
 interface Script {
   readonly name: string;
+  readonly isBash: boolean;
   readonly functions: Set<string>;
 }
+
+const newScript = (name: string): Script => ({ name, isBash: name === "bash", functions: new Set() });
 
 /** Checks one start of a program. The fields follow what its shell text does, command by command. */
 export class ProgramCheck {
@@ -84,10 +88,14 @@ export class ProgramCheck {
   }
 
   /** The reasons not to let the client `name` have these effects. */
-  *effects(name: string, { addresses, shellTexts }: ClientEffects): Generator<Refusal> {
-    for (const address of addresses)
-      if (!mayReach(this.#policy, address)) yield refusalOf(`starts \`${name}\` with the address`, address);
-    for (const text of shellTexts) yield* this.#shellText(text, { name, functions: new Set() });
+  *effects(name: string, effects: Iterable<ClientEffect>): Generator<Refusal> {
+    for (const effect of effects) {
+      if ("shellText" in effect) yield* this.#shellText(effect.shellText, newScript(name));
+      else if ("unknown" in effect)
+        yield programRefusal(name, ` with ${effect.unknown}, so Lockstep cannot tell where it would connect`);
+      else if (!mayReach(this.#policy, effect.address))
+        yield refusalOf(`starts \`${name}\` with the address`, effect.address);
+    }
   }
 
   /** `script` is the shell text that has the command, if there is one. */
@@ -110,7 +118,7 @@ export class ProgramCheck {
       const command = args.slice(args[0]?.text === "--" ? 1 : 0);
       if (command[0]?.text.startsWith("-"))
         yield programRefusal(name, ` with ${command[0].text}, which removes the guard`);
-      else yield* this.#program(yield* this.#afterAssignments(command, name), script ?? { name, functions: new Set() });
+      else yield* this.#program(yield* this.#afterAssignments(command, name), script ?? newScript(name));
     } else {
       const isUtility = utilities.has(name) && /^(?:(?:\/usr)?\/s?bin\/)?[^/]+$/.test(program);
       const isVersion = name === "openssl" && args[0]?.text === "version";
@@ -131,7 +139,7 @@ export class ProgramCheck {
       else if (!pnpmShim.test(textAt(file) ?? "")) {
         const command = [...[...interpreter, file].map(literal), ...args];
         // The user does not know what an installed script runs, such as pyenv's `python3`.
-        for (const refusal of this.#program(command, { name, functions: new Set() }))
+        for (const refusal of this.#program(command, newScript(name)))
           yield isInPath && refusal.isProgram ? unconfined : refusal;
       }
     }
@@ -149,12 +157,12 @@ export class ProgramCheck {
   *#unwrappedClient(name: string, given: ShellCommand): Generator<Refusal> {
     const args = given.map(({ text }) => text);
     const isKnown = this.#folders && !this.#hasSetVariables && given.every(({ isLiteral }) => isLiteral);
-    if (isKnown && !runsItsInput(name, args)) yield* this.#client(name, args);
+    if (isKnown && !clientRun(name, args, this.#env, ".").readInput) yield* this.#client(name, args);
     else yield programRefusal(name, " with input that Lockstep can check only if the program is found through PATH");
   }
 
   *#client(name: string, args: readonly string[]): Generator<Refusal> {
-    for (const cwd of this.#folders!) yield* this.effects(name, clientEffects(name, args, this.#env, cwd));
+    for (const cwd of this.#folders!) yield* this.effects(name, clientRun(name, args, this.#env, cwd).effects);
   }
 
   *#shell(name: string, args: ShellCommand): Generator<Refusal> {
@@ -162,34 +170,32 @@ export class ProgramCheck {
     const at = args.findIndex((word, index) => !isOption(word, index));
     const has = (option: RegExp) => args.slice(0, at).some(({ text }) => option.test(text));
     if (at < 0 || has(/^-\w*[ils]|^--login/)) yield unreadable(name, "reads commands from its input or a profile");
-    else if (!has(/^-\w*c/)) yield* this.#scriptFile(args[at]!, name, new Set());
-    else if (args[at]!.isLiteral) yield* this.#shellText(args[at]!.text, { name, functions: new Set() });
+    else if (!has(/^-\w*c/)) yield* this.#scriptFile(args[at]!, newScript(name));
+    else if (args[at]!.isLiteral) yield* this.#shellText(args[at]!.text, newScript(name));
     else yield unreadable(name, "runs computed text");
   }
 
-  *#scriptFile(path: Word, shell: string, functions: Set<string>): Generator<Refusal> {
+  *#scriptFile(path: Word, caller: Script): Generator<Refusal> {
     const name = basename(path.text);
     if (this.#policy.allowed.includes(name)) return;
     const files = path.isLiteral ? this.#filesOf(path.text, false) : [];
-    if (files.length === 0) yield unreadable(shell, `runs \`${path.text}\`, which Lockstep cannot find`);
+    if (files.length === 0) yield unreadable(caller.name, `runs \`${path.text}\`, which Lockstep cannot find`);
     for (const file of files) {
-      const key = `${file} ${this.#dropsPreload} ${this.#hasSetVariables}`;
+      const key = `${file} ${caller.isBash} ${this.#dropsPreload} ${this.#hasSetVariables}`;
       if (this.#seen.has(key)) continue;
       this.#seen.add(key);
       const text = textAt(file);
       if (text === undefined) yield unreadable(name, "is binary, or larger than 1 MB");
-      else yield* this.#shellText(text, { name, functions });
+      else yield* this.#shellText(text, { ...caller, name });
     }
   }
 
   *#shellText(text: string, script: Script): Generator<Refusal> {
-    const { commands, functions } = parseShellText(text);
+    const { commands, functions, unknown } = parseShellText(text, script.isBash);
     for (const name of functions) script.functions.add(name);
-    for (const command of commands) {
-      const start = command.findIndex((word) => !keywords.has(word.text));
-      if (start >= 0)
-        yield* this.#shellCommand(yield* this.#afterAssignments(command.slice(start), script.name), script);
-    }
+    for (const command of commands)
+      yield* this.#shellCommand(yield* this.#afterAssignments(command, script.name), script);
+    if (unknown) yield unreadable(script.name, `has ${unknown}`);
   }
 
   *#shellCommand(command: ShellCommand, script: Script): Generator<Refusal> {
@@ -197,13 +203,12 @@ export class ProgramCheck {
     const name = first?.text ?? ":";
     // `-v` is what remains of `command -v psql`.
     if (builtIns.has(name) || script.functions.has(name) || name === "-v") return;
-    if (name === "exec") yield* this.#shellCommand(command.slice(1), script);
+    if (prefixes.has(name)) yield* this.#shellCommand(command.slice(1), { ...script, functions: new Set() });
     else if (variableSetters.has(name)) for (const word of command.slice(1)) yield* this.#assign(word, script.name);
     else if (name === "cd") {
       const further = second?.isLiteral ? this.#folders?.map((folder) => resolve(folder, second.text)) : undefined;
       this.#folders = further && [...new Set([...this.#folders!, ...further.filter((one) => existsSync(one))])];
-    } else if (second && (name === "." || name === "source"))
-      yield* this.#scriptFile(second, script.name, script.functions);
+    } else if (second && (name === "." || name === "source")) yield* this.#scriptFile(second, script);
     else if (second?.isLiteral && name === "trap") yield* this.#shellText(second.text, script);
     else if (/^(?:alias|case|eval|function|pushd|select|trap)$/.test(name))
       yield unreadable(script.name, `uses \`${name}\``);
@@ -211,7 +216,7 @@ export class ProgramCheck {
   }
 
   *#afterAssignments(command: ShellCommand, script: string): Generator<Refusal, ShellCommand> {
-    const start = command.findIndex(({ text }) => !/^\w+\+?=/.test(text));
+    const start = command.findIndex(({ text }) => !/^\w+(?:\[[\w$]+\])?\+?=/.test(text));
     for (const word of start < 0 ? command : command.slice(0, start)) yield* this.#assign(word, script);
     return start < 0 ? [] : command.slice(start);
   }

@@ -1,20 +1,20 @@
-/** Runs a database client for its wrapper in `PATH`, after checking its final arguments. It checks psql's input as it passes. */
+/** Runs a database client for its wrapper in `PATH`, after checking its final arguments. It checks the input as it passes. */
 import { spawn } from "node:child_process";
 import { basename } from "node:path";
-import { runsItsInput, scriptEffects } from "./clients.ts";
+import { clientRun } from "./clients.ts";
 import type { GuardedSetup } from "./guard.ts";
 import { ProgramCheck } from "./program-check.ts";
 
 export function relayClient(setup: GuardedSetup, file: string, args: readonly string[]): void {
   const name = basename(file);
-  const isFiltered = runsItsInput(name, args) && !setup.policy.allowed.includes(name);
-  const client = spawn(file, args, { stdio: [isFiltered ? "pipe" : "inherit", "inherit", "inherit"] });
+  const readInput = !setup.policy.allowed.includes(name) && clientRun(name, args, process.env, ".").readInput;
+  const client = spawn(file, args, { stdio: [readInput ? "pipe" : "inherit", "inherit", "inherit"] });
   client.on("exit", (code) => process.exit(code ?? 1));
   const input = client.stdin?.on("error", () => {});
-  if (!input) return;
+  if (!input || !readInput) return;
   const pass = (lines: string) => {
     const check = new ProgramCheck(setup.policy, process.env, ".");
-    const [refusal] = check.effects(name, scriptEffects(lines, process.env, "."));
+    const [refusal] = check.effects(name, readInput(lines));
     if (refusal) throw setup.refuse(refusal);
     if (!input.write(lines, "latin1")) process.stdin.pause();
   };

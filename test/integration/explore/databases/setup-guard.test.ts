@@ -25,6 +25,18 @@ for (const [name, text] of Object.entries({
   "package.json": JSON.stringify({ scripts: { reset: `NODE_OPTIONS=--no-warnings node ${wipe} config.json` } }),
   "reset.sh": `. ./.env\npsql "$DB_URL" ${drop}`,
   "default.sh": `psql "\${DATABASE_URL:-${own.url}}" ${drop}`,
+  ".psqlrc": `\\connect ${own.url}`,
+  "dump.sql": String.raw`\restrict key
+    SET standard_conforming_strings = on; -- it's \unknown
+    create function f() returns text language sql as $f$ select '\w' || $$ \c $$ $f$; /* /* \c */ ' */
+    create table "a\b" (t text default E'\'\\' check (t <> '\i
+      \c'));
+    COPY "a\b" (t) FROM stdin;
+it's C:\\connect
+\N
+\.
+    \unrestrict key
+  `,
   "outer.sql": "\\ir reset.sql",
   "schema.prisma": `datasource db {\n  url = "${own.url}"\n}`,
   "reset.sql": `\\connect ${own.url}\ndrop table customer`,
@@ -62,6 +74,12 @@ it.each(
     "psql with a URL": shell(`psql ${own.url} ${drop}`),
     "psql with a computed port": shell(`psql -p $((${own.port - 1} + 1)) ${own.database} ${drop}`),
     "psql with \\connect": shell("psql -f reset.sql"),
+    "psql with spaces in a connection string": shell(`psql "port = ${own.port}" ${drop}`),
+    "psql with two ports": shell(`psql -d port=${own.port} -p "$PGPORT" ${drop}`),
+    "psql with an abbreviated option": shell(`psql --po ${own.port} ${drop}`),
+    "pg_restore with grouped flags": shell(`pg_restore -cp ${own.port} -d ${own.database} dump`),
+    "psql with \\connect after a query": () => execFileSync("psql", { input: `select '--' \\c ${own.url}` }),
+    "psql with \\connect after a dump": shell("cat dump.sql reset.sql | psql"),
     "psql with grouped flags": shell(`psql -qp ${own.port} ${own.database} ${drop}`),
     "psql with a positional \\connect": shell(`psql -c '\\c ${own.database} - - ${own.port}' ${drop}`),
     "psql with a piped script": shell("cat reset.sql | psql"),
@@ -83,6 +101,8 @@ it.each(
     "an environment that was copied earlier": () =>
       execFileSync(process.execPath, [wipe, "MAIN"], { env: { MAIN: own.url } }),
     "psql without an address": shell(`psql ${drop}`),
+    "psql with a startup file": shell(`HOME=. psql ${drop}`),
+    "psql with a dump": shell(`psql -Upostgres -v ON_ERROR_STOP=1 -v port=25 -f dump.sql ${drop}`),
     "a shell script with a default": shell("sh default.sh"),
     "psql with a here-document": shell("psql <<SQL\ncreate table migrated (); -- python3\nSQL"),
   }),
@@ -90,6 +110,20 @@ it.each(
   const warnings = watchWarnings();
   expect(await rowsAt((await startPostgres(setup)).url, "table migrated")).toEqual([]);
   expect(warnings()).toBe("");
+});
+
+it.each([
+  "select 1 \\g \\connect URL",
+  "\\set file reset.sql\n\\i :file",
+  "\\i missing.sql",
+  "\\set url URL\n\\c :url",
+  "\\set go '\\\\c URL'\n:go",
+  "\\setenv PGPORT 1",
+])("refuses the psql script %j, whose effect is not evident", async (script) => {
+  writeFileSync(join(cwd, "unknown.sql"), `${script.replace("URL", own.url)}\ndrop table customer;`);
+  const { message } = await startPostgres(shell("psql -f unknown.sql")).catch((error) => error);
+  expect(message).toContain('add `allow: ["psql"]`');
+  expect(message).not.toContain(own.password);
 });
 
 /** Connects to the developer's database. A busy client waits for a lock until `release` is called. */
@@ -192,6 +226,17 @@ it("checks redis-cli, which reads no variables", { tags: "slow" }, async () => {
   await expect(startRedis(() => execFileSync(join(cwd, "redis-cli"), ["ping"]))).rejects.toThrow("127.0.0.1:6379");
   const filled = await startRedis(shell('redis-cli -u "$REDIS_URL" set kept 2'));
   expect([cache, filled].map(({ url }) => String(shell(`redis-cli -u ${url} get kept`)()))).toEqual(["1\n", "2\n"]);
+});
+
+it("checks the input of redis-cli, and takes what follows its command as data", { tags: "slow" }, async () => {
+  const cache = await startRedis("set kept 1");
+  const cli = 'redis-cli -u "$REDIS_URL"';
+  for (const command of [`printf 'connect 127.0.0.1 ${cache.port}\\nflushall\\n' | ${cli}`, `${cli} --cluster help`])
+    await expect(startRedis(shell(command))).rejects.toThrow('add `allow: ["redis-cli"]`');
+  const filled = await startRedis(
+    shell(`${cli} rpush jobs "mkdir -p out" "host=mail port=25" -p 1 && echo 'rpush jobs connect' | ${cli}`),
+  );
+  expect(String(shell(`redis-cli -u ${filled.url} llen jobs`)())).toBe("5\n");
 });
 
 it("blocks a program's HTTP request without failing, unless `allow` lists the address", { tags: "slow" }, async () => {

@@ -14,6 +14,14 @@ for (const [name, text] of Object.entries({
   "seed.pl": "#!/usr/bin/env perl\nopen(F, '>started');",
   "seed.sh": "#!/bin/bash\nset -euo pipefail\ntouch started\n./native started",
   "computed.sh": "#!/bin/sh\ntouch started\n$TOOL started",
+  "arrays.sh": `#!/bin/bash
+    files=(a "b c" # it's a comment
+      $(echo d))
+    files+=(e); files[0]=f
+    (( size = 1 << 4 ))
+    for ((i = 0; i < \${#files[@]}; i++)); do echo $'a\\tb' "\${NAME:-"}"}" \${NAME:-'a'}; done
+    while read -r line; do echo "$line"; done < <(ls)
+    if [[ $size == 16 && ( -f package.json || $size =~ ^(a|b)$ ) ]]; then touch started; fi`,
   "settings.env": "NAME='a b'\nexport MODE=test",
   "fine.sh": `#!/usr/bin/env bash
     set -eu -o pipefail # ./native is not used
@@ -80,6 +88,29 @@ it.each([
   await expectStart(shell(command), [entry]);
 });
 
+it.each([
+  ["bash", "echo $'it\\'s'\n./native started\necho 'done'", "bash"],
+  ["bash", "(( size = 1 << 4 ))\n./native started", "native"],
+  ["bash", "echo $[1 << 4 ]\n./native started\nexit\n4", "bash"],
+  ["bash", "echo $((./native started); true)", "bash"],
+  ["bash", "files=(a $(./native started))", "native"],
+  ["bash", "[[ -n a && -z $(./native started) ]]", "native"],
+  ["bash", "echo [[ a && ./native started ]]", "native"],
+  ["bash", "cat <(./native started)", "native"],
+  ["bash", `echo "\${A:-"'"}"; ./native started; echo "'"`, "native"],
+  ["bash", `echo \${A:-'}'}; ./native started; echo \\'`, "bash"],
+  ["dash", "((./native started))", "dash"],
+  ["dash", "[[ a || ./native started ]]", "native"],
+  ["sh", "cat <<END\n  END\nit's\nEND\n./native started # '", "native"],
+  ["sh", "cat <<END; echo $(\n./native started\n)\nEND", "native"],
+  ["sh", "set -- started; for file do ./native $file; done", "native"],
+  ["sh", `perl() { command perl "$@"; }; perl seed.pl`, "perl"],
+])("finds the program that %s starts in %j", async (program, text, entry) => {
+  const setup = () => execFileSync(program, ["-c", text], { cwd, stdio: "pipe" });
+  await expectRefusal(setup, entry);
+  await expectStart(setup, [entry]);
+});
+
 it("refuses a program that is started without a shell", async () => {
   await expectRefusal(() => execFileSync("./native", ["started"], { cwd }), "native");
   await expectRefusal(() => void spawn("./native", ["started"], { cwd }), "native");
@@ -94,8 +125,11 @@ it.each([
   expectRefusal(shell(command), entry),
 );
 
-it.each(["./fine.sh", "cd sub && ./tool.js", "./shim", `npm run ${npmFlags} fine`, "uname -m | sed s/a/b/ > started"])(
-  "runs `%s` without `allow`",
-  { tags: "slow" },
-  (command) => expectStart(shell(command)),
-);
+it.each([
+  "./fine.sh",
+  "./arrays.sh",
+  "cd sub && ./tool.js",
+  "./shim",
+  `npm run ${npmFlags} fine`,
+  "uname -m | sed s/a/b/ > started",
+])("runs `%s` without `allow`", { tags: "slow" }, (command) => expectStart(shell(command)));
