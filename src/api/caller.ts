@@ -41,7 +41,7 @@ export function callerOf(called: LibraryFunction): Caller {
 /** Creates an error with the caller's stack trace instead of that of the asynchronous code that found the problem. */
 export function errorAt({ frames }: Caller, text: string): Error {
   // A test runner prints it.
-  const message = quoteCiCommands(secretMask().text(text));
+  const message = quoteCiCommands(secretMask().certain.text(text));
   const error = new Error(message);
   error.stack = `Error: ${message}\n${frames}`;
   return error;

@@ -117,7 +117,7 @@ async function enqueue<Data>(kind: ServerKind, options: PostgresOptions, caller:
     entry.store = await created;
     return entry.store;
   } catch (error) {
-    throw error instanceof ServerError ? errorAt(caller, error.message) : secretMask().data(error);
+    throw error instanceof ServerError ? errorAt(caller, secretMask().text(error.message)) : secretMask().data(error);
   }
 }
 

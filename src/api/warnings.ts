@@ -61,5 +61,5 @@ export function rejectWarnings(
   const judged = applyStrictness(passed, warnings, { strict });
   if (judged.failing.length === 0) return;
   const error = errorAt(caller, printableLines(strictFailureText(judged)));
-  throw Object.defineProperty(error, "checks", { value: secretMask().data(checkItems(judged.checks)) });
+  throw Object.defineProperty(error, "checks", { value: secretMask().certain.data(checkItems(judged.checks)) });
 }

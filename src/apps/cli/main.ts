@@ -10,7 +10,7 @@ import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
 import { exitAfterVerdict } from "../../host/deadline.ts";
 import { packagePathsNote } from "../../host/display-paths.ts";
 import type { Host } from "../../host/host.ts";
-import { withoutSecrets } from "../../host/secrets.ts";
+import { pathsIn, secretMask, withoutSecrets } from "../../host/secrets.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
 import { movePasswords } from "../../queue/address.ts";
 import { parseArguments } from "./arguments.ts";
@@ -31,7 +31,10 @@ export async function main(
 ): Promise<ExitCode> {
   const { args, environment } = movePasswords(typed, given.environment);
   const plain = { ...given, environment };
-  const context = createContext(maskedCommands.includes(args[0] ?? "") ? withoutSecrets(plain) : plain, listener);
+  const paths = maskedCommands.includes(args[0] ?? "") ? pathsIn(args, plain) : undefined;
+  const context = paths
+    ? createContext(withoutSecrets(plain, paths), listener, () => secretMask(environment, paths))
+    : createContext(plain, listener);
   const { host } = context;
   context.warn(warnings);
   try {

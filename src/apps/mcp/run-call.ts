@@ -4,10 +4,11 @@
  */
 
 import type { CommandEvent, CommandListener } from "../../api/internal/listener.ts";
+import { ownFields } from "../../api/internal/masking.ts";
 import type { Fix } from "../../base/source/index.ts";
 import { Supervisor } from "../../base/support/index.ts";
 import type { Host } from "../../host/host.ts";
-import { secretMask } from "../../host/secrets.ts";
+import { pathsIn, secretMask } from "../../host/secrets.ts";
 import {
   createProgressLine,
   type ExitCode,
@@ -37,7 +38,11 @@ export async function answerCall(
   host: Host,
   deliver: (draft: AnswerDraft) => Promise<void>,
 ): Promise<void> {
-  const send = (draft: AnswerDraft) => deliver(secretMask(host.environment).data(draft));
+  const paths = pathsIn(call.args, host);
+  const send = (draft: AnswerDraft) => {
+    const mask = secretMask(host.environment, paths);
+    return deliver(mask.certain.data(mask.data(draft, [...ownFields, "suggestions"])));
+  };
   let { answer, wrong: failure } = await runCommand(call, main, host);
   await send({ answer, isFinal: false });
   const implementation =

@@ -2,7 +2,9 @@
  * Replaces secrets in text and data with the names of their variables. A report may escape, wrap or cut a value, so
  * matching compares only letters and digits: `a/b-c` also matches `a%2Fb-c`, and `a/b-` and `c` on two lines.
  */
+
 import { isError, isNativeMap, isNativeSet } from "./built-in-values.ts";
+import { cached } from "./cached.ts";
 import type { Secret } from "./secret-values.ts";
 
 /** Colour codes; the escapes of JSON, URLs, XML and Mermaid; and any other character but a letter or a digit. */
@@ -15,11 +17,19 @@ const anchorLength = 6;
 const ellipsisAfter = /^[^A-Za-z\d]{0,3}(?:…|\.\.\.)/;
 const ellipsisBefore = /(?:…|\.\.\.)[^A-Za-z\d]{0,3}$/;
 
+const ellipsis = /…|\.\.\./;
+
 /** One way of writing a secret. */
-interface Form extends Secret {
+interface Form extends Pick<Secret, "value" | "label"> {
   readonly letters: string;
   /** The number of letters that must precede an ellipsis. The scheme of a URL does not count. */
   readonly minPrefix: number;
+}
+
+/** One traversal of a value. */
+interface Walk {
+  readonly copies: Map<object | string, unknown>;
+  readonly kept: readonly string[];
 }
 
 interface Match {
@@ -64,10 +74,17 @@ function positionsOf(text: string): readonly number[] {
 export class SecretMask {
   readonly #secrets: readonly Secret[];
   readonly #forms: readonly Form[];
+  #certain: SecretMask | undefined;
 
   constructor(secrets: readonly Secret[]) {
     this.#secrets = secrets;
     this.#forms = secrets.flatMap(formsOf);
+  }
+
+  /** The mask for finished text, where a value that only looks like a secret may be part of a path or a command. */
+  get certain(): SecretMask {
+    this.#certain ??= new SecretMask(this.#secrets.filter(({ isCertain }) => isCertain));
+    return this.#certain;
   }
 
   readonly text = (text: string): string => {
@@ -86,32 +103,38 @@ export class SecretMask {
       .toSorted((a, b) => b.label.length - a.label.length)
       .reduce((restored, { label, value }) => restored.replaceAll(label, () => value), text);
 
-  /** Masks every string in a value. An error changes in place; any other object is copied if it has a secret. */
-  readonly data = <T>(value: T): T => (this.#forms.length === 0 ? value : (this.#data(value, new Map()) as T));
+  /**
+   * Masks every string in a value, except in the fields named `kept`. An error changes in place; any other object is
+   * copied if it has a secret.
+   */
+  readonly data = <T>(value: T, kept: readonly string[] = []): T =>
+    this.#forms.length === 0 ? value : (this.#data(value, { copies: new Map(), kept }) as T);
 
-  #data(value: unknown, copies: Map<object, unknown>): unknown {
-    if (typeof value === "string") return this.text(value);
+  #data(value: unknown, walk: Walk): unknown {
+    const { copies } = walk;
+    if (typeof value === "string") return cached(copies, value, () => this.text(value));
     if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return value;
-    if (!copies.has(value)) copies.set(value, value).set(value, this.#copy(value, copies));
+    if (!copies.has(value)) copies.set(value, value).set(value, this.#copy(value, walk));
     return copies.get(value);
   }
 
-  #copy(value: object, copies: Map<object, unknown>): unknown {
+  #copy(value: object, walk: Walk): unknown {
     if (isNativeMap(value) || isNativeSet(value)) {
       const items = [...value];
-      const masked = this.#data(items, copies) as [unknown, unknown][];
+      const masked = this.#data(items, walk) as [unknown, unknown][];
       return masked === items ? value : isNativeMap(value) ? new Map(masked) : new Set(masked);
     }
     if (isError(value)) {
       // Newer versions of V8 define `stack` as an accessor.
       if (typeof value.stack === "string") Reflect.set(value, "stack", this.text(value.stack));
       for (const [key, field] of Object.entries(Object.getOwnPropertyDescriptors(value)))
-        if ("value" in field) Reflect.defineProperty(value, key, { value: this.#data(field.value, copies) });
+        if ("value" in field) Reflect.defineProperty(value, key, { value: this.#data(field.value, walk) });
       return value;
     }
     let hasChanged = false;
     const fields = Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, field]) => {
-      const [name, part] = [Array.isArray(value) ? key : this.text(key), this.#data(field.value, copies)];
+      const name = Array.isArray(value) ? key : (this.#data(key, walk) as string);
+      const part = walk.kept.includes(key) ? field.value : this.#data(field.value, walk);
       hasChanged ||= name !== key || !Object.is(part, field.value);
       return [name, "value" in field ? { ...field, value: part } : field] as const;
     });
@@ -132,9 +155,13 @@ export class SecretMask {
         for (const at of indicesOf(letters, wanted.slice(anchor, anchor + anchorLength))) {
           const offset = at - anchor;
           let [from, to] = [anchor, anchor + anchorLength];
-          while (from > 0 && letters[offset + from - 1] === wanted[from - 1]) from--;
-          while (to < wanted.length && letters[offset + to] === wanted[to]) to++;
           positions ??= positionsOf(text);
+          // A letter beyond an ellipsis fits only by chance.
+          const isCutBefore = (index: number) =>
+            !ellipsis.test(value) &&
+            ellipsis.test(text.slice(positions![offset + index - 1], positions![offset + index]));
+          while (from > 0 && letters[offset + from - 1] === wanted[from - 1] && !isCutBefore(from)) from--;
+          while (to < wanted.length && letters[offset + to] === wanted[to] && !isCutBefore(to)) to++;
           const [start, end] = [positions[offset + from]!, positions[offset + to - 1]! + 1];
           const hasStart = from === 0 || ellipsisBefore.test(text.slice(Math.max(0, start - 6), start));
           const hasEnd = to === wanted.length || (to >= form.minPrefix && ellipsisAfter.test(text.slice(end, end + 6)));

@@ -6,6 +6,8 @@ export interface Secret {
   readonly value: string;
   /** What a report shows instead, such as `$PAYMENT_KEY` or `$DATABASE_URL.password`. */
   readonly label: string;
+  /** Whether the variable's name or a URL marks it as a secret. Otherwise it only looks like one, as `cache-v2` does. */
+  readonly isCertain: boolean;
 }
 
 const passwordName = /(?:PASS(?:WORD|WD|PHRASE)?|.PWD|SECRET|TOKEN|(?:API|ACCESS|SECRET|PRIVATE)_?KEY)$/i;
@@ -49,25 +51,35 @@ function decoded(text: string): string {
   }
 }
 
-/** The secrets among the variables, and those of their parts that code may use alone. `folder` is the working folder. */
-export function secretsIn(variables: Variables, folder: string): readonly Secret[] {
+const withoutPunctuation = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, "");
+
+/**
+ * The secrets among the variables, and those of their parts that code may use alone. `ownTexts` are what a report shows
+ * anyway, such as paths and the model. A value that occurs in them is a secret only if it is named as a password or token.
+ */
+export function secretsIn(variables: Variables, ...ownTexts: readonly string[]): readonly Secret[] {
+  // The mask ignores punctuation too, so `cache-v2` would match `cache_v2`.
+  const own = ownTexts.map(withoutPunctuation);
   const entries = Object.entries(variables).map(([name, value = ""]) => [name, value.trim()] as const);
   // A test database often has the same word as its name, its user and its password.
   const names = entries.flatMap(([name, value]) =>
     /(?:USER|USERNAME|DB|DATABASE)$/.test(name) && word.test(value) ? value : (userInUrl.exec(value)?.[1] ?? []),
   );
-  const isPublic = (value: string) => folder.includes(value) || names.includes(value);
+  const isPublic = (value: string) =>
+    names.includes(value) || own.some((text) => text.includes(withoutPunctuation(value) || value));
   const [wholes, parts]: [Secret[], Secret[]] = [[], []];
   for (const [name, value] of entries) {
     const inUrl = userInUrl.exec(value)?.[2];
     const password = inUrl ?? /\b(?:password|pwd)=([^\s;&]+)/i.exec(value)?.[1];
     const label = `$${name}.password`;
-    if (password && isPassword(decoded(password), isPublic)) parts.push({ value: decoded(password), label });
-    else if (inUrl) parts.push({ value: `:${inUrl}@`, label: `:${label}@` });
+    if (password && isPassword(decoded(password), isPublic))
+      parts.push({ value: decoded(password), label, isCertain: true });
+    else if (inUrl) parts.push({ value: `:${inUrl}@`, label: `:${label}@`, isCertain: true });
     if (!password && !isSecret(name, value, isPublic)) continue;
-    wholes.push({ value, label: `$${name}` });
+    const isCertain = Boolean(password) || passwordName.test(name) || sensitiveName.test(name);
+    wholes.push({ value, label: `$${name}`, isCertain });
     for (const token of value.match(/[\w+-]{16,}/g) ?? [])
-      if (/\d/.test(token) && !isPublic(token)) parts.push({ value: token, label: `$${name}.part` });
+      if (/\d/.test(token) && !isPublic(token)) parts.push({ value: token, label: `$${name}.part`, isCertain });
   }
   return [...wholes, ...parts];
 }

@@ -16,12 +16,13 @@ const leak = /made-up|madeup/;
 const env = { ...process.env, PAYMENT_KEY: secret };
 const reports = { "--html": "r.html", "--junit": "r.xml", "--sarif": "r.sarif" };
 
-function project(files: Readonly<Record<string, string>>) {
+function project(files: Readonly<Record<string, string>>, variables: Readonly<Record<string, string>> = {}) {
   const cwd = newFolder();
   mkdirSync(join(cwd, "node_modules"));
   symlinkSync(resolve("."), join(cwd, "node_modules/lockstep"), "junction");
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-  const node = (...args: readonly string[]) => spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
+  const node = (...args: readonly string[]) =>
+    spawnSync(process.execPath, args, { cwd, env: { ...env, ...variables }, encoding: "utf8" });
   const check = (...args: readonly string[]) => node(resolve("dist/cli.js"), ...args);
   const read = (name: string) => readFileSync(join(cwd, name), "utf8");
   /** Runs a command with every kind of report, none of which may leak. */
@@ -117,10 +118,71 @@ it("masks what an external program prints before it fails", { tags: "slow" }, ()
   expect(stdout + stderr + read("r.xml")).not.toMatch(leak);
 });
 
-const token = "madeup.token";
+/** Too long for a column of a table. Any two repetitions show as a leak. */
+const long = "madeup9".repeat(9);
 const payment = "model Payment\nstate paid: Bool = False\naction pay when ¬paid { paid := True }\nterminal when paid\n";
 const lines = (...all: readonly unknown[]) =>
   all.map((one) => `${typeof one === "string" ? one : JSON.stringify(one)}\n`).join("");
+const register = (value: string) =>
+  lines(
+    ...[
+      [{ kind: "write", value }, { kind: "written" }],
+      [{ kind: "write", value: "revoked" }, { kind: "written" }],
+      [{ kind: "read" }, { kind: "value", value }],
+    ].flatMap(([call, result], id) => [
+      { operation: "invoke", client: "c1", id, call },
+      { operation: "ok", client: "c1", id, result },
+    ]),
+  );
+
+it.for([
+  ["API_KEY", "history h.jsonl --object register"],
+  ["STRIPE", "history h.jsonl --object register"],
+  ["API_KEY", "compare tok.mjs -w 1"],
+  ["STRIPE", "simulate tok.mjs"],
+  ["STRIPE", "simulate shop.mjs -w 1"],
+  ["STRIPE", "conform payment.spec keys.log --map keys.mjs"],
+])("masks $%s before `%s` lays it out", { tags: "slow" }, ([name, command]) => {
+  const value = command.startsWith("history") ? long.slice(0, 40) : long;
+  const files = {
+    "h.jsonl": register(value),
+    "tok.spec": "model Tok\nghost answer: Miss | Hit = Miss\naction get { answer := Hit }\n",
+    "tok.mjs": `export default { model: "tok.spec", system: {
+      start: () => ({}), actions: { get: () => process.env.${name} }, answers: ["answer"] } };`,
+    "shop.spec": "model Shop\nprocess Shop as shop {\n  volatile n: 0..1 = 0\n  action add { n := 1 }\n}\n",
+    "shop.mjs": `const step = () => ({ state: { n: process.env.${name} } });
+      export default { model: "shop.spec", processes: { Shop: { recover: () => ({ n: 0 }), step } } };`,
+    "payment.spec": payment,
+    "keys.log": lines({ key: value, n: 1 }, { key: value, n: 2 }),
+    "keys.mjs": 'export const mapping = { read: ({ key }) => ({ key, action: "pay" }) };',
+  };
+  expect(project(files, { [name]: value }).expectNoLeak(12, ...command.split(" "))).toContain(`$${name}`);
+});
+
+it.for(["BRANCH_NAME", "CACHE_KEY"])("keeps paths and names that equal $%s", { tags: "slow" }, (name) => {
+  const files = { "counter.spec": counter, "cache-v2.mjs": failingSystem };
+  const { node, check, read } = project(files, { [name]: "cache-v2" });
+  const { stdout } = check("compare", "cache-v2.mjs", "--test-out", "saved.test.mjs", "--junit", "r.xml");
+  expect(stdout).toContain("compare cache-v2.mjs");
+  expect(stdout + read("saved.test.mjs") + read("r.xml")).not.toContain(name);
+  expect(node("saved.test.mjs").stdout).toContain("refused word");
+});
+
+it("keeps the format of a saved failure that equals a variable", () => {
+  const { check, read } = project({ "charges.mjs": charges }, { JOB_NAME: "lockstep-explore-2" });
+  check("explore", "charges.mjs", "--trace-out", "saved.json");
+  expect(JSON.parse(read("saved.json")).format).toBe("lockstep/explore/2");
+});
+
+it("keeps the path of a log that equals a variable", { tags: "slow" }, () => {
+  const files = { "payment.spec": payment, "orders-v2.log": serviceLog, "op.mjs": mapping(readsOp) };
+  const { check, read } = project(files, { SERVICE_NAME: "orders-v2" });
+  const { stdout } = check("conform", "payment.spec", "orders-v2.log", "--map", "op.mjs", "--sarif", "r.sarif");
+  expect(read("r.sarif")).toContain("orders-v2.log");
+  expect(stdout + read("r.sarif")).not.toContain("SERVICE_NAME");
+});
+
+const token = "madeup.token";
 const serviceLog = lines(
   { op: "pay", token },
   { op: "login", msg: `logged in with ${token}` },
@@ -170,6 +232,25 @@ it("leaves the unread fields out of the result and the errors of the function `c
   const error = await check((line) => expect.fail(`unknown record ${JSON.stringify(line)}`)).catch((thrown) => thrown);
   expect(error.message).toContain("`read` failed on this line: unknown record");
   expect(JSON.stringify([result, error.stack, error.diagnostics])).not.toMatch(leak);
+});
+
+it.each([
+  ["the result of `read` is a string", (line) => typeof line === "string" && line],
+  ["`action` is an object", (line) => ({ action: line })],
+  ["`set` is a string", (line) => ({ action: "pay", set: JSON.stringify(line) })],
+])("says only that %s when `read` passes on its line", async (message, read) => {
+  const checked = conform({ file: "payment.spec", text: payment }, { text: serviceLog }, { mapping: { read } });
+  const error = await checked.catch((thrown) => thrown);
+  expect(error.message).toContain(message);
+  expect(error.message).not.toMatch(leak);
+});
+
+it("does not list the field names of a skipped record", async () => {
+  const log = { lines: [{ op: "pay" }, { [token]: 1 }, { op: "pay" }] };
+  const read = ({ op }) => (op === "pay" ? { action: op } : undefined);
+  const result = await conform({ file: "payment.spec", text: payment }, log, { mapping: { read } });
+  expect(result.report).toContain("1  (JSON record)");
+  expect(JSON.stringify(result)).not.toMatch(leak);
 });
 
 /** Returns what `conform` prints in a terminal, after checking that its report file has no token. */

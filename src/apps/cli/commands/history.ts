@@ -3,8 +3,10 @@
  * output; `history-phases.ts` does the work.
  */
 
+import { maskedHistory } from "../../../api/internal/masking.ts";
 import { objectWarnings } from "../../../api/internal/objects.ts";
 import { saveOutput } from "../../../host/outputs.ts";
+import { maskedDiagnostic } from "../../../host/secrets.ts";
 import {
   allHold,
   type Checked,
@@ -43,7 +45,10 @@ export const history: Subcommand = {
 
 async function checkFile(path: string, request: HistoryRequest, context: CommandContext): Promise<ExitCode> {
   const { host, paint, width, print, printLine, printDiagnostics } = context;
-  const { explanation, diagnostics, stopped } = await decideHistory(path, request, host);
+  const { stopped, ...decision } = await decideHistory(path, request, host);
+  const mask = context.mask();
+  const explanation = decision.explanation && maskedHistory(decision.explanation, mask);
+  const diagnostics = decision.diagnostics.map((one) => maskedDiagnostic(one, mask));
   printDiagnostics(diagnostics);
   const errors = [...diagnostics];
   const checks: Checked[] = explanation ? [...historyChecks(explanation)] : [];

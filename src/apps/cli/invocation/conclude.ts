@@ -4,6 +4,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { maskedDiagnostic } from "../../../host/secrets.ts";
 import {
   acceptedText,
   applyStrictness,
@@ -35,7 +36,9 @@ interface CommandResult extends Strictness {
 }
 
 export function conclude(request: ReportRequest, context: CommandContext, result: CommandResult): ExitCode {
-  const { checks = [], errors = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
+  const mask = context.mask();
+  const errors = (result.errors ?? []).map((error) => maskedDiagnostic(error, mask));
+  const { checks = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
   const failed = errors.map((error) => checkedDiagnostic(error, errorCode ?? exitCodeOfError(error)));
   const judged = applyStrictness([...failed, ...checks], context.warnings.all, result);
   context.printWarnings(judged.failing.filter(({ listedIn }) => !listedIn));

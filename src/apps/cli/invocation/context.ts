@@ -2,9 +2,11 @@
 
 import type { CommandListener } from "../../../api/internal/listener.ts";
 import { type Diagnostic, diagnosticKey, type Span } from "../../../base/source/index.ts";
+import { SecretMask } from "../../../base/support/index.ts";
 import { withCommand } from "../../../host/command-name.ts";
 import { packagePathsNote } from "../../../host/display-paths.ts";
 import type { Host } from "../../../host/host.ts";
+import { maskedDiagnostic } from "../../../host/secrets.ts";
 import {
   createPaint,
   diagnosticText,
@@ -31,6 +33,8 @@ export interface CommandContext {
   /** Whether a person reads the output, and nothing records it. Only then may it quote the lines of a log. */
   readonly showsLogLines: boolean;
   readonly listener?: CommandListener;
+  /** The mask for what comes from the user's code, logs and histories. It spares the paths on the command line. */
+  mask(): SecretMask;
   /** Writes text and a newline to stdout. */
   print(text: string): void;
   /** Writes exactly one line to stdout, escaping any control characters in it. */
@@ -60,7 +64,11 @@ function revealed(span: Span): Span {
   return reveal ? { ...span, source: { ...source, text: reveal() } } : span;
 }
 
-export function createContext(given: Host, listener?: CommandListener): CommandContext {
+export function createContext(
+  given: Host,
+  listener?: CommandListener,
+  mask = () => new SecretMask([]),
+): CommandContext {
   const printed = new Set<string>();
   const isNew = (warning: Diagnostic): boolean =>
     !printed.has(diagnosticKey(warning)) && Boolean(printed.add(diagnosticKey(warning)));
@@ -78,6 +86,7 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     paint,
     width,
     listener,
+    mask,
     warnings,
     warn(all, isShown = true, origin = {}) {
       warnings.add(all, origin);
@@ -94,7 +103,9 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
       given.output.write(safe);
     },
     print: (text) => host.output.write(`${text}\n`),
-    printDiagnostics(diagnostics, severity = "error") {
+    printDiagnostics(all, severity = "error") {
+      const secrets = mask();
+      const diagnostics = all.map((one) => maskedDiagnostic(one, secrets));
       if (severity === "error") listener?.({ kind: "errors", diagnostics });
       for (const plain of diagnostics.slice(0, maxDiagnostics)) {
         const span = plain.span && showsLogLines ? revealed(plain.span) : plain.span;

@@ -2,6 +2,7 @@
 
 import { explorationPage } from "../../../api/exploration-report.ts";
 import type { CommandEvent } from "../../../api/internal/listener.ts";
+import { maskFor, maskOfLogs, ownFields } from "../../../api/internal/masking.ts";
 import type { Host } from "../../../host/host.ts";
 import { pageAlone } from "../../../host/page-files.ts";
 import type { JudgedWarnings } from "../../../output/report/index.ts";
@@ -28,6 +29,7 @@ import {
 } from "../../../output/view/run/index.ts";
 import { classify } from "../../lsp/language/index.ts";
 
+/** The pages of code and logs replay a run to show its states, which are not masked yet. */
 function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
   switch (event.kind) {
     case "model":
@@ -39,17 +41,17 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
     case "scenario":
       return executeScenario(event).live;
     case "code":
-      return comparisonData(event.result);
+      return maskFor(event.result.model, event.result.code).data(comparisonData(event.result), ownFields);
     case "searches":
-      return searchesData(event.total);
+      return maskFor(event.total.decisive.model, event.total.decisive.code).data(searchesData(event.total), ownFields);
     case "runs":
-      return simulatedData(event.runs);
+      return maskFor(event.runs.model, event.runs.code).data(simulatedData(event.runs), ownFields);
     case "exploration":
       return explorationPage(event.exploration);
     case "log":
-      return logData(event);
+      return maskOfLogs(event).data(logData(event), ownFields);
     case "keys":
-      return keysData(event);
+      return maskOfLogs(event).data(keysData(event), ownFields);
     case "history":
       return historyData(event.explanation);
     case "mutation":

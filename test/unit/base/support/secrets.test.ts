@@ -59,6 +59,22 @@ it("masks a token that the code has taken out of a longer value", () => {
   expect(mask.text("key made-up-4242-4242-4242")).toBe("key $ACCOUNT.part");
 });
 
+it("masks both ends of a cut value, although the letters next to the ellipsis fit the other end", () => {
+  expect(maskOf({ KEY: "made4up1x-middle-x9tail77" }).text("made4up1x…9tail77")).toBe("$KEY…$KEY");
+  expect(maskOf({ KEY: "made4up1-middle-1x9tail77" }).text("made4up1…1x9tail77")).toBe("$KEY…$KEY");
+});
+
+it("is certain only of a secret's name and of a password in a URL", () => {
+  const mask = maskOf({ BRANCH: "cache-v2", PAYMENT_KEY: "made-up-42", DB: "redis://:made-up-77@h" });
+  expect(mask.certain.text("cache-v2 made-up-42 made-up-77")).toBe("cache-v2 $PAYMENT_KEY $DB.password");
+});
+
+it("spares what occurs in a path or in the model, unless it is named as a token", () => {
+  const variables = { BRANCH: "add-v2-item", CACHE_KEY: "cache-v2", TOKEN: "shop4242" };
+  const mask = new SecretMask(secretsIn(variables, "cache-v2.mjs", "model shop4242 action add_v2_item"));
+  expect(mask.text("cache-v2 add_v2_item shop4242")).toBe("cache-v2 add_v2_item $TOKEN");
+});
+
 it("keeps JSON valid", () => expect(maskOf({ KEY: "apple123" }).text('{"apple": 123}')).toBe('{"apple": 123}'));
 
 it("masks data without changing it, and an error in place", () => {
