@@ -26,13 +26,13 @@ export class LineMessages {
   }
 
   /**
-   * A record has the message that `read` looks at, or else the names of its fields. Words with digits, such as ids and
-   * times, become `*`.
+   * A record has the message that `read` looks at, and nothing else: even the name of a field can be data. Words with
+   * digits, such as ids and times, become `*`.
    */
   messageOf(line: LogLine): string {
     const isMessage = (name: string) => this.#read.has(name) && typeof Object(line)[name] === "string";
     const field = messageFields.find(isMessage);
-    const text = typeof line === "string" ? line : field ? String(line[field]) : `{${Object.keys(line).join(", ")}}`;
+    const text = typeof line === "string" ? line : field ? String(line[field]) : "(JSON record)";
     const message = text.slice(0, maxMessageLength);
     if (!/\d/.test(message)) return message;
     return message

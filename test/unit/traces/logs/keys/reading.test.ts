@@ -68,7 +68,7 @@ it("counts skipped lines by message, and leaves a log without events undecided",
   expect(verdict).toBe("unknown");
   expect(report).toContain("not checked: 3 lines: `read` returned no event\n    2  paid *\n    1  (plain text)");
   const unread = await conform(orderModel, { lines }, { mapping: { read } });
-  expect(unread.report).toContain("    2  {msg}\n");
+  expect(unread.report).toContain("    2  (JSON record)\n");
 });
 
 it.each<[string, unknown]>([
