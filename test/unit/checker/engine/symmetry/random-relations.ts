@@ -156,8 +156,7 @@ function writeModel(dice: Dice): string {
     ...dice.some(
       [
         "process Other as o[1..2] { durable seen: Bool = False action see when steps = 0 { seen := True; steps := 1 } }",
-        // An inline type takes the name of its field.
-        "process Namesake as namesake { durable Value: level[1..2] ordered = level1 action rise when steps = 0 { Value := level2 } }",
+        "process Ranked as ranked { durable rank: level[1..2] ordered = level1 action rise when steps = 0 { rank := level2 } }",
       ],
       25,
     ),
