@@ -69,7 +69,8 @@ describe("a race", () => {
       running--;
       return isLost ? s.n : ++s.n;
     };
-    const { message, text } = await failureOf(model, counter({ incr }, { overlap: ["incr"] }));
+    // On a busy machine, many delays are too long for an overlap. The check ends at the first one that is not.
+    const { message, text } = await failureOf(model, counter({ incr }, { overlap: ["incr"], randomCalls: 30_000 }));
     expect(text).toMatch(/before after step \d+, n = \d .* did not repeat in 20 further runs/);
     expect(message.match(/^ +\d+ +system/gm).length).toBeLessThan(4);
   });
