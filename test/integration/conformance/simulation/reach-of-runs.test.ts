@@ -271,6 +271,37 @@ it("does not take an earlier reply for the answer to a goal's request", async ()
   await expect(simulate(answering(["light"]), { seeds: 2 })).rejects.toThrow("no node answered read");
 });
 
+it("offers a process with exact matching every disabled request in every state", async () => {
+  const model = modelOf(`model Gate
+message Ping from Server to Peer
+message Pong from Peer to Server
+network unordered capacity 2
+process Server as server {
+  volatile waiting: Bool = False
+  volatile done: 0..3 = 0
+  volatile level: 0..99 = 0
+  action begin when ¬waiting ∧ done < 3 { waiting := True; send Ping to peer }
+  action setLevel(n in 0..99) when ¬waiting { level := n }
+  on Pong { waiting := False; done += 1 }
+}
+process Peer as peer { on Ping { reply Pong } }`);
+  function step(state, { type, n }) {
+    const { waiting, done, level } = state;
+    if (type === "begin" && !waiting && done < 3)
+      return { state: { ...state, waiting: true }, send: { type: "Ping", to: "peer" } };
+    if (type === "Pong") return { state: { ...state, waiting: false, done: done + 1 } };
+    const isBug = done === 2 && level >= 90 && n === 0;
+    if (type === "setLevel" && n >= 0 && n <= 99 && (!waiting || isBug)) return { state: { ...state, level: n } };
+  }
+  const Server = { matching: "exact", recover: () => ({ waiting: false, done: 0, level: 0 }), step };
+  const Peer = {
+    recover: () => ({}),
+    step: (_, { type, from }) => (type === "Ping" ? { send: { type: "Pong", to: from } } : undefined),
+  };
+  const protocol = { model, grow: [], processes: { Server, Peer }, properties: () => ({ Any: () => undefined }) };
+  await expect(simulate(protocol)).rejects.toThrow("setLevel");
+});
+
 it("warns of an action with too many arguments to offer", async () => {
   const model = modelOf(`model Wide
 process Node as n[1..2] {
