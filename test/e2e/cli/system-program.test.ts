@@ -99,7 +99,7 @@ it("ends the program with each check, while the MCP server runs on", { tags: "sl
   const { cwd, ended } = await counter("raise KeyError(2)");
   const agent = await connect(cwd);
   try {
-    for (const tool of ["compare", "simulate"]) {
+    for (const tool of ["lockstep", "simulate"]) {
       const before = await ended();
       const answer = await agent.ask(tool, { protocol: "counter.mjs", maxTime: 600 });
       expect([answer.verdict, JSON.stringify(answer)]).toEqual(["violated", expect.stringContaining("counter.py:10")]);

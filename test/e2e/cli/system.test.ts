@@ -52,7 +52,7 @@ it.each([
 it("answers an agent", { tags: "slow" }, async () => {
   const agent = await connect((await shelf()).cwd);
   try {
-    for (const tool of ["compare", "simulate"])
+    for (const tool of ["lockstep", "simulate"])
       expect(await agent.ask(tool, { protocol: "shelf.mjs", maxTime: 600 })).toMatchObject({
         verdict: "violated",
         differences: [{ field: "items" }],

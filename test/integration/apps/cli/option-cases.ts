@@ -32,7 +32,7 @@ satisfies Small with { v = exists p in P: p.x >= 3 }
 check default {} expect holds
 check other { Max = 3 } expect holds
 check sizes for Max in ${max - 1}..${max} {} expect holds
-define valueOf(one: Option<0..3>) = match one { Some(V): V, None: 0 }
+define warned(a: Bool, b: Bool) = a => b and b => a
 run once { p1.up(1) }
 `;
 
@@ -92,7 +92,7 @@ const edn = (value: string): string =>
   ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :write :value ${value} :note 1}\n`).join("");
 
 const theory =
-  "theory Small\nstate v: Bool\naxiom Bounded: not v\ndefine warned(one: Option<0..3>) = match one { Some(V): V, None: 0 }";
+  "theory Small\nstate v: Bool\naxiom Bounded: not v\ndefine warned(a: Bool, b: Bool) = a => b and b => a";
 const files: Record<string, string> = {
   "own/spec/small.spec": theory,
   "own/models/good.spec": counters(2),
