@@ -1,8 +1,13 @@
 /** Keeps the secrets in the environment out of what Lockstep prints, writes and returns. The user's code still sees them. */
+import { inspect } from "node:util";
 import type { Diagnostic } from "../base/source/index.ts";
 import { SecretMask, secretsIn, type Variables } from "../base/support/index.ts";
 import type { Output } from "../output/report/index.ts";
 import type { Host } from "./host.ts";
+
+/** Shows more than a console or a test runner does. */
+const printed = (value: object): string =>
+  inspect(value, { depth: 8, maxArrayLength: 1000, maxStringLength: null, breakLength: Infinity });
 
 let latest: { readonly key: string; readonly mask: SecretMask } | undefined;
 
@@ -13,7 +18,7 @@ let latest: { readonly key: string; readonly mask: SecretMask } | undefined;
 export function secretMask(variables: Variables = process.env, ownTexts: readonly string[] = []): SecretMask {
   const own = [process.cwd(), ...ownTexts];
   const key = JSON.stringify([variables, own]);
-  if (latest?.key !== key) latest = { key, mask: new SecretMask(secretsIn(variables, ...own)) };
+  if (latest?.key !== key) latest = { key, mask: new SecretMask(secretsIn(variables, ...own), { inspect: printed }) };
   return latest.mask;
 }
 

@@ -46,6 +46,10 @@ export function maskedCampaign(result: CampaignResult, mask: SecretMask): Campai
   return { ...withMasked(result, ["warnings"], mask), ...(failure && { failure }) };
 }
 
+/** Masks each string in a line of a log as data, so that its keys and the names of its actions stay. */
+export const maskedLogLine = (line: string, mask: SecretMask): string =>
+  line.replace(/"[^"\\]*(?:\\.[^"\\]*)*"/g, (quoted) => JSON.stringify(mask.data(JSON.parse(quoted))));
+
 export function maskedHistory(report: HistoryReport, mask: SecretMask): HistoryReport {
   const { result, firstValue, notes } = report;
   const clients = new Map<string, string>();
@@ -76,7 +80,7 @@ export function maskedSummary(summary: LogSummary, mask: SecretMask): LogSummary
     checks: summary.checks.map(masked),
     warnings: summary.warnings.map(masked),
     errors: summary.errors.map((one) => maskedDiagnostic(one, mask)),
-    text: (...given) => mask.text(summary.text(...given)),
+    text: (...given) => mask.report(summary.text(...given)),
     json: () => mask.data(summary.json()),
   };
 }

@@ -3,9 +3,8 @@
  * matching compares only letters and digits: `a/b-c` also matches `a%2Fb-c`, and `a/b-` and `c` on two lines.
  */
 
-import { isError, isNativeMap, isNativeSet } from "./built-in-values.ts";
-import { cached } from "./cached.ts";
-import type { Secret } from "./secret-values.ts";
+import { isPlainWords, type Secret } from "./secret-values.ts";
+import { maskedGraph } from "./secret-walk.ts";
 
 /** Colour codes; the escapes of JSON, URLs, XML and Mermaid; and any other character but a letter or a digit. */
 const ignored =
@@ -26,16 +25,19 @@ interface Form extends Pick<Secret, "value" | "label"> {
   readonly minPrefix: number;
 }
 
-/** One traversal of a value. */
-interface Walk {
-  readonly copies: Map<object | string, unknown>;
-  readonly kept: readonly string[];
-}
-
 interface Match {
   readonly start: number;
   readonly end: number;
   readonly label: string;
+  /** Whether only a part of the secret is there, next to an ellipsis. */
+  readonly isCut?: boolean;
+}
+
+interface MaskOptions {
+  /** How a console prints an object whose content is not in its fields, such as a `URL`. */
+  readonly inspect?: (value: object) => string;
+  /** Whether the texts include Lockstep's own words. */
+  readonly isFinished?: boolean;
 }
 
 /** The value as it is, in a URL, in hexadecimal as in a `Buffer`, and at each alignment in base 64 as in `Basic` authentication. */
@@ -74,28 +76,46 @@ function positionsOf(text: string): readonly number[] {
 export class SecretMask {
   readonly #secrets: readonly Secret[];
   readonly #forms: readonly Form[];
+  readonly #options: MaskOptions;
   #certain: SecretMask | undefined;
 
-  constructor(secrets: readonly Secret[]) {
+  constructor(secrets: readonly Secret[], options: MaskOptions = {}) {
     this.#secrets = secrets;
     this.#forms = secrets.flatMap(formsOf);
+    this.#options = options;
   }
 
-  /** The mask for finished text, where a value that only looks like a secret may be part of a path or a command. */
+  /** The mask for finished output, where a value that only looks like a secret may be part of a path or a command. */
   get certain(): SecretMask {
-    this.#certain ??= new SecretMask(this.#secrets.filter(({ isCertain }) => isCertain));
+    this.#certain ??= new SecretMask(
+      this.#secrets.filter(({ isCertain }) => isCertain),
+      { ...this.#options, isFinished: true },
+    );
     return this.#certain;
   }
 
-  readonly text = (text: string): string => {
+  readonly text = (text: string): string => this.#replace(text, () => this.#options.isFinished === true);
+
+  /** Masks a text with Lockstep's own words, in which `DB_PASSWORD=violated` must not hide the verdict. */
+  readonly report = (text: string): string => this.#replace(text, () => true);
+
+  /** Masks a string in data. One that is only a name, such as `violated` or `maxTime`, may be a verdict or a key. */
+  readonly #string = (text: string): string =>
+    this.#replace(text, (words) => this.#options.isFinished === true || words === text || /^[\w-]+$/.test(text));
+
+  /** `isOwn` says whether plain words that spell a secret may be Lockstep's own, and so must stay. */
+  #replace(text: string, isOwn: (words: string) => boolean): string {
     if (this.#forms.length === 0) return text;
     let [masked, done] = ["", 0];
-    for (const { start, end, label } of [...this.#matches(text)].sort((a, b) => a.start - b.start || b.end - a.end)) {
+    const matches = [...this.#matches(text)].sort((a, b) => a.start - b.start || b.end - a.end);
+    for (const { start, end, label, isCut } of matches) {
+      const found = text.slice(start, end);
+      if (!isCut && isPlainWords(found) && isOwn(found)) continue;
       if (start >= done) masked += text.slice(done, start) + label;
       done = Math.max(done, end);
     }
     return masked + text.slice(done);
-  };
+  }
 
   /** Puts the values back, in a text that had them unescaped and whole. */
   readonly restored = (text: string): string =>
@@ -103,45 +123,16 @@ export class SecretMask {
       .toSorted((a, b) => b.label.length - a.label.length)
       .reduce((restored, { label, value }) => restored.replaceAll(label, () => value), text);
 
-  /**
-   * Masks every string in a value, except in the fields named `kept`. An error changes in place; any other object is
-   * copied if it has a secret.
-   */
+  /** Masks every string in a value, except in the fields named `kept` (see `maskedGraph`). */
   readonly data = <T>(value: T, kept: readonly string[] = []): T =>
-    this.#forms.length === 0 ? value : (this.#data(value, { copies: new Map(), kept }) as T);
-
-  #data(value: unknown, walk: Walk): unknown {
-    const { copies } = walk;
-    if (typeof value === "string") return cached(copies, value, () => this.text(value));
-    if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return value;
-    if (!copies.has(value)) copies.set(value, value).set(value, this.#copy(value, walk));
-    return copies.get(value);
-  }
-
-  #copy(value: object, walk: Walk): unknown {
-    if (isNativeMap(value) || isNativeSet(value)) {
-      const items = [...value];
-      const masked = this.#data(items, walk) as [unknown, unknown][];
-      return masked === items ? value : isNativeMap(value) ? new Map(masked) : new Set(masked);
-    }
-    if (isError(value)) {
-      // Newer versions of V8 define `stack` as an accessor.
-      if (typeof value.stack === "string") Reflect.set(value, "stack", this.text(value.stack));
-      for (const [key, field] of Object.entries(Object.getOwnPropertyDescriptors(value)))
-        if ("value" in field) Reflect.defineProperty(value, key, { value: this.#data(field.value, walk) });
-      return value;
-    }
-    let hasChanged = false;
-    const fields = Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, field]) => {
-      const name = Array.isArray(value) ? key : (this.#data(key, walk) as string);
-      const part = walk.kept.includes(key) ? field.value : this.#data(field.value, walk);
-      hasChanged ||= name !== key || !Object.is(part, field.value);
-      return [name, "value" in field ? { ...field, value: part } : field] as const;
-    });
-    if (!hasChanged) return value;
-    const copy = Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value));
-    return Object.defineProperties(copy, Object.fromEntries(fields));
-  }
+    this.#forms.length === 0
+      ? value
+      : (maskedGraph(value, {
+          mask: this.#string,
+          maskMessage: this.text,
+          inspect: this.#options.inspect ?? String,
+          kept,
+        }) as T);
 
   *#matches(text: string): Generator<Match> {
     const letters = lettersOf(text);
@@ -167,7 +158,7 @@ export class SecretMask {
           const hasEnd = to === wanted.length || (to >= form.minPrefix && ellipsisAfter.test(text.slice(end, end + 6)));
           // `apple123` is not in `{"apple": 123}`, which must stay valid JSON.
           const leavesString = !value.includes('"') && text.slice(start, end).includes('"');
-          if (hasStart && hasEnd && !leavesString) yield { start, end, label };
+          if (hasStart && hasEnd && !leavesString) yield { start, end, label, isCut: to - from < wanted.length };
         }
     }
   }

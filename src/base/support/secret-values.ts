@@ -6,11 +6,13 @@ export interface Secret {
   readonly value: string;
   /** What a report shows instead, such as `$PAYMENT_KEY` or `$DATABASE_URL.password`. */
   readonly label: string;
-  /** Whether the variable's name or a URL marks it as a secret. Otherwise it only looks like one, as `cache-v2` does. */
+  /** Whether the variable's name or a URL marks it as a secret. Otherwise it only looks like one, as `build-4f9a27c1` does. */
   readonly isCertain: boolean;
 }
 
 const passwordName = /(?:PASS(?:WORD|WD|PHRASE)?|.PWD|SECRET|TOKEN|(?:API|ACCESS|SECRET|PRIVATE)_?KEY)$/i;
+/** Under these names, a few words may be a passphrase. */
+const passphraseName = /PASSW|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|SALT|AUTH$|(?:ENCRYPTION|SIGNING|MASTER)_?KEY/i;
 const sensitiveName = /KEY|TOKEN|SECRET|PASS|CREDENTIAL|PRIVATE|SALT|COOKIE|WEBHOOK|DSN|AUTH(?!OR(?!IZ))/i;
 /** The variables of the system, of package managers, of test runners and of CI services. */
 const systemName =
@@ -24,6 +26,17 @@ const path = /^(?:(?:~|\.{0,2})\/|[A-Za-z]:\\)|^[\w./-]+\.[a-z]{2,5}$/;
 const address = /^(?:\w+:\/\/[\w.-]+(?::\d+)?\/?|[\w.-]+:\d+)$/;
 const userInUrl = /\/\/([^\s/:@]*):(\S+)@/;
 
+/** Whether a text is at most `limit` words, as in `orderId`, `created_at` or `user-cache`. Random letters rarely pass. */
+export function isPlainWords(text: string, limit = 3): boolean {
+  const words = text.split(/[-_.: ]|(?<=[a-z])(?=[A-Z])/);
+  const isWord = (one: string) => /^(?:[A-Za-z][a-z]{1,15}|[A-Z]{2,12})$/.test(one) && !/[^aeiouy]{5}/i.test(one);
+  return words.length <= limit && words.every(isWord);
+}
+
+/** An identifier or a slug, which may have a version, as in `cache-v2`. */
+const isSlug = (value: string): boolean =>
+  !value.includes(" ") && isPlainWords(value.replace(/[-_.:]?[vV]\d{1,2}\b|[-_.:]\d$/, ""), 5);
+
 /** Whether a password is worth masking. `isPublic` recognizes what a report shows anyway, such as the name of the project. */
 function isPassword(value: string, isPublic: (value: string) => boolean): boolean {
   if (value.length < 6 || number.test(value)) return false;
@@ -34,6 +47,7 @@ function isSecret(name: string, value: string, isPublic: (value: string) => bool
   if (name === "OLDPWD" || !isPassword(value, isPublic)) return false;
   if (passwordName.test(name)) return true;
   if (word.test(value) || address.test(value) || isPublic(value)) return false;
+  if (isSlug(value) && !passphraseName.test(name)) return false;
   // A random key in base 64 may begin with a slash.
   if (path.test(value) && !/^\/[^/]{16}/.test(value)) return false;
   if (sensitiveName.test(name)) return true;

@@ -35,6 +35,8 @@ export interface ExplorationInput {
   /** The loaded `model` and `replay` options. */
   readonly machine: FittedMachine | undefined;
   readonly saved: SavedFailure | undefined;
+  /** Masks secrets, as in the steps of a saved failure. */
+  readonly mask?: (text: string) => string;
   /** What `Date.now()` returned just after the options were built. */
   readonly realTime: number;
   /** Called when the search begins, which may be after other searches in this thread have ended. */

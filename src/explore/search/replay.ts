@@ -12,8 +12,10 @@ export class Replay implements Search {
   readonly #run: Run;
   readonly #labels: readonly string[];
   readonly #isFirstFormat: boolean;
+  readonly #mask: (text: string) => string;
 
-  constructor(checked: CheckedSystem, labels: readonly string[], isFirstFormat = false) {
+  constructor(checked: CheckedSystem, labels: readonly string[], isFirstFormat = false, mask = (text: string) => text) {
+    this.#mask = mask;
     this.#isFirstFormat = isFirstFormat;
     this.#run = new Run(checked);
     this.#labels = labels;
@@ -35,7 +37,7 @@ export class Replay implements Search {
       if (label !== undefined) {
         if (label.startsWith("disconnect ") && !run.moves.some((move) => run.labelOf(move) === label))
           run.addDisconnects();
-        if (!run.takeLabelled(this.#isFirstFormat ? run.upgradeLabel(label) : label)) {
+        if (!this.#take(this.#isFirstFormat ? run.upgradeLabel(label) : label)) {
           // Older saved failures lack the timers that only a connection keeps firing, and the advances to them.
           const timer = run.moves.find(({ kind, owner }) => kind === "timer" && !owner!.valueIn(run.row).state.isAlive);
           if (!timer || further++ >= maxFurtherSteps) return this.#stale(at, label);
@@ -57,6 +59,18 @@ export class Replay implements Search {
   *current(): Pausable<Run> {
     yield;
     return this.#run;
+  }
+
+  /** The code may spell a secret otherwise than its variable does, as in a URL, so the masked labels count too. */
+  #take(label: string): boolean {
+    const run = this.#run;
+    if (run.takeLabelled(label)) return true;
+    const wanted = this.#mask(label);
+    // A saved label may start with another verb, such as `pause`, and end with choices, such as random numbers.
+    return run.moves
+      .map((move) => run.labelOf(move).replace(/^\w+ /, ""))
+      .map((subject) => wanted.replace(this.#mask(subject), () => subject))
+      .some((spelled) => spelled !== wanted && run.takeLabelled(spelled));
   }
 
   #stale(at: number, label: string): Finding {

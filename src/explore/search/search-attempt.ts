@@ -46,6 +46,7 @@ export interface AttemptInput {
   readonly settings: Settings;
   readonly follower: ModelFollower | undefined;
   readonly saved: SavedFailure | undefined;
+  readonly mask?: (text: string) => string;
   readonly mode: ExploreOutcome["mode"];
   readonly code: UserCode;
   readonly plan: SearchPlan;
@@ -171,7 +172,8 @@ export class SearchAttempt {
       this.#exact = this.#newSystem(seed, false, precedesFourthFormat(saved));
       return this.#exact;
     };
-    if (saved) this.search = new Replay(nextSystem(saved.seed ?? 0), saved.steps, isFirstFormat(saved));
+    if (saved)
+      this.search = new Replay(nextSystem(saved.seed ?? 0), saved.steps, isFirstFormat(saved), this.#input.mask);
     else if (mode === "random") this.search = new RandomRuns(nextSystem, settings);
     else {
       this.#reduced = this.#newSystem(settings.staging?.seed ?? 0, true);

@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { inspect } from "node:util";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { conform, explore } from "../../../src/index.ts";
@@ -66,6 +67,42 @@ it("masks the error of the function `explore`, but gives the code the real value
   const { message, stack, outcome, checks, cause } = error;
   expect(message).toContain("$PAYMENT_KEY");
   expect(JSON.stringify([stack, outcome, checks, cause.stack, { ...cause }])).not.toMatch(leak);
+});
+
+it.each([
+  ["a URL", () => Object.assign(new Error("failed"), { url: new URL(`https://api.test/?key=${secret}`) })],
+  ["Headers", () => Object.assign(new Error("failed"), { headers: new Headers({ authorization: secret }) })],
+  ["a Buffer", () => Object.assign(new Error("failed"), { body: Buffer.from(secret) })],
+  ["a symbol's field", () => Object.assign(new Error("failed"), { request: { [Symbol("headers")]: secret } })],
+  ["a DOMException", () => new DOMException(`bad key ${secret}`, "DataError")],
+  ["a frozen error", () => Object.freeze(new Error(`bad key ${secret}`))],
+])("masks %s in the cause of the error of `explore`", async (_, errorOf) => {
+  vi.stubEnv("PAYMENT_KEY", secret);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const thrown = errorOf();
+  const { cause } = await explore({
+    stores: { db: new Map() },
+    nodes: { app: ({ db }) => db.set("key", 1) },
+    atEnd: () => {
+      throw thrown;
+    },
+  }).catch((error) => error);
+  expect(inspect(cause)).toContain("$PAYMENT_KEY");
+  expect(inspect(cause) + cause.message).not.toMatch(leak);
+});
+
+it("keeps the verdict and the keys of a report that equal a password", () => {
+  const variables = { A_PASSWORD: "violated", B_PASSWORD: "warnings", C_PASSWORD: "counterexample" };
+  const { status, stdout } = project({ "charges.mjs": charges }, variables).check("explore", "charges.mjs", "--json");
+  expect([status, stdout]).toEqual([12, expect.stringContaining('"violated"')]);
+  expect(stdout).not.toContain("_PASSWORD");
+});
+
+it("replays a step that spells a secret otherwise than its variable", { tags: "slow" }, () => {
+  const { check, read } = project({ "charges.mjs": charges.replace("KEY;", 'KEY.replaceAll("-", "_");') });
+  check("explore", "charges.mjs", "--trace-out", "saved.json");
+  expect(read("saved.json")).toContain("bank.$PAYMENT_KEY");
+  expect(check("explore", "charges.mjs", "--replay", "saved.json").status).toBe(12);
 });
 
 it("masks an answer over MCP", { tags: "slow" }, async () => {
@@ -160,10 +197,10 @@ it.for([
 });
 
 it.for(["BRANCH_NAME", "CACHE_KEY"])("keeps paths and names that equal $%s", { tags: "slow" }, (name) => {
-  const files = { "counter.spec": counter, "cache-v2.mjs": failingSystem };
-  const { node, check, read } = project(files, { [name]: "cache-v2" });
-  const { stdout } = check("compare", "cache-v2.mjs", "--test-out", "saved.test.mjs", "--junit", "r.xml");
-  expect(stdout).toContain("compare cache-v2.mjs");
+  const files = { "counter.spec": counter, "cache-42.mjs": failingSystem };
+  const { node, check, read } = project(files, { [name]: "cache-42" });
+  const { stdout } = check("compare", "cache-42.mjs", "--test-out", "saved.test.mjs", "--junit", "r.xml");
+  expect(stdout).toContain("compare cache-42.mjs");
   expect(stdout + read("saved.test.mjs") + read("r.xml")).not.toContain(name);
   expect(node("saved.test.mjs").stdout).toContain("refused word");
 });

@@ -34,6 +34,10 @@ it.each([
   ["NODE_ENV", "production"],
   ["TOKEN_TTL", "86400000"],
   ["SORT_KEY", "customer"],
+  ["PARTITION_KEY", "orderId"],
+  ["SORT_KEY", "created_at"],
+  ["CACHE_KEY", "user-cache"],
+  ["CACHE_KEY", "cache-v2"],
   ["POSTGRES_PASSWORD", "postgres"],
   ["MODEL", "two-phase-commit"],
   ["SPEC", "models/raft2.spec"],
@@ -50,6 +54,8 @@ it.each([
   ["DB_PASSWORD", "sunshine"],
   ["PASSPHRASE", "пароль-ключ"],
   ["GITHUB_TOKEN", "madeUpTokenValue"],
+  ["ENCRYPTION_KEY", "made-up-pass-phrase"],
+  ["PAYMENT_KEY", "sk_fake_qzXkwPrtBnmLvcDs"],
   ["HOOK", "https://hooks.example/made/up"],
   ["AWS_SECRET_ACCESS_KEY", "/made/up+key"],
 ])("takes %s=%s for a secret", (name, value) => expect(maskOf({ [name]: value }).text(value)).toBe(`$${name}`));
@@ -65,14 +71,14 @@ it("masks both ends of a cut value, although the letters next to the ellipsis fi
 });
 
 it("is certain only of a secret's name and of a password in a URL", () => {
-  const mask = maskOf({ BRANCH: "cache-v2", PAYMENT_KEY: "made-up-42", DB: "redis://:made-up-77@h" });
-  expect(mask.certain.text("cache-v2 made-up-42 made-up-77")).toBe("cache-v2 $PAYMENT_KEY $DB.password");
+  const mask = maskOf({ BRANCH: "build-4711", PAYMENT_KEY: "made-up-42", DB: "redis://:made-up-77@h" });
+  expect(mask.certain.text("build-4711 made-up-42 made-up-77")).toBe("build-4711 $PAYMENT_KEY $DB.password");
 });
 
 it("spares what occurs in a path or in the model, unless it is named as a token", () => {
-  const variables = { BRANCH: "add-v2-item", CACHE_KEY: "cache-v2", TOKEN: "shop4242" };
-  const mask = new SecretMask(secretsIn(variables, "cache-v2.mjs", "model shop4242 action add_v2_item"));
-  expect(mask.text("cache-v2 add_v2_item shop4242")).toBe("cache-v2 add_v2_item $TOKEN");
+  const variables = { BRANCH: "add-42-item", CACHE_KEY: "cache-42", TOKEN: "shop4242" };
+  const mask = new SecretMask(secretsIn(variables, "cache-42.mjs", "model shop4242 action add_42_item"));
+  expect(mask.text("cache-42 add_42_item shop4242")).toBe("cache-42 add_42_item $TOKEN");
 });
 
 it("keeps JSON valid", () => expect(maskOf({ KEY: "apple123" }).text('{"apple": 123}')).toBe('{"apple": 123}'));
@@ -85,4 +91,30 @@ it("masks data without changing it, and an error in place", () => {
   expect([given.list[0], masked.plain]).toEqual([key, given.plain]);
   expect([error.message, error.headers.get("key")]).toEqual(["$KEY", "$KEY"]);
   expect(error.stack).not.toContain("4242");
+});
+
+it.each(["violated", "violated!", "warnings", "staleReplay"])(
+  "keeps keys and verdicts with the password %s",
+  (word) => {
+    const mask = maskOf({ DB_PASSWORD: word });
+    const outcome = { verdict: "violated", cause: "staleReplay", warnings: [], acceptedwarnings: [] };
+    expect(mask.data(outcome)).toBe(outcome);
+    expect(mask.certain.text(JSON.stringify(outcome))).toBe(JSON.stringify(outcome));
+    expect(mask.data([`logs in with ${word}`])).toEqual(["logs in with $DB_PASSWORD"]);
+  },
+);
+
+it("masks the end of a long list, and a cycle", () => {
+  const last = { key, next: undefined as unknown };
+  let list: { key?: string; next: unknown } = last;
+  for (let n = 0; n < 20_000; n++) list = { next: list };
+  last.next = list;
+  const masked = data(list);
+  let node = masked;
+  while (!node.key) node = node.next as typeof list;
+  expect([node.key, node.next === masked, last.key]).toEqual(["$KEY", true, key]);
+});
+
+it("masks a message that is only a password of plain words", () => {
+  expect(maskOf({ TOKEN: "made-up" }).data(new Error("made-up")).message).toBe("$TOKEN");
 });
