@@ -12,7 +12,7 @@ let dist: string;
 const canMount = spawnSync("unshare", ["-rm", "mount", "-t", "tmpfs", "none", "/mnt"]).status === 0;
 
 /** It has fewer than 4,096 bytes, and more once it is formatted. */
-const dense = `model Dense\nstate x:0..1=0\n${Array.from({ length: 210 }, (_, n) => `action a${n}{x:=1}\n`).join("")}`;
+const dense = `model Dense\nstate x:0..1=0\n${Array.from({ length: 2000 }, (_, n) => `action a${n}{x:=1}\n`).join("")}`;
 const files: Readonly<Record<string, string>> = {
   "package.json": "{}",
   "counter.spec": counter,
@@ -149,7 +149,7 @@ function edgeCaseTests(): void {
   it("the library keeps its old files, and reports the violation", () => {
     const { text, before, after } = run('fill 0; "$NODE" library.mjs');
     expect([text, after]).toEqual([
-      expect.stringMatching(new RegExp(`atEnd.*old.json: ${full}.*old.html: ${full}`, "s")),
+      expect.stringMatching(new RegExp(`atEnd.*old.json.: ${full}.*old.html.: ${full}`, "s")),
       before,
     ]);
   });
@@ -171,7 +171,7 @@ function edgeCaseTests(): void {
 
   it.each([
     ["fill 4; lockstep fmt dense.spec > out", 0],
-    ["compare counter.spec --json > /dev/full", 12],
+    ["lockstep counter.spec --json > /dev/full", 12],
   ])("`%s` says that its output is incomplete", (script, exit) => {
     const text = expect.stringMatching(new RegExp(`standard output: ${full}.*instead of ${exit}\\.`, "s"));
     expect(run(script)).toMatchObject({ status: 70, text });

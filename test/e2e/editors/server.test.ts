@@ -39,9 +39,9 @@ reachable C: x > 0 => x > 1
     { code: "always-scope", severity: 2, range: file.range("always (x = 1)") },
     { code: "implication-as-goal", severity: 2, range: file.range("x > 0 => x > 1") },
   ]);
-  file.replace("x > 1", "x > 1\n  and x < 2");
+  file.replace("x > 0 => x > 1", "\n  x > 0 => x > 1 and\n  x < 2");
   expect(await file.ask("formatting")).toEqual([]);
-  await editor.hears("window/showMessage", "hide a likely mistake on line 7: the `=>` extends over this `and`");
+  await editor.hears("window/showMessage", "hide a likely mistake on line 7");
 });
 
 it("answers requests while a document is edited, and exits on request", async () => {

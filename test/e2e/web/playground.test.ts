@@ -10,8 +10,9 @@ import { type HostedSite, hostSite } from "./site.ts";
 const small = "model Small\n/// <b>So far</b>\nstate total: 0..3 = 0\naction up when total < 3 { total += 1 }\n";
 const never = "(exists i, j, k, l in 0..900: i * j * k * l = 7777777777)";
 const endlessStep = `${small}action stuck when ${never} { total := 0 }\n`;
-const doublings = Array.from({ length: 60 }, (_, at) => `define d${at + 1} = max(d${at}, d${at})\n`).join("");
-const endlessSize = `${small}define d0 = 1\n${doublings}type Size = 0..d60\n`;
+const doubling = (at: number) => `define d${at + 1}(x: Int) = max(d${at}(2 * x), d${at}(2 * x + 1))\n`;
+const doublings = Array.from({ length: 28 }, (_, at) => doubling(at)).join("");
+const endlessSize = `${small}define d0(x: Int) = 1\n${doublings}type Size = 0..d28(1)\n`;
 const endlessSearch = "model Long\nstate n: 0..2000000000 = 0\naction up { n += 1 }\n";
 const largeStates =
   "model Large\nstate m: Map<0..399, 0..60000> = {i: 0 for i in 0..399}\naction up(i in 0..399) { m[i] += 1 }\n";
@@ -298,7 +299,7 @@ model Other\nstate b: Bool = True\n`);
     const chain = Array.from({ length: 5000 }, (_, at) => `define d${at + 1} = d${at}\n`).join("");
     await visit(await linkTo(`${small}define d0 = total\n${chain}invariant Low: d5000 < 2`));
     await button("Run this model").click();
-    await sees(".said", "nested too deeply");
+    await sees(".said", "nested deeper than the limit");
   });
 
   it("reports a truncated link", async () => {

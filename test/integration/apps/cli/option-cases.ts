@@ -91,8 +91,7 @@ ${rest}`;
 const edn = (value: string): string =>
   ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :write :value ${value} :note 1}\n`).join("");
 
-const theory =
-  "theory Small\nstate v: Bool\naxiom Bounded: not v\ndefine warned(a: Bool, b: Bool) = a => b and b => a";
+const theory = "theory Small\nstate v: Bool\naxiom Bounded: not v\ndefine warned(a: Bool, b: Bool) = a => b and b => a";
 const files: Record<string, string> = {
   "own/spec/small.spec": theory,
   "own/models/good.spec": counters(2),
