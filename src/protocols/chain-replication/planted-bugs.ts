@@ -84,7 +84,7 @@ export const plantedBugs = {
     edits: [
       ["server.ts", '"Serving" || epoch !== turn.state.epoch) return', '"Serving" || epoch > turn.state.epoch) return'],
     ],
-    shows: "s2.hist [u1] []",
+    shows: "update counts as a client's request, but no client has asked for it",
     search: 1,
   },
   "the configuration is not resent to a server that missed a new epoch": {

@@ -15,7 +15,7 @@ export const plantedBugs = {
       ["snapshots.ts", "{ lastApplied: lastIndex, store }", "{ commitIndex: lastIndex, store }"],
       ["snapshots.ts", "entriesAfter(state, state.lastApplied)", "entriesAfter(state, state.commitIndex)"],
     ],
-    shows: "s1 has applied 0 entries but discarded 1",
+    shows: "the match begins with apply, but the request is for takeSnapshot",
   },
   "the term of the last discarded entry is forgotten": {
     rule: "§5.1",
