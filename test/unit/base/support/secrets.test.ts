@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { SecretMask, secretsIn } from "../../../../src/base/support/index.ts";
 
-const maskOf = (variables: Record<string, string>) => new SecretMask(secretsIn(variables, "/work/billing-v2"));
+const maskOf = (variables: Record<string, string>) => new SecretMask(secretsIn(variables, "/srv/billing-v2"));
 
 const key = 'made/up "key" & 4242+x';
 const { text, data } = maskOf({ KEY: key, DB_URL: "postgres://app:made%2Fup-77@db.example/app", R: "redis://:pw@h" });
