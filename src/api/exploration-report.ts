@@ -18,13 +18,13 @@ import {
   explorationWarnings,
   failingCases,
 } from "../output/report/explore/index.ts";
-import { allHold, applyStrictness, jsonText, printableLines, WarningCollector } from "../output/report/index.ts";
+import { allHold, jsonText, judgeWarnings, printableLines, WarningCollector } from "../output/report/index.ts";
 import { explorationData } from "../output/view/conform/index.ts";
 import { type LiveResult, withWarnings } from "../output/view/run/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { type WithChecks, withChecks } from "./code-checks.ts";
 import { files, paint, width } from "./model-file.ts";
-import { acceptedProperty, reportModelWarnings, strictFailureText } from "./warnings.ts";
+import { acceptedProperty, reportModelWarnings, warningFailureText } from "./warnings.ts";
 
 export interface ReportOptions {
   readonly name?: string | undefined;
@@ -90,7 +90,7 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
   const own = explorationChecks(exploration);
   warnings.add(explorationWarnings(exploration));
   // Each warning about the model says whether the call is strict.
-  const judged = applyStrictness(own, warnings.all, {});
+  const judged = judgeWarnings(own, warnings.all, {});
   const { checks, failing } = judged;
   const page = () => {
     const { data, files: sources } = withWarnings(explorationPage(exploration), warnings.all, failing);
@@ -111,7 +111,7 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
   }
   const text = [
     explorationText(exploration, paint, width),
-    ...(failing.length > 0 && allHold(own) ? [strictFailureText(judged)] : []),
+    ...(failing.length > 0 && allHold(own) ? [warningFailureText(judged)] : []),
     ...saved.map(({ note }) => `  ${note}`),
   ].join("\n");
   const error = withChecks(errorAt(caller, printableLines(text)), checks);

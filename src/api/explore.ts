@@ -7,14 +7,14 @@ import { preloadFetchClasses } from "../host/fetch-classes.ts";
 import { disk } from "../host/host.ts";
 import { refusedOutputs } from "../host/outputs.ts";
 import { printableLines, WarningCollector } from "../output/report/index.ts";
+import { runExploration } from "../runs/exploration.ts";
+import { exploreHandler } from "../runs/explore-calls.ts";
+import type { ModelOptions } from "../runs/jobs.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
 import type { ServerStore } from "./database-stores.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { concludeExploration } from "./exploration-report.ts";
-import { runExploration } from "./internal/exploration.ts";
-import { exploreHandler } from "./internal/explore-calls.ts";
-import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, files, type ModelText } from "./model-file.ts";
 import type { WithAcceptedWarnings } from "./warnings.ts";
 

@@ -3,10 +3,10 @@
 import { createMachine } from "../checker/interpreter/index.ts";
 import { diagnosticText, printableLines } from "../output/report/index.ts";
 import { reasonLines } from "../output/report/traces/index.ts";
+import type { ModelOptions } from "../runs/jobs.ts";
 import { explainEvent, type ModelEvent } from "../traces/logs/index.ts";
 import { callerOf } from "./caller.ts";
 import { refusingDeepModels } from "./deep-models.ts";
-import type { ModelOptions } from "./internal/jobs.ts";
 import { jobOf, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelState, type ModelStep, modelState, stateFrom, stepData } from "./state-data.ts";

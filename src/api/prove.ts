@@ -11,10 +11,10 @@ import { refusedOutputs, saveOutput } from "../host/outputs.ts";
 import { allHold, checkFields, printableLines, WarningCollector, type WithCheckLists } from "../output/report/index.ts";
 import { checksOfProof, type ProofSummary, proofText, savingLines, summaryOf } from "../output/report/prover/index.ts";
 import type { ProofJob } from "../prover/index.ts";
+import type { ModelOptions } from "../runs/jobs.ts";
 import { type Caller, callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
-import type { ModelOptions } from "./internal/jobs.ts";
 import {
   diagnosticsError,
   files,
@@ -99,11 +99,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   if (refusal) throw diagnosticsError(caller, [refusal]);
   const job = await proofJobOf(model, request, caller);
   const [{ proveJob }, { findLemmas, queryWriter, solverFor }, { nextRoundOptions, savedFields, saveProof }] =
-    await Promise.all([
-      import("../prover/index.ts"),
-      import("./internal/proofs.ts"),
-      import("./internal/save-proof.ts"),
-    ]);
+    await Promise.all([import("../prover/index.ts"), import("../runs/proofs.ts"), import("../runs/save-proof.ts")]);
   const { value: solver, diagnostics } = solverFor(request.z3, files.packageFolder, process.env);
   if (!solver) throw diagnosticsError(caller, diagnostics);
   let unwritten: SourceDiagnostic | undefined;

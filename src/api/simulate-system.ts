@@ -3,9 +3,9 @@ import { againValues, valueText } from "../base/options/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { comparisonText, walkStatistics } from "../output/report/conformance/index.ts";
 import { printableLines, type WarningCollector } from "../output/report/index.ts";
+import { walkSizes } from "../runs/system-walks.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { concludePass, errorWhileLoading, librarySupervisor, withChecks } from "./code-checks.ts";
-import { walkSizes } from "./internal/system-walks.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 
 export async function simulateSystem(

@@ -4,17 +4,17 @@ import { castsDoubt, type Diagnostic as SourceDiagnostic } from "../base/source/
 import { secretMask } from "../host/secrets.ts";
 import {
   acceptedField,
-  applyStrictness,
   type Checked,
   checkItems,
   diagnosticText,
   type JudgedWarnings,
   jsonWarning,
+  judgeWarnings,
   openWarnings,
   printableLines,
-  strictFailureLine,
   type Warning,
   type WarningCollector,
+  warningFailureLine,
 } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
@@ -45,9 +45,9 @@ export function reportModelWarnings(warnings: readonly SourceDiagnostic[]): read
 }
 
 /** The report of a call that fails only because of warnings. */
-export const strictFailureText = ({ checks, failing }: JudgedWarnings): string =>
+export const warningFailureText = ({ failing }: JudgedWarnings): string =>
   [
-    strictFailureLine(checks, paint),
+    warningFailureLine({ failing }, paint),
     ...failing.map((one) => one.details?.() ?? diagnosticText(one, paint, width, "warning")),
   ].join("\n");
 
@@ -58,8 +58,8 @@ export function rejectWarnings(
   warnings: readonly Warning[],
   strict: boolean | undefined,
 ): void {
-  const judged = applyStrictness(passed, warnings, { strict });
+  const judged = judgeWarnings(passed, warnings, { strict });
   if (judged.failing.length === 0) return;
-  const error = errorAt(caller, printableLines(strictFailureText(judged)));
+  const error = errorAt(caller, printableLines(warningFailureText(judged)));
   throw Object.defineProperty(error, "checks", { value: secretMask().certain.data(checkItems(judged.checks)) });
 }

@@ -23,6 +23,7 @@ const layers = [
   "output",
   "queue",
   "host",
+  "runs",
   "api",
   "apps",
 ];
@@ -215,6 +216,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "host/startup": ["files", "node:"],
   "host/code-inputs": ["instrumentation", "conformance", "queue", "host", "zod", "node:"],
   "host/typescript": ["base/source", "files", "instrumentation/javascript", "@babel", "jiti", "node:"],
+  runs: [...layersBefore("runs"), "node:"],
   api: [...layersBefore("api"), "node:"],
   "apps/lsp/language": ["base/source", "language", "checker/driver"],
   "apps/lsp": [

@@ -3,7 +3,6 @@
  * prints internal errors as a short message, with a stack trace only if `LOCKSTEP_DEBUG` is set.
  */
 
-import type { CommandListener } from "../../api/internal/listener.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { unreachable } from "../../base/support/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
@@ -13,6 +12,7 @@ import type { Host } from "../../host/host.ts";
 import { pathsIn, secretMask, withoutSecrets } from "../../host/secrets.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
 import { movePasswords } from "../../queue/address.ts";
+import type { CommandListener } from "../../runs/listener.ts";
 import { parseArguments } from "./arguments.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";

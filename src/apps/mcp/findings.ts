@@ -1,6 +1,5 @@
 /** Converts the results of a command to the fields of a tool answer. */
 
-import type { CommandEvent, ProofEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
 import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { SystemOutcome } from "../../conformance/system/index.ts";
@@ -31,6 +30,7 @@ import {
 import type { MutationResult } from "../../output/report/mutation/index.ts";
 import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
 import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";
+import type { CommandEvent, ProofEvent } from "../../runs/listener.ts";
 import { answerLocation, fitsWhole, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 

@@ -2,8 +2,6 @@
  * Locates the source of a divergence between an implementation and its model, and searches for edits that remove it.
  */
 import { resolve } from "node:path";
-import { compareFile } from "../../api/internal/comparison.ts";
-import type { CodeResultEvent } from "../../api/internal/listener.ts";
 import { spanText, wordsOfText } from "../../base/source/index.ts";
 import { idleEnvironment } from "../../base/support/index.ts";
 import type { DivergenceContext } from "../../conformance/compare/index.ts";
@@ -13,6 +11,8 @@ import type { Host } from "../../host/host.ts";
 import { isOwn } from "../../host/own-modules.ts";
 import { createLoader } from "../../host/user-module.ts";
 import { compactBoundsText, plural } from "../../output/report/index.ts";
+import { compareFile } from "../../runs/comparison.ts";
+import type { CodeResultEvent } from "../../runs/listener.ts";
 import { InstrumentedCopies } from "./instrumented-copies.ts";
 import {
   type CandidateFix,

@@ -6,13 +6,13 @@
 import { dirname, resolve } from "node:path";
 import { compileFunction } from "node:vm";
 import type { createJiti } from "jiti";
-import { defaultExportOf } from "../../api/internal/definition.ts";
 import { applyEdits, type SourceEdit } from "../../base/source/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { displayPath } from "../../host/display-paths.ts";
 import { readSource } from "../../host/files.ts";
 import type { Host } from "../../host/host.ts";
 import { isOwn } from "../../host/own-modules.ts";
+import { defaultExportOf } from "../../runs/definition.ts";
 import { type BabelNode, instrument, type ScriptNode, scriptOf } from "./repair/index.ts";
 
 const counter = "__branch";

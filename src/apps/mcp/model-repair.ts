@@ -2,13 +2,13 @@
  * Connects model repair to the host: compiles edited texts of the model's file, together with the files that it uses.
  */
 import { resolve } from "node:path";
-import type { CommandEvent } from "../../api/internal/listener.ts";
 import { reportableDiagnostics } from "../../base/source/index.ts";
 import { givenSettings, type Job, parseSettings, selectJobs } from "../../checker/driver/index.ts";
 import { createLibrary } from "../../host/files.ts";
 import type { Host } from "../../host/host.ts";
 import { type Library, link } from "../../language/ir/index.ts";
 import { parse, type Setting } from "../../language/syntax/index.ts";
+import type { CommandEvent } from "../../runs/listener.ts";
 import { type RepairContext, type RepairWatch, repairCompileError, repairModel } from "./repair/index.ts";
 
 /** Returns the repair search for a failure, or undefined if none applies. */

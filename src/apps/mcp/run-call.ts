@@ -3,8 +3,6 @@
  * for edits to suggest.
  */
 
-import type { CommandEvent, CommandListener } from "../../api/internal/listener.ts";
-import { ownFields } from "../../api/internal/masking.ts";
 import type { Fix } from "../../base/source/index.ts";
 import { Supervisor } from "../../base/support/index.ts";
 import type { Host } from "../../host/host.ts";
@@ -19,6 +17,8 @@ import {
   jsonFix,
   worstExitCode,
 } from "../../output/report/index.ts";
+import type { CommandEvent, CommandListener } from "../../runs/listener.ts";
+import { ownFields } from "../../runs/masking.ts";
 import { answerLocation, listFields, reportLines, type ToolAnswer } from "./answer.ts";
 import type { AnswerDraft, ToolCall } from "./call.ts";
 import { type AnswerPart, answerPartOf } from "./findings.ts";

@@ -16,6 +16,10 @@ export interface Diagnostic {
   readonly found?: string;
   /** How to fix the problem, such as "did you mean `term`?" */
   readonly hint?: string;
+  /** For a warning: the one line that accepts it, ready to paste, such as `// lockstep-ignore held-up: REASON`. */
+  readonly accept?: string;
+  /** Replaces the kind that its rule has: see `severityOf`. */
+  readonly severity?: "warning" | "advice" | "note";
   /** The hint as machine-applicable edits, if the replacement is known. */
   readonly fix?: Fix;
   /** Related locations, such as the first of two declarations with the same name. */

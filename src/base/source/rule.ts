@@ -10,4 +10,6 @@ export interface Rule {
    * spaces.
    */
   readonly explanation: string;
+  /** Set if a message of this rule is neither an error nor a warning. */
+  readonly severity?: "advice" | "note";
 }

@@ -61,6 +61,7 @@ export const vacuityRules = {
       "`--mutate` removed or weakened a part of a rule, and no property objected. The path ends with a step that only the edited model can take. If that step would be a bug, add a property that forbids it. If the edit loses work, add a property of progress with `leadsto`. Many survivors are harmless, so they never change the exit code, even with `--strict`.\n\n    step invariant StaysCancelled: old(status) = Cancelled => status = Cancelled\n\nAn edit can also survive because the configuration is too small for its damage to show. If it is noticed only with other settings, check those too. If it changes no step, raise a bound or add a fault, unless the part is redundant. If it only exceeds a capacity, raise that, or use `overflow block`. If it removes fairness, state the progress that you expect. If its new step was not located in the first 100,000 states or 400,000 steps, judge the edit by itself.",
   },
   unchanged: {
+    severity: "advice",
     title: "A variant's replacement is identical to the base declaration",
     explanation:
       "The replacement changes nothing, so you can remove it. It may also mean that the intended change is missing, or that the base model has since changed:\n\n    model B from A\n    replace define limit = 3      // the same as in A",

@@ -31,7 +31,7 @@ type Program = ReturnType<Job["program"]>;
 
 export interface LateWarning {
   readonly check: Check;
-  readonly warning: Diagnostic & { readonly failsOnlyIfDoubtful?: boolean };
+  readonly warning: Diagnostic;
 }
 
 const modelNameOf = (check: Check): string => (isJob(check) ? check.model.name : check.modelName);
@@ -120,7 +120,6 @@ export class RunWarnings {
     return stale.map((one) => ({
       ...one,
       message: `${one.message}, unless \`deep\` has one`,
-      failsOnlyIfDoubtful: true,
     }));
   }
 

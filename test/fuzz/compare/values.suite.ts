@@ -5,12 +5,12 @@
  */
 import { resolve } from "node:path";
 import { expect, it } from "vitest";
-import { jobsOf } from "../../../src/api/internal/jobs.ts";
 import { files } from "../../../src/api/model-file.ts";
 import { main } from "../../../src/apps/cli/main.ts";
 import { createMachine, type Machine, type State } from "../../../src/checker/interpreter/index.ts";
 import { Values } from "../../../src/conformance/compare/index.ts";
 import { withTexts } from "../../../src/host/files.ts";
+import { jobsOf } from "../../../src/runs/jobs.ts";
 import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import { bucketOf, type Sample } from "../../sample.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";

@@ -1,10 +1,10 @@
 /** Tests that the library, the command line and MCP take their options from one table. */
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { objectFiles } from "../../../src/api/internal/objects.ts";
 import { main } from "../../../src/apps/cli/main.ts";
 import { commandTools } from "../../../src/apps/mcp/tools.ts";
 import { againLine, optionsOf, optionTable, validateOptions } from "../../../src/base/options/index.ts";
 import { check, explore, lockstep, type Protocol, simulate } from "../../../src/index.ts";
+import { objectFiles } from "../../../src/runs/objects.ts";
 import { defaultLimits } from "../../../src/traces/logs/index.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 

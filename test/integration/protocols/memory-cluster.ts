@@ -1,6 +1,5 @@
 /** A cluster without sockets, files or real time. Its nodes validate, encode, limit and log their data as real ones do. */
 import type { Protocol } from "lockstep";
-import { protocolModels } from "../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../src/api/model-file.ts";
 import { DataLimit, maxMessageSize } from "../../../src/conformance/cluster/node/data-limit.ts";
 import { InputValidator } from "../../../src/conformance/cluster/node/input-validator.ts";
@@ -18,6 +17,7 @@ import {
   waitOf,
 } from "../../../src/conformance/protocol/runtime/index.ts";
 import { disk } from "../../../src/host/host.ts";
+import { protocolModels } from "../../../src/runs/protocol-runs.ts";
 import { modelPathOf } from "../../unit/conformance/simulation/simulators.ts";
 
 const systems = new Map<string, System>();

@@ -3,7 +3,6 @@
  * there is no verdict.
  */
 
-import { jobsOf } from "../../../api/internal/jobs.ts";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { Supervisor } from "../../../base/support/index.ts";
@@ -12,6 +11,7 @@ import { createMachine } from "../../../checker/interpreter/index.ts";
 import { expandPaths } from "../../../host/files.ts";
 import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/space/index.ts";
+import { jobsOf } from "../../../runs/jobs.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfError } from "../invocation/error-codes.ts";
 import { replacedWarning } from "../invocation/repeated-options.ts";

@@ -14,13 +14,13 @@ import {
 } from "../../../checker/driver/index.ts";
 import {
   allHold,
-  applyStrictness,
   checksOfResult,
   conclusionOf,
   diagnosticText,
   type ExitCode,
   exitCodes,
   FamilySummary,
+  judgeWarnings,
   worstExitCode,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -74,7 +74,7 @@ export async function checkFamily(
     watch.end();
   }
   results.addFamily(family, summary);
-  const hasPassed = allHold(applyStrictness(results.checks.slice(first), results.warningsOf(family), request).checks);
+  const hasPassed = allHold(judgeWarnings(results.checks.slice(first), results.warningsOf(family), request).checks);
   const warnings = results.toPrint(results.warningsOf(family));
   if (request.json || (request.quiet && hasPassed && warnings.length === 0)) return;
   if (request.asRun) return context.printWarnings(warnings);

@@ -1,6 +1,5 @@
 /** `check FILE --scenario NAME`: runs the named `run` scenarios of a model and skips the search, which can take minutes. */
 
-import { jobsOf } from "../../../api/internal/jobs.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
 import {
   declaredScenarios,
@@ -18,6 +17,7 @@ import {
   jsonDocument,
   scenarioJson,
 } from "../../../output/report/index.ts";
+import { jobsOf } from "../../../runs/jobs.ts";
 import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { reportFormatNames } from "../invocation/reports.ts";

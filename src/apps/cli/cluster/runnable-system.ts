@@ -1,8 +1,5 @@
 /** Builds the system that `cluster` and `node` run from a protocol definition and the requested number of nodes. */
 
-import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
-import { objectOfProtocol } from "../../../api/internal/objects.ts";
-import { protocolModels } from "../../../api/internal/protocol-runs.ts";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
@@ -25,6 +22,9 @@ import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { bundledOriginalOf } from "../../../host/model-path.ts";
 import type { Model } from "../../../language/ir/index.ts";
+import { type Definition, loadDefinition } from "../../../runs/definition.ts";
+import { objectOfProtocol } from "../../../runs/objects.ts";
+import { protocolModels } from "../../../runs/protocol-runs.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { isAnsweredInModel } from "./answered-messages.ts";
 import { asSingleNode, loadMigration } from "./stored-systems.ts";

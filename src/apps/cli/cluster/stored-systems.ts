@@ -3,10 +3,10 @@
  * server. What is specific to a protocol comes from `migration.ts` in its folder.
  */
 import { dirname, extname, join, resolve } from "node:path";
-import type { Definition } from "../../../api/internal/definition.ts";
 import { isFailure, type ProtocolMigration, storedIdentity } from "../../../conformance/cluster/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { importOwn, isOwn } from "../../../host/own-modules.ts";
+import type { Definition } from "../../../runs/definition.ts";
 
 /** Loads a protocol's `migration.ts`. Only bundled protocols have one. */
 export async function loadMigration({ file }: Definition, host: Host): Promise<ProtocolMigration | undefined> {

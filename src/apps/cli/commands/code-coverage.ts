@@ -1,5 +1,5 @@
 /** `--coverage` of `compare` and `explore`: measures the coverage of the code, prints it, and saves it as lcov. */
-import type { Definition } from "../../../api/internal/definition.ts";
+
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { isProgram } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
@@ -11,6 +11,7 @@ import {
   codeCoverageText,
   type SearchesResult,
 } from "../../../output/report/conformance/index.ts";
+import type { Definition } from "../../../runs/definition.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { LockstepRequest } from "./compare-request.ts";
 

@@ -4,7 +4,6 @@
  */
 
 import { dirname, relative } from "node:path";
-import type { Definition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { savedTestText } from "../../../conformance/compare/index.ts";
 import { realSystemOf } from "../../../conformance/protocol/definition/index.ts";
@@ -14,6 +13,7 @@ import { saveOutput } from "../../../host/outputs.ts";
 import { ownProtocols } from "../../../host/own-modules.ts";
 import { type ComparisonResult, comparisonText } from "../../../output/report/conformance/index.ts";
 import { createPaint } from "../../../output/report/index.ts";
+import type { Definition } from "../../../runs/definition.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { LockstepRequest } from "./compare-request.ts";
 

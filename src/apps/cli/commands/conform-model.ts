@@ -1,11 +1,11 @@
 /** Loads the model and the mapping that `conform` checks a log against, within the time limit. */
 
-import { type MappedModel, readLogModel } from "../../../api/internal/log-check.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { Cancelled, Supervisor } from "../../../base/support/index.ts";
 import { parseSettings } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { type MappedModel, readLogModel } from "../../../runs/log-check.ts";
 import { readMapping } from "../../../traces/logs/index.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { loadMapping } from "./mapping-file.ts";

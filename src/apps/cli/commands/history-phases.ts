@@ -3,7 +3,6 @@
  * `--max-time` or an interrupt can cancel them at any point.
  */
 
-import { guessObject, loadObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { assert, Cancelled, isStopping, Supervisor } from "../../../base/support/index.ts";
 import { freeMemory } from "../../../host/free-memory.ts";
@@ -11,6 +10,7 @@ import type { Host } from "../../../host/host.ts";
 import { MemoryGuard } from "../../../host/memory-guard.ts";
 import { openInput } from "../../../host/open-input.ts";
 import { type HistoryReport, moreMemoryAdvice } from "../../../output/report/traces/index.ts";
+import { guessObject, loadObject } from "../../../runs/objects.ts";
 import {
   type Datum,
   datumOf,

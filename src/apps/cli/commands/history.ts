@@ -3,8 +3,6 @@
  * output; `history-phases.ts` does the work.
  */
 
-import { maskedHistory } from "../../../api/internal/masking.ts";
-import { objectWarnings } from "../../../api/internal/objects.ts";
 import { saveOutput } from "../../../host/outputs.ts";
 import { maskedDiagnostic } from "../../../host/secrets.ts";
 import {
@@ -16,6 +14,8 @@ import {
   verdictMark,
 } from "../../../output/report/index.ts";
 import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/traces/index.ts";
+import { maskedHistory } from "../../../runs/masking.ts";
+import { objectWarnings } from "../../../runs/objects.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";

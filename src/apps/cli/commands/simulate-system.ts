@@ -1,11 +1,12 @@
 /** `simulate` on a definition with `system`: random walks, at the sizes in its `runs` and `sizes`. */
-import type { Definition } from "../../../api/internal/definition.ts";
-import { type CommandOptions, commandComparison } from "../../../api/internal/searches.ts";
-import { walkSizes } from "../../../api/internal/system-walks.ts";
+
 import { againLine } from "../../../base/options/index.ts";
 import { type CheckerSupervisor, settingTexts } from "../../../checker/driver/index.ts";
 import { comparisonText, walkedSizesJson } from "../../../output/report/conformance/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import type { Definition } from "../../../runs/definition.ts";
+import { type CommandOptions, commandComparison } from "../../../runs/searches.ts";
+import { walkSizes } from "../../../runs/system-walks.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type CodeRequest, concludeWhileLoading, isStrictCommand } from "../invocation/load-code.ts";

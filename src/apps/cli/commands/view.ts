@@ -2,7 +2,6 @@
 
 import { spawn } from "node:child_process";
 import { basename, dirname, isAbsolute, join } from "node:path";
-import { jobsOf } from "../../../api/internal/jobs.ts";
 import { ignoredOptions, localShell, shellQuote } from "../../../base/options/index.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { readDocument } from "../../../checker/counterexample/index.ts";
@@ -15,6 +14,7 @@ import { pageFiles } from "../../../host/page-files.ts";
 import { configurations, keptPath, link } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { Overrides, SavedTrace } from "../../../output/view/index.ts";
+import { jobsOf } from "../../../runs/jobs.ts";
 import { serve } from "../../web/server/server.ts";
 import { type ReadSite, siteReader } from "../../web/server/site.ts";
 import type { CommandContext } from "../invocation/context.ts";

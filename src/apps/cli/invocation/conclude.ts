@@ -7,7 +7,6 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { maskedDiagnostic } from "../../../host/secrets.ts";
 import {
   acceptedText,
-  applyStrictness,
   type Checked,
   type Conclusion,
   checkedDiagnostic,
@@ -16,8 +15,9 @@ import {
   exitCodes,
   footnoteLines,
   jsonDocument,
+  judgeWarnings,
   type Strictness,
-  strictFailureLine,
+  warningFailureLine,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "./context.ts";
 import { exitCodeOfError } from "./error-codes.ts";
@@ -40,7 +40,7 @@ export function conclude(request: ReportRequest, context: CommandContext, result
   const errors = (result.errors ?? []).map((error) => maskedDiagnostic(error, mask));
   const { checks = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
   const failed = errors.map((error) => checkedDiagnostic(error, errorCode ?? exitCodeOfError(error)));
-  const judged = applyStrictness([...failed, ...checks], context.warnings.all, result);
+  const judged = judgeWarnings([...failed, ...checks], context.warnings.all, result);
   context.printWarnings(judged.failing.filter(({ listedIn }) => !listedIn));
   const conclusionWith = (unwritten: readonly Diagnostic[]): Conclusion => ({
     ...judged,
@@ -60,14 +60,14 @@ export function conclude(request: ReportRequest, context: CommandContext, result
 }
 
 function closingLines(
-  { checks, warnings = [], exit }: Conclusion,
+  { warnings = [], failing = [], exit }: Conclusion,
   { quiet }: ReportRequest,
   { paint, width }: CommandContext,
 ): readonly string[] {
   const accepted = quiet ? undefined : acceptedText(warnings);
   return [
     ...footnoteLines(accepted ? [{ text: accepted, style: "faint" }] : [], paint, width),
-    ...(exit === exitCodes.warning ? [strictFailureLine(checks, paint)] : []),
+    ...(exit === exitCodes.warning ? [warningFailureLine({ failing }, paint)] : []),
   ];
 }
 

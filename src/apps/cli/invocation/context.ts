@@ -1,6 +1,5 @@
 /** The context that every command receives: the host, colour settings, and output functions. */
 
-import type { CommandListener } from "../../../api/internal/listener.ts";
 import { type Diagnostic, diagnosticKey, type Span } from "../../../base/source/index.ts";
 import { SecretMask } from "../../../base/support/index.ts";
 import { withCommand } from "../../../host/command-name.ts";
@@ -16,12 +15,12 @@ import {
   type Paint,
   printable,
   quoteCiCommands,
-  type Severity,
   type Warning,
   WarningCollector,
   type WarningOrigin,
   wantsColor,
 } from "../../../output/report/index.ts";
+import type { CommandListener } from "../../../runs/listener.ts";
 
 export interface CommandContext {
   /** Its output streams escape terminal control sequences in untrusted text. */
@@ -44,7 +43,7 @@ export interface CommandContext {
   /** Writes the report of `--html`, so that `conclude` can count a failure, which is printed later. */
   saveHtml?(judged: JudgedWarnings): Diagnostic | undefined;
   /** Writes diagnostics to stderr. */
-  printDiagnostics(diagnostics: readonly Diagnostic[], severity?: Severity): void;
+  printDiagnostics(diagnostics: readonly Diagnostic[], severity?: "error" | "warning"): void;
   /** All warnings of the invocation, which `conclude` judges and reports. Add directly those that a result prints. */
   readonly warnings: WarningCollector;
   /** Adds warnings to `warnings`, and prints them if `isShown` (the default). `conclude` prints any that fail the run. */

@@ -5,7 +5,6 @@
 
 import { basename, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic, requireNode } from "../../../base/source/index.ts";
 import { createdStores } from "../../../explore/databases/index.ts";
 import type { ExploreOutcome, ScenarioSource } from "../../../explore/index.ts";
@@ -14,6 +13,7 @@ import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { ownProtocol } from "../../../host/own-modules.ts";
 import { loadModule } from "../../../host/user-module.ts";
+import { withExploreHandler } from "../../../runs/explore-calls.ts";
 import { type Exports, isSystem, unexploredExports, valuesOf } from "./explore-exports.ts";
 import { recordTimers, watchWork } from "./script-work.ts";
 

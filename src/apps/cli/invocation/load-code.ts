@@ -1,7 +1,5 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
-import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
-import { isStrict } from "../../../api/internal/strictness.ts";
 import { ignoredOptions, shellQuote } from "../../../base/options/index.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -13,6 +11,8 @@ import { programIn } from "../../../host/program.ts";
 import { stoppedWhileLoading } from "../../../output/report/conformance/index.ts";
 import type { ExitCode } from "../../../output/report/index.ts";
 import { printable, verdictMark } from "../../../output/report/index.ts";
+import { type Definition, loadDefinition } from "../../../runs/definition.ts";
+import { isStrict } from "../../../runs/strictness.ts";
 import { conclude } from "./conclude.ts";
 import type { CommandContext } from "./context.ts";
 import type { ReportRequest } from "./reports.ts";

@@ -1,8 +1,6 @@
 /** Collects the results of a command, to render them as HTML or Mermaid when it ends. */
 
 import { explorationPage } from "../../../api/exploration-report.ts";
-import type { CommandEvent } from "../../../api/internal/listener.ts";
-import { maskFor, maskOfLogs, ownFields } from "../../../api/internal/masking.ts";
 import type { Host } from "../../../host/host.ts";
 import { pageAlone } from "../../../host/page-files.ts";
 import type { JudgedWarnings } from "../../../output/report/index.ts";
@@ -27,6 +25,8 @@ import {
   standalone,
   withWarnings,
 } from "../../../output/view/run/index.ts";
+import type { CommandEvent } from "../../../runs/listener.ts";
+import { maskFor, maskOfLogs, ownFields } from "../../../runs/masking.ts";
 import { classify } from "../../lsp/language/index.ts";
 
 /** The pages of code and logs replay a run to show its states, which are not masked yet. */

@@ -1,7 +1,8 @@
 /** Explores the cases of `operations` on all cores. The command takes them from the first, and local workers from the last. */
-import type { DueCase } from "../../../api/internal/exploration.ts";
+
 import type { FinishedCase, OperationCase } from "../../../explore/operations/index.ts";
 import type { Host } from "../../../host/host.ts";
+import type { DueCase } from "../../../runs/exploration.ts";
 import type { AsyncSystem, Overrides } from "../invocation/explore-module.ts";
 import { endingOf, minIntervalsLeft, type WorkerDuties, withWorkerProcesses } from "./local-workers.ts";
 import type { CaseBatch } from "./run-case-job.ts";

@@ -1,8 +1,9 @@
 /** Runs named searches on all cores. The command takes them from the first, and local workers from the last. */
-import type { ComparedFile, PreparedComparison } from "../../../api/internal/comparison.ts";
-import type { Definition } from "../../../api/internal/definition.ts";
-import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
+
 import type { Host } from "../../../host/host.ts";
+import type { ComparedFile, PreparedComparison } from "../../../runs/comparison.ts";
+import type { Definition } from "../../../runs/definition.ts";
+import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../runs/searches.ts";
 import {
   endingOf,
   type LocalOptions,

@@ -3,9 +3,9 @@
  * each run that has not arrived, and each that fails.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Definition } from "../../../api/internal/definition.ts";
 import { type Campaign, type CampaignResult, runSeeds, type Simulator } from "../../../conformance/simulation/index.ts";
 import type { Host } from "../../../host/host.ts";
+import type { Definition } from "../../../runs/definition.ts";
 import { type LocalOptions, type LocalWork, minIntervalsLeft, withLocalWorkers } from "./local-workers.ts";
 import type { SeedBatch, SeedRun, SeedRuns } from "./protocol-jobs.ts";
 import { withRemoteRuns, wrapSizes } from "./remote-runs.ts";

@@ -2,11 +2,12 @@
  * Child processes that work ahead of a command on the other cores. The command runs its own loop, and does
  * whatever they have not done, so a worker that fails costs only time. A short command starts none and loads no more code.
  */
-import { type Definition, usesPrograms } from "../../../api/internal/definition.ts";
+
 import type { Supervisor } from "../../../base/support/index.ts";
 import { processBytes, workerCount } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { Runner } from "../../../queue/runner.ts";
+import { type Definition, usesPrograms } from "../../../runs/definition.ts";
 import type { SearchBatch, SeedBatch } from "./protocol-jobs.ts";
 
 export interface LocalOptions {

@@ -7,8 +7,6 @@
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import * as z from "zod/v4";
-import { type Definition, importProtocol, protocolName, usesPrograms } from "../../../api/internal/definition.ts";
-import { pathOfObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { ProtocolWarning } from "../../../conformance/compare/index.ts";
 import { digestOf, digestOfModule } from "../../../host/code-inputs/file-inputs.ts";
@@ -20,6 +18,8 @@ import { ownProtocol } from "../../../host/own-modules.ts";
 import { secretMask } from "../../../host/secrets.ts";
 import { shortPath } from "../../../instrumentation/interception/index.ts";
 import type { JobAnswer, JobContext } from "../../../queue/job-queue.ts";
+import { type Definition, importProtocol, protocolName, usesPrograms } from "../../../runs/definition.ts";
+import { pathOfObject } from "../../../runs/objects.ts";
 import { type LoadedCode, withUncompared } from "../invocation/load-code.ts";
 import { bundleModels, filesOfBundle, modelBundleSchema } from "./model-bundle.ts";
 import type { ObjectGraph } from "./object-graph.ts";

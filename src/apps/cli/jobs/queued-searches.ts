@@ -1,18 +1,18 @@
 /** The client's side of `compare --queue`: each named search is a job, and the results are taken in their order. */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/v4";
-import { codeSupervisor } from "../../../api/internal/code-supervisor.ts";
+import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
+import { sumOfCoverage } from "../../../host/coverage/sum.ts";
+import type { Host } from "../../../host/host.ts";
+import type { ComparisonResult, CoveredFile } from "../../../output/report/conformance/index.ts";
+import { codeSupervisor } from "../../../runs/code-supervisor.ts";
 import {
   type ComparedFile,
   type ComparisonRequest,
   compareFile,
   type PreparedComparison,
-} from "../../../api/internal/comparison.ts";
-import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
-import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
-import { sumOfCoverage } from "../../../host/coverage/sum.ts";
-import type { Host } from "../../../host/host.ts";
-import type { ComparisonResult, CoveredFile } from "../../../output/report/conformance/index.ts";
+} from "../../../runs/comparison.ts";
+import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../runs/searches.ts";
 import type { LoadedCode } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";
 import type { OrderedBatch } from "./ordered-batch.ts";

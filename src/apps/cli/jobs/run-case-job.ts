@@ -1,8 +1,8 @@
 /** Explores cases of `operations` on a local worker, with the functions that the command uses. */
 import * as z from "zod/v4";
-import { runExploration } from "../../../api/internal/exploration.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
+import { runExploration } from "../../../runs/exploration.ts";
 import { type AsyncSystem, loadSystems, withOverrides } from "../invocation/explore-module.ts";
 import { encodeGraph } from "./object-graph.ts";
 

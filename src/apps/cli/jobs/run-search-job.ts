@@ -1,12 +1,12 @@
 /** Runs one search of `compare` on a worker, with the functions that a local run uses. */
 
-import { codeSupervisor } from "../../../api/internal/code-supervisor.ts";
-import { type ComparedFile, prepareComparison } from "../../../api/internal/comparison.ts";
-import { commandComparison, questionsOf } from "../../../api/internal/searches.ts";
 import { type CheckerEnvironment, memoryFor } from "../../../checker/driver/index.ts";
 import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { MemoryGuard } from "../../../host/memory-guard.ts";
+import { codeSupervisor } from "../../../runs/code-supervisor.ts";
+import { type ComparedFile, prepareComparison } from "../../../runs/comparison.ts";
+import { commandComparison, questionsOf } from "../../../runs/searches.ts";
 import { encodeGraph } from "./object-graph.ts";
 import { type ProtocolResult, type SearchBatch, searchJobSchema } from "./protocol-jobs.ts";
 import { portablePath, type WorkerProtocol } from "./protocol-reference.ts";

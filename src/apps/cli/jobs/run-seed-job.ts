@@ -1,10 +1,10 @@
 /** Runs a range of seeds of `simulate` on a worker, with the simulators that a local run uses. */
 
-import { codeSupervisor } from "../../../api/internal/code-supervisor.ts";
-import { type PreparedCampaign, prepareCampaign } from "../../../api/internal/simulation.ts";
 import type { Pausable } from "../../../base/row-search/index.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
 import type { Simulator } from "../../../conformance/simulation/index.ts";
+import { codeSupervisor } from "../../../runs/code-supervisor.ts";
+import { type PreparedCampaign, prepareCampaign } from "../../../runs/simulation.ts";
 import { encodeGraph } from "./object-graph.ts";
 import {
   type ProtocolResult,

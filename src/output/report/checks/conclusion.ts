@@ -3,13 +3,14 @@
  * UI, MCP and the library) takes them from here, so that none of them can report success while an item is undecided.
  */
 
-import { groupBy, notCheckedText } from "../../../base/support/index.ts";
+import { type Severity, severityOf } from "../../../base/source/index.ts";
+import { distinct, groupBy, notCheckedText } from "../../../base/support/index.ts";
 import { firstItems, noteLines } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Checked, type CheckOutcome, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "./exit-codes.ts";
-import type { JudgedWarnings } from "./warnings.ts";
+import { checkOfWarning, type JudgedWarnings } from "./warnings.ts";
 
 /** Only the conclusion of a whole run has the warnings. */
 export interface Conclusion extends Partial<JudgedWarnings> {
@@ -49,16 +50,24 @@ export const allHold = (checks: readonly Checked[]): boolean => conclusionOf(che
 
 /** The symbol in front of a verdict line. */
 export function verdictMark(checks: readonly Checked[], paint: Paint): string {
-  const { verdict } = conclusionOf(checks);
+  const { verdict, exit } = conclusionOf(checks);
   if (verdict === "holds") return paint.good("✓");
-  return verdict === "violated" ? paint.bad("✗") : paint.warning("?");
+  return verdict === "violated" && exit !== exitCodes.warning ? paint.bad("✗") : paint.warning("?");
 }
 
-/** The last line of a strict check that fails only because of its warnings. */
-export function strictFailureLine(checks: readonly Checked[], paint: Paint): string {
-  const warnings = checks.filter((check) => exitCodeOf(check) === exitCodes.warning);
-  const distinct = new Set(warnings.map(({ name, place }) => `${name} ${place && [fileOf(place), lineOf(place)]}`));
-  return `${paint.bad("✗")} the check is strict, and fails because of ${plural(distinct.size, "warning")}`;
+/** The last line of a check that fails only because of its warnings, or of advice in a strict check. */
+export function warningFailureLine({ failing }: Pick<JudgedWarnings, "failing">, paint: Paint): string {
+  const count = (severity: Severity): number =>
+    distinct(
+      failing.filter((one) => severityOf(one) === severity).map(checkOfWarning),
+      ({ name, place }) => `${name} ${place && [fileOf(place), lineOf(place)]}`,
+    ).length;
+  const [warnings, advice] = [count("warning"), count("advice")];
+  const causes = [
+    ...(warnings > 0 ? [`${plural(warnings, "warning")} to fix or accept`] : []),
+    ...(advice > 0 ? [`${plural(advice, "piece")} of advice in a strict check`] : []),
+  ];
+  return `${paint.warning("?")} not passed: ${causes.join(", and ")}`;
 }
 
 /** The colour of a verdict in the web UI. */

@@ -1,8 +1,8 @@
 /**
- * The warnings of one run. Every command and library function adds them to a `WarningCollector`, and `applyStrictness`
+ * The warnings, advice and notes of one run. Every command and library function adds them to a `WarningCollector`, and `judgeWarnings`
  * decides which of them fail the run. The lists of warnings in JSON, SARIF, MCP and the web UI are views of the collector.
  */
-import { castsDoubt, type Diagnostic, diagnosticKey, spanKey } from "../../../base/source/index.ts";
+import { type Diagnostic, diagnosticKey, severityOf, spanKey } from "../../../base/source/index.ts";
 import { distinct } from "../../../base/support/index.ts";
 import { plural } from "../text/numbers.ts";
 import { type Checked, type CheckSubject, fileOf, lineOf } from "./checked.ts";
@@ -14,8 +14,6 @@ export interface WarningOrigin extends Partial<Pick<CheckSubject, "suite" | "fil
    * concerns the run as a whole.
    */
   readonly listedIn?: "configuration" | "report";
-  /** Whether it fails a strict run only if it casts doubt on the pass, as where a released strict run passed with it. */
-  readonly failsOnlyIfDoubtful?: boolean;
   /** Set if this part of the run is strict by itself, as a system of `explore` can be. */
   readonly isStrict?: boolean;
 }
@@ -63,6 +61,7 @@ export function acceptedText(warnings: readonly Warning[]): string | undefined {
 }
 
 export interface Strictness {
+  /** Whether advice fails too. */
   readonly strict?: boolean | undefined;
 }
 
@@ -74,19 +73,26 @@ export interface JudgedWarnings {
   readonly failing: readonly Warning[];
 }
 
-export function applyStrictness(
+/** Decides which messages fail a run: every warning that is not accepted, and advice if the run is strict. */
+export function judgeWarnings(
   checks: readonly Checked[],
   warnings: readonly Warning[],
   { strict }: Strictness,
 ): JudgedWarnings {
-  const failing = openWarnings(warnings).filter(
-    (one) => (strict || one.isStrict) && (!one.failsOnlyIfDoubtful || castsDoubt(one)),
-  );
+  const failing = openWarnings(warnings).filter((one) => {
+    const severity = severityOf(one);
+    return severity === "warning" || (severity === "advice" && (strict || one.isStrict));
+  });
   return { checks: [...checks, ...failing.map(checkOfWarning)], warnings, failing };
 }
 
 export function checkOfWarning(warning: Warning): Checked & { readonly verdict: "violated" } {
   const { rule, message, span, details } = warning;
-  const { suite = "input", file = span?.source.path ?? "", name = `warning ${message}`, place = span } = warning;
+  const {
+    suite = "input",
+    file = span?.source.path ?? "",
+    name = `${severityOf(warning)} ${message}`,
+    place = span,
+  } = warning;
   return { suite, file, name, place, details, verdict: "violated", rule, reason: message, exit: exitCodes.warning };
 }

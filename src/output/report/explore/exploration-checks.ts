@@ -123,7 +123,6 @@ export const explorationWarnings = ({ name: suite, file, outcome }: ExploredSyst
     suite,
     file,
     listedIn: "report",
-    failsOnlyIfDoubtful: true,
   }));
 
 /** One check stands for all those of a pair or a retry. */

@@ -21,8 +21,7 @@ export function checksOfMutation(
     : [];
 }
 
-/** A comment that is stale here may serve another configuration, so it fails no strict check. */
 export const warningsOfMutation = ({ weak, staleComments }: Mutation): readonly Warning[] => [
   ...weak,
-  ...staleComments.map((warning) => ({ ...warning, failsOnlyIfDoubtful: true })),
+  ...staleComments,
 ];

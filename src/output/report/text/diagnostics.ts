@@ -3,12 +3,17 @@
  * found, and a hint. Underlines are aligned by terminal columns, so they stay correct with wide characters and
  * mathematical symbols.
  */
-import { commandLinePath, type Diagnostic, lineText, positionAt, type Span } from "../../../base/source/index.ts";
+import {
+  commandLinePath,
+  type Diagnostic,
+  lineText,
+  positionAt,
+  type Span,
+  severityOf,
+} from "../../../base/source/index.ts";
 import { printable } from "./escape.ts";
 import type { Paint } from "./paint.ts";
 import { crop, displayWidth, wrap } from "./width.ts";
-
-export type Severity = "error" | "warning";
 
 /** Formats the start of a span as `path:line:column`. */
 export function formatLocation(span: Span): string {
@@ -16,14 +21,15 @@ export function formatLocation(span: Span): string {
   return span.source.path === commandLinePath ? commandLinePath : `${span.source.path}:${line}:${column}`;
 }
 
-/** Formats one diagnostic, without a trailing newline. */
+/** Formats one diagnostic, without a trailing newline. One that is no `error` is labelled by `severityOf`. */
 export function diagnosticText(
   diagnostic: Diagnostic,
   paint: Paint,
   width: number,
-  severity: Severity = "error",
+  kind: "error" | "warning" = "error",
 ): string {
-  const color = severity === "error" ? paint.bad : paint.warning;
+  const severity = kind === "error" ? kind : severityOf(diagnostic);
+  const color = { error: paint.bad, warning: paint.warning, advice: paint.faint, note: paint.faint }[severity];
   const where = diagnostic.span ? `${formatLocation(diagnostic.span)} ` : "";
   const lines = [`${paint.strong(where)}${color(`${severity}[${diagnostic.rule}]`)} ${printable(diagnostic.message)}`];
   if (diagnostic.span) lines.push(...excerpt(diagnostic.span, paint, width, color));
@@ -41,6 +47,9 @@ export function diagnosticText(
       ...wrapped.map((line, index) => `  ${index === 0 ? paint.faint(word.padEnd(8)) : " ".repeat(8)} ${line}`),
     );
   }
+  // It is pasted, so it stays on one line.
+  if (severity === "warning" && diagnostic.accept)
+    lines.push(`  ${paint.faint("accept".padEnd(8))} ${printable(diagnostic.accept)}`);
   for (const related of diagnostic.related ?? []) {
     lines.push(`  ${paint.faint(`${formatLocation(related.span)}:`)} ${printable(related.message)}`);
     lines.push(...excerpt(related.span, paint, width, paint.faint));

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { lockstep, type Options, type Protocol } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
-import type { CommandEvent } from "../../../../src/api/internal/listener.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { answerPartOf } from "../../../../src/apps/mcp/findings.ts";
 import { disk } from "../../../../src/host/host.ts";
+import type { CommandEvent } from "../../../../src/runs/listener.ts";
 import { createFakeHost, type FakeSettings } from "../../../unit/apps/cli/fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-searches-"));

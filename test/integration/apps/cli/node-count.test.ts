@@ -1,9 +1,9 @@
 /** Tests that `--nodes N` creates N nodes, whichever parameter controls that, or explains why it cannot. */
 import { describe, expect, it } from "vitest";
-import { protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { spanText } from "../../../../src/base/source/index.ts";
 import { disk } from "../../../../src/host/host.ts";
+import { protocolModels } from "../../../../src/runs/protocol-runs.ts";
 import { modelPathOf } from "../../../unit/conformance/simulation/simulators.ts";
 
 /** Returns the number of processes of each type, or the first diagnostic. */

@@ -7,11 +7,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { isAnsweredInModel } from "../../../../src/apps/cli/cluster/answered-messages.ts";
 import { type RequestProgress, RequestTracker } from "../../../../src/conformance/cluster/node/request-tracker.ts";
 import { disk } from "../../../../src/host/host.ts";
+import { jobsOf } from "../../../../src/runs/jobs.ts";
 import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-answers-"));

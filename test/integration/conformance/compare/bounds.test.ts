@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { CutCauses } from "../../../../src/conformance/compare/bounds/cut-causes.ts";
 import { lockstep, type Options, type Process, type Protocol } from "../../../../src/index.ts";
+import { jobsOf } from "../../../../src/runs/jobs.ts";
 import eagerRaft from "./eager-raft.mjs";
 
 const folder = mkdtempSync(path.join(tmpdir(), "lockstep-bounds-"));

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { isStrict } from "../../../../src/api/internal/strictness.ts";
 import { withBundledStrictness } from "../../../../src/host/bundled-protocol.ts";
 import { lockstep, type Protocol, simulate } from "../../../../src/index.ts";
+import { isStrict } from "../../../../src/runs/strictness.ts";
 
 const home = mkdtempSync(join(tmpdir(), "lockstep-rules-"));
 afterAll(() => rmSync(home, { recursive: true }));

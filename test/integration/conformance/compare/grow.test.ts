@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { explore, lockstep, simulate } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
-import { suitedGrow } from "../../../../src/api/internal/inherited-settings.ts";
 import { filesOfBundle } from "../../../../src/apps/cli/jobs/model-bundle.ts";
 import { referToModels } from "../../../../src/apps/cli/jobs/protocol-reference.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { disk } from "../../../../src/host/host.ts";
+import { suitedGrow } from "../../../../src/runs/inherited-settings.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { runLine } from "../../apps/cli/option-effects.ts";
 

@@ -4,11 +4,11 @@
  */
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
-import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { createMachine, type Machine, type State } from "../../../../src/checker/interpreter/index.ts";
 import { comparedVariables } from "../../../../src/conformance/compare/code/compared-fields.ts";
 import { isCodeAction, NodeView } from "../../../../src/conformance/compare/memo/node-view.ts";
+import { jobsOf } from "../../../../src/runs/jobs.ts";
 import { withoutGhosts } from "../../../../src/traces/logs/index.ts";
 import type { Sample } from "../../../sample.ts";
 

@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { simulate } from "lockstep";
 import { afterAll, expect, it } from "vitest";
-import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { InternalError } from "../../../../src/base/support/index.ts";
 import { runSeeds } from "../../../../src/conformance/simulation/campaign.ts";
 import { TraceValidator } from "../../../../src/conformance/simulation/trace-validator.ts";
+import { prepareRuns } from "../../../../src/runs/protocol-runs.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-unvalidated-"));
 afterAll(() => rmSync(home, { recursive: true }));

@@ -5,11 +5,11 @@
 // @module-tag slow
 import type { Protocol } from "lockstep";
 import { describe, expect, test } from "vitest";
-import { compareFile } from "../../../../src/api/internal/comparison.ts";
-import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { comparisonData, logData, maxMovesShown, simulatedData } from "../../../../src/output/view/conform/index.ts";
+import { compareFile } from "../../../../src/runs/comparison.ts";
+import { prepareRuns } from "../../../../src/runs/protocol-runs.ts";
 import { conform } from "../../../../src/traces/logs/index.ts";
 import { load, loadEdited } from "../../../fuzz/mutation/load.ts";
 import { supervised } from "../../../supervised.ts";

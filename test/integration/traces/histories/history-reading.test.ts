@@ -5,9 +5,9 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { objectFiles } from "../../../../src/api/internal/objects.ts";
 import type { Json } from "../../../../src/base/log/index.ts";
 import { positionAt } from "../../../../src/base/source/index.ts";
+import { objectFiles } from "../../../../src/runs/objects.ts";
 import { type History, isFields, prefixOf, prepareHistory } from "../../../../src/traces/histories/index.ts";
 import { likelyObject } from "../../../../src/traces/histories/objects/index.ts";
 import { StateTable } from "../../../../src/traces/histories/state-table.ts";

@@ -13,7 +13,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { guessObject, loadObject } from "../../../../src/api/internal/objects.ts";
+import { guessObject, loadObject } from "../../../../src/runs/objects.ts";
 import { checkHistory, type Operation, prepareHistory } from "../../../../src/traces/histories/index.ts";
 import { scriptArguments } from "../../../script-options.ts";
 import { expectations } from "../../../unit/traces/histories/history-expectations.ts";

@@ -1,7 +1,7 @@
 /** Compares the specialized set object with the interpreted one on random histories. */
 import { expect, it } from "vitest";
-import { loadObject } from "../../../../src/api/internal/objects.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
+import { loadObject } from "../../../../src/runs/objects.ts";
 import { checkHistory, type Operation, type SequentialObject } from "../../../../src/traces/histories/index.ts";
 import type { Sample } from "../../../sample.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";

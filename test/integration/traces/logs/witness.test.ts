@@ -1,7 +1,7 @@
 /** Plants bugs with which the search accepts a wrong log, and checks that the replay of its witness prevents a pass. */
 // @module-tag slow
 import { expect, it } from "vitest";
-import { readLogModel } from "../../../../src/api/internal/log-check.ts";
+import { readLogModel } from "../../../../src/runs/log-check.ts";
 import type * as Logs from "../../../../src/traces/logs/index.ts";
 import type * as Keys from "../../../../src/traces/logs/keys/index.ts";
 import { type PlantedBug, plantIn } from "../../../plant-bug.ts";

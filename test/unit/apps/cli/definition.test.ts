@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { rules } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
-import { loadDefinition } from "../../../../src/api/internal/definition.ts";
 import { disk } from "../../../../src/host/host.ts";
+import { loadDefinition } from "../../../../src/runs/definition.ts";
 import { removeBusyFolder, withSlashes } from "../../../paths.ts";
 import { createFakeHost } from "./fake-host.ts";
 

@@ -5,7 +5,6 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import {
   type Address,
@@ -22,6 +21,7 @@ import {
 import { ClientRecords } from "../../../../src/conformance/cluster/traces/client-records.ts";
 import { disk } from "../../../../src/host/host.ts";
 import type { Protocol } from "../../../../src/index.ts";
+import { protocolModels } from "../../../../src/runs/protocol-runs.ts";
 import { removeBusyFolder } from "../../../paths.ts";
 import { checkLog, verdictOf } from "../../traces/logs/logs.ts";
 import { mergeTraces } from "./merge-files.ts";

@@ -8,7 +8,6 @@
  * also happen before it. With three managers and two crashes, this reduces 6,361 product states to 4,891.
  */
 import { expect, it } from "vitest";
-import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { Calls } from "../../../../src/conformance/compare/code/calls.ts";
@@ -18,6 +17,7 @@ import { Values } from "../../../../src/conformance/compare/code/values.ts";
 import { ModelSide } from "../../../../src/conformance/compare/product/model-side.ts";
 import type { ProductState } from "../../../../src/conformance/compare/product/product-state.ts";
 import { Successors } from "../../../../src/conformance/compare/product/successors.ts";
+import { jobsOf } from "../../../../src/runs/jobs.ts";
 import { reachableStates, textOf } from "./reference-explorer.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
 

@@ -1,7 +1,5 @@
 /** Helpers that simulate protocols directly, without the command line. Model paths are relative to this folder. */
 
-import { objectOfProtocol } from "../../../../src/api/internal/objects.ts";
-import { prepareRuns, protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { createSimulationConfig } from "../../../../src/conformance/simulation/config.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../../../src/conformance/simulation/index.ts";
@@ -9,6 +7,8 @@ import type { SimulationConfig } from "../../../../src/conformance/simulation/ru
 import { disk } from "../../../../src/host/host.ts";
 import { pathOfModel } from "../../../../src/host/model-path.ts";
 import type { Protocol } from "../../../../src/index.ts";
+import { objectOfProtocol } from "../../../../src/runs/objects.ts";
+import { prepareRuns, protocolModels } from "../../../../src/runs/protocol-runs.ts";
 import { supervised } from "../../../supervised.ts";
 
 const reach = { ...files, ...disk };

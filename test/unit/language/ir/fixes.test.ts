@@ -1,7 +1,7 @@
 /** Tests automatic fixes: applying them to a text with typos must restore the intended text. */
 import { expect, it } from "vitest";
-import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { applyEdits } from "../../../../src/base/source/index.ts";
+import { jobsOf } from "../../../../src/runs/jobs.ts";
 
 const right = `model Fixes
 // a note

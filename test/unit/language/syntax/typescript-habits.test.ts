@@ -1,7 +1,7 @@
 /** Tests the hints for TypeScript syntax. A fix must give the intended model, and the mistake must cause no other error. */
 import { expect, it } from "vitest";
-import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { applyEdits } from "../../../../src/base/source/index.ts";
+import { jobsOf } from "../../../../src/runs/jobs.ts";
 
 function errorsOf(text: string) {
   const found = jobsOf("a.spec", {}, { kind: () => "file", read: () => Buffer.from(text), packageFolder: "." });

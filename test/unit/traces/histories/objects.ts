@@ -1,9 +1,9 @@
 /** Loads the bundled objects for the history tests. */
 
-import { loadObject } from "../../../../src/api/internal/objects.ts";
 import { createLibrary } from "../../../../src/host/files.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { type DeclaredObject, objectsIn } from "../../../../src/language/ir/index.ts";
+import { loadObject } from "../../../../src/runs/objects.ts";
 import type { Operation, SequentialObject, Specification } from "../../../../src/traces/histories/index.ts";
 
 /** The objects that the brute-force oracle supports. */

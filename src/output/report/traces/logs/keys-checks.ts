@@ -7,7 +7,7 @@ import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
 import { type Checked, type CheckOutcome, omissions } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
-import { applyStrictness, type Warning } from "../../checks/warnings.ts";
+import { judgeWarnings, type Warning } from "../../checks/warnings.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
@@ -36,7 +36,7 @@ export const warningsOfKeys = (report: KeysReport): readonly Warning[] =>
 
 /** The checks that the report's own verdict reflects. */
 export const keysChecks = (report: KeysReport): readonly Checked[] =>
-  applyStrictness(claimsOfKeys(report), warningsOfKeys(report), report).checks;
+  judgeWarnings(claimsOfKeys(report), warningsOfKeys(report), report).checks;
 
 export function claimsOfKeys(report: KeysReport): readonly Checked[] {
   const { fitted, results } = report.conformance;

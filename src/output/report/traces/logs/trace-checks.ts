@@ -21,7 +21,7 @@ import {
 } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
-import { applyStrictness, type Warning } from "../../checks/warnings.ts";
+import { judgeWarnings, type Warning } from "../../checks/warnings.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { fittedOmissions } from "./sizes.ts";
@@ -38,7 +38,7 @@ export const warningsOfLog = (report: ConformanceReport): readonly Warning[] =>
 
 /** The checks that the report's own verdict reflects. */
 export const logChecks = (report: ConformanceReport): readonly Checked[] =>
-  applyStrictness(claimsOfLog(report), warningsOfLog(report), report).checks;
+  judgeWarnings(claimsOfLog(report), warningsOfLog(report), report).checks;
 
 export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   const { path: file, conformance } = report;

@@ -2,12 +2,12 @@
  * Masks secrets in the parts of a result that come from the user's code, logs and histories. It runs before layout,
  * which may cut a value into pieces, and leaves paths and the names in the model as they are.
  */
-import { cached, type SecretMask } from "../../base/support/index.ts";
-import type { CampaignResult } from "../../conformance/simulation/index.ts";
-import { maskedDiagnostic, secretMask } from "../../host/secrets.ts";
-import type { Model } from "../../language/ir/index.ts";
-import type { ComparisonResult } from "../../output/report/conformance/index.ts";
-import type { HistoryReport, LogReport, LogSummary } from "../../output/report/traces/index.ts";
+import { cached, type SecretMask } from "../base/support/index.ts";
+import type { CampaignResult } from "../conformance/simulation/index.ts";
+import { maskedDiagnostic, secretMask } from "../host/secrets.ts";
+import type { Model } from "../language/ir/index.ts";
+import type { ComparisonResult } from "../output/report/conformance/index.ts";
+import type { HistoryReport, LogReport, LogSummary } from "../output/report/traces/index.ts";
 
 /** The fields of results that hold places in files, commands and format markers. */
 export const ownFields = ["span", "place", "file", "files", "format", "again"];

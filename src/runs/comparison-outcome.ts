@@ -1,13 +1,13 @@
 /** The request for one search of `compare`, and its possible outcomes. */
 
-import type { OptionSyntax } from "../../base/options/index.ts";
-import type { Stop } from "../../base/row-search/index.ts";
-import type { Diagnostic } from "../../base/source/index.ts";
-import type { CheckerSupervisor, Job } from "../../checker/driver/index.ts";
-import type { ComparisonInput, DivergenceContext } from "../../conformance/compare/index.ts";
-import type { Options, Protocol, Search } from "../../conformance/protocol/definition/index.ts";
-import type { Files } from "../../host/files.ts";
-import type { ComparisonResult, NamedSearch } from "../../output/report/conformance/index.ts";
+import type { OptionSyntax } from "../base/options/index.ts";
+import type { Stop } from "../base/row-search/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import type { CheckerSupervisor, Job } from "../checker/driver/index.ts";
+import type { ComparisonInput, DivergenceContext } from "../conformance/compare/index.ts";
+import type { Options, Protocol, Search } from "../conformance/protocol/definition/index.ts";
+import type { Files } from "../host/files.ts";
+import type { ComparisonResult, NamedSearch } from "../output/report/conformance/index.ts";
 import type { ModelChoice } from "./jobs.ts";
 
 export interface ComparisonRequest extends Pick<ComparisonInput, "onCalls"> {

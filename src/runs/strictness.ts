@@ -3,9 +3,9 @@
  * adapts one has not asked for that. Its `strict` is not enumerable, so a spread copy does not have it.
  */
 import { resolve } from "node:path";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import type { Files } from "../../host/files.ts";
-import { fileOfModel } from "../../host/model-path.ts";
+import type { Protocol } from "../conformance/protocol/definition/index.ts";
+import type { Files } from "../host/files.ts";
+import { fileOfModel } from "../host/model-path.ts";
 
 /** The parts of a call that can cause a warning in a correct protocol. `warnings` are those about the call's options. */
 const adaptations = [

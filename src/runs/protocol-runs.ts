@@ -3,14 +3,14 @@
  * variants of it with larger exploration bounds.
  */
 
-import type { Diagnostic } from "../../base/source/index.ts";
-import { type Job, parseSettings, settingTexts } from "../../checker/driver/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import { type Job, parseSettings, settingTexts } from "../checker/driver/index.ts";
 import {
   validateByzantineImplementations,
   validateComparison,
   validateMatching,
   validateMessages,
-} from "../../conformance/compare/index.ts";
+} from "../conformance/compare/index.ts";
 import {
   type ClusterSize,
   hasRules,
@@ -18,11 +18,11 @@ import {
   type Simulator,
   simulatorOf,
   type ValidationSetup,
-} from "../../conformance/simulation/index.ts";
-import { createLibrary, type Files } from "../../host/files.ts";
-import { configOf } from "../../host/model-path.ts";
-import { link, type Model } from "../../language/ir/index.ts";
-import { boundingParameters, growProblem } from "../../traces/logs/index.ts";
+} from "../conformance/simulation/index.ts";
+import { createLibrary, type Files } from "../host/files.ts";
+import { configOf } from "../host/model-path.ts";
+import { link, type Model } from "../language/ir/index.ts";
+import { boundingParameters, growProblem } from "../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { suitedGrow, validateSequences } from "./inherited-settings.ts";

@@ -1,11 +1,11 @@
 /** Decides which parts of a bundled protocol apply to a definition that spreads it. */
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { type Protocol, withSearch } from "../../conformance/protocol/definition/index.ts";
-import type { Files } from "../../host/files.ts";
-import { bundledOriginalOf, configOf, fileOfModel } from "../../host/model-path.ts";
-import type { Model } from "../../language/ir/index.ts";
-import { sequencesProblem, withoutLabels } from "../../traces/matching/index.ts";
+import { type Protocol, withSearch } from "../conformance/protocol/definition/index.ts";
+import type { Files } from "../host/files.ts";
+import { bundledOriginalOf, configOf, fileOfModel } from "../host/model-path.ts";
+import type { Model } from "../language/ir/index.ts";
+import { sequencesProblem, withoutLabels } from "../traces/matching/index.ts";
 import type { ModelChoice } from "./jobs.ts";
 
 /** Returns an error message if `sequences` names an unknown action. An inherited entry may, and then matches nothing. */

@@ -1,20 +1,20 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
-import type { Diagnostic } from "../../base/source/index.ts";
-import { type Job, settingTexts } from "../../checker/driver/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import { type Job, settingTexts } from "../checker/driver/index.ts";
 import {
   compareWithModel,
   type RaisedSettings,
   validateComparison,
   validateMatching,
   validateMessages,
-} from "../../conformance/compare/index.ts";
-import { realSystemOf, withSearch } from "../../conformance/protocol/definition/index.ts";
-import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
-import { configOf } from "../../host/model-path.ts";
-import { secretMask } from "../../host/secrets.ts";
-import { comparisonResult } from "../../output/report/conformance/index.ts";
-import { growProblem } from "../../traces/logs/index.ts";
+} from "../conformance/compare/index.ts";
+import { realSystemOf, withSearch } from "../conformance/protocol/definition/index.ts";
+import { ImplementationError } from "../conformance/protocol/runtime/index.ts";
+import { configOf } from "../host/model-path.ts";
+import { secretMask } from "../host/secrets.ts";
+import { comparisonResult } from "../output/report/conformance/index.ts";
+import { growProblem } from "../traces/logs/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";

@@ -4,15 +4,15 @@
  */
 
 import { basename, dirname, extname, join, resolve } from "node:path";
-import { closest, closestPath, type Diagnostic } from "../../base/source/index.ts";
-import { isProgram } from "../../conformance/compare/index.ts";
-import { asProtocol, type Protocol, validateDefinition } from "../../conformance/protocol/definition/index.ts";
-import { withBundledStrictness } from "../../host/bundled-protocol.ts";
-import { displayPath } from "../../host/display-paths.ts";
-import type { Host } from "../../host/host.ts";
-import { fileOfModel, pathOfProtocolModel } from "../../host/model-path.ts";
-import { importOwn, ownProtocol, ownProtocols } from "../../host/own-modules.ts";
-import { loadModule } from "../../host/user-module.ts";
+import { closest, closestPath, type Diagnostic } from "../base/source/index.ts";
+import { isProgram } from "../conformance/compare/index.ts";
+import { asProtocol, type Protocol, validateDefinition } from "../conformance/protocol/definition/index.ts";
+import { withBundledStrictness } from "../host/bundled-protocol.ts";
+import { displayPath } from "../host/display-paths.ts";
+import type { Host } from "../host/host.ts";
+import { fileOfModel, pathOfProtocolModel } from "../host/model-path.ts";
+import { importOwn, ownProtocol, ownProtocols } from "../host/own-modules.ts";
+import { loadModule } from "../host/user-module.ts";
 
 export interface Definition {
   /** The name of its folder or file, such as `my-lock`. */

@@ -2,10 +2,10 @@
  * Selects the cluster sizes that a simulation tries besides the definition's own: those that the definition lists in
  * `sizes`, or else larger ones derived from the model.
  */
-import type { Diagnostic } from "../../base/source/index.ts";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import type { ClusterSize } from "../../conformance/simulation/index.ts";
-import type { Model } from "../../language/ir/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import type { Protocol } from "../conformance/protocol/definition/index.ts";
+import type { ClusterSize } from "../conformance/simulation/index.ts";
+import type { Model } from "../language/ir/index.ts";
 import { isAboutSize, type Sizes } from "./node-count.ts";
 
 type Overrides = ClusterSize["set"];

@@ -2,19 +2,19 @@
  * Checks the invariants and assertions of the model to which code has been found to conform, with the same settings.
  * Lock-step itself runs without them, and without the ghosts that they read.
  */
-import { explainFinding } from "../../checker/counterexample/index.ts";
+import { explainFinding } from "../checker/counterexample/index.ts";
 import {
   type CheckerSupervisor,
   checkInvariants,
   fairRefinements,
   isListed,
   type Job,
-} from "../../checker/driver/index.ts";
-import { createMachine, isEvaluatorLimit } from "../../checker/interpreter/index.ts";
-import { isCutStep } from "../../conformance/compare/index.ts";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import { bundledOriginalOf } from "../../host/model-path.ts";
-import { expectedViolations, type Model } from "../../language/ir/index.ts";
+} from "../checker/driver/index.ts";
+import { createMachine, isEvaluatorLimit } from "../checker/interpreter/index.ts";
+import { isCutStep } from "../conformance/compare/index.ts";
+import type { Protocol } from "../conformance/protocol/definition/index.ts";
+import { bundledOriginalOf } from "../host/model-path.ts";
+import { expectedViolations, type Model } from "../language/ir/index.ts";
 import {
   type ComparisonResult,
   comparisonResult,
@@ -22,9 +22,9 @@ import {
   declaredProperties,
   designWarnings,
   hasAssertions,
-} from "../../output/report/conformance/index.ts";
-import { splitTemporalProperty } from "../../traces/logs/index.ts";
-import { choicesOf, isLarge } from "../../traces/matching/index.ts";
+} from "../output/report/conformance/index.ts";
+import { splitTemporalProperty } from "../traces/logs/index.ts";
+import { choicesOf, isLarge } from "../traces/matching/index.ts";
 import { modelSupervisor } from "./code-supervisor.ts";
 
 /** The limits on model states. */

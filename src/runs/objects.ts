@@ -1,12 +1,12 @@
 /** Loads the sequential specification (`object`) for a history: a bundled one by name, or a user's file. */
 
-import type { Diagnostic, Phase } from "../../base/source/index.ts";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import { createLibrary, type Files } from "../../host/files.ts";
-import { pathOfModel } from "../../host/model-path.ts";
-import { link, objectsIn } from "../../language/ir/index.ts";
-import type { Operation, Specification } from "../../traces/histories/index.ts";
-import { likelyObject, objectByValues, specificationOf } from "../../traces/histories/objects/index.ts";
+import type { Diagnostic, Phase } from "../base/source/index.ts";
+import type { Protocol } from "../conformance/protocol/definition/index.ts";
+import { createLibrary, type Files } from "../host/files.ts";
+import { pathOfModel } from "../host/model-path.ts";
+import { link, objectsIn } from "../language/ir/index.ts";
+import type { Operation, Specification } from "../traces/histories/index.ts";
+import { likelyObject, objectByValues, specificationOf } from "../traces/histories/objects/index.ts";
 
 /** The files of `spec/objects`. If several match a history, the first is used. */
 export const objectFiles = [

@@ -1,6 +1,6 @@
 /** Selects and loads the configurations of a model that function options or command-line flags ask for. */
 
-import { type Diagnostic, reportableDiagnostics, spanText } from "../../base/source/index.ts";
+import { type Diagnostic, reportableDiagnostics, spanText } from "../base/source/index.ts";
 import {
   type Job,
   parseSettings,
@@ -8,11 +8,11 @@ import {
   selectJobs,
   settingTexts,
   withResumeAdvice,
-} from "../../checker/driver/index.ts";
-import { createLibrary, type Files } from "../../host/files.ts";
-import { settingName } from "../../language/ir/index.ts";
-import { readSettings } from "../../language/syntax/index.ts";
-import type { ModelSource } from "../../traces/logs/index.ts";
+} from "../checker/driver/index.ts";
+import { createLibrary, type Files } from "../host/files.ts";
+import { settingName } from "../language/ir/index.ts";
+import { readSettings } from "../language/syntax/index.ts";
+import type { ModelSource } from "../traces/logs/index.ts";
 
 /** Selects a model in a file, and its configuration. */
 export interface ModelOptions {

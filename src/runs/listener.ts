@@ -1,16 +1,16 @@
 /** The results of a command as structured events, for diagrams and for MCP responses. */
 
-import type { Diagnostic } from "../../base/source/index.ts";
-import type { Finding } from "../../checker/counterexample/index.ts";
-import type { Job, JobResult, SelectedScenario } from "../../checker/driver/index.ts";
-import type { Machine } from "../../checker/interpreter/index.ts";
-import type { SearchesResult, SimulatedRuns } from "../../output/report/conformance/index.ts";
-import type { Exploration } from "../../output/report/explore/index.ts";
-import type { Checked, Conclusion, FamilySummary } from "../../output/report/index.ts";
-import type { MutationResult } from "../../output/report/mutation/index.ts";
-import type { ProofFile, ProofSummary } from "../../output/report/prover/index.ts";
-import type { ConformanceReport, HistoryReport, KeysReport } from "../../output/report/traces/index.ts";
-import type { liveResult } from "../../output/view/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import type { Finding } from "../checker/counterexample/index.ts";
+import type { Job, JobResult, SelectedScenario } from "../checker/driver/index.ts";
+import type { Machine } from "../checker/interpreter/index.ts";
+import type { SearchesResult, SimulatedRuns } from "../output/report/conformance/index.ts";
+import type { Exploration } from "../output/report/explore/index.ts";
+import type { Checked, Conclusion, FamilySummary } from "../output/report/index.ts";
+import type { MutationResult } from "../output/report/mutation/index.ts";
+import type { ProofFile, ProofSummary } from "../output/report/prover/index.ts";
+import type { ConformanceReport, HistoryReport, KeysReport } from "../output/report/traces/index.ts";
+import type { liveResult } from "../output/view/index.ts";
 import type { ComparedFile, ComparisonRequest } from "./comparison.ts";
 
 export interface ModelResultEvent {

@@ -1,14 +1,14 @@
 /** What the command and the function `prove` share: opening the solver, the search for lemmas, and saving the queries. */
 import { join } from "node:path";
-import type { Diagnostic, Phase } from "../../base/source/index.ts";
-import { cacheFolders } from "../../files/code-cache.ts";
-import { openSolver, type Solver } from "../../host/solver/solver.ts";
-import { MissingSolverError } from "../../host/solver/solver-process.ts";
-import type { LemmaSearch, ProofJob, ProverEnvironment } from "../../prover/index.ts";
+import type { Diagnostic, Phase } from "../base/source/index.ts";
+import { cacheFolders } from "../files/code-cache.ts";
+import { openSolver, type Solver } from "../host/solver/solver.ts";
+import { MissingSolverError } from "../host/solver/solver-process.ts";
+import type { LemmaSearch, ProofJob, ProverEnvironment } from "../prover/index.ts";
 
 /** Loads the search only if an induction fails. */
 export const findLemmas: LemmaSearch = async (request, environment) =>
-  (await import("../../lemmas/index.ts")).findLemmas(request, environment);
+  (await import("../lemmas/index.ts")).findLemmas(request, environment);
 
 export function solverFor(
   z3: string | undefined,

@@ -1,10 +1,10 @@
 /** Creates the supervisors of `compare`, `simulate` and `explore`, which run the user's code. */
 
-import { Supervisor, type TimeLimit } from "../../base/support/index.ts";
-import type { CheckerEnvironment, CheckerSupervisor } from "../../checker/driver/index.ts";
-import { restoreGlobals } from "../../conformance/compare/index.ts";
-import type { Host } from "../../host/host.ts";
-import { createProgressLine } from "../../output/report/index.ts";
+import { Supervisor, type TimeLimit } from "../base/support/index.ts";
+import type { CheckerEnvironment, CheckerSupervisor } from "../checker/driver/index.ts";
+import { restoreGlobals } from "../conformance/compare/index.ts";
+import type { Host } from "../host/host.ts";
+import { createProgressLine } from "../output/report/index.ts";
 
 /** Restores the intercepted globals after cancelling the code. The caller must call `end`. */
 export function codeSupervisor(environment: CheckerEnvironment, limit?: TimeLimit): CheckerSupervisor {

@@ -1,9 +1,9 @@
 /** Decides whether the bounds of a lock-step search stopped the code so early that a pass would mean nothing. */
 
-import { type CheckerSupervisor, reachesAny } from "../../checker/driver/index.ts";
-import { type ComparisonOutcome, type RaisedSettings, settingsThatAllow } from "../../conformance/compare/index.ts";
-import type { Model, Property } from "../../language/ir/index.ts";
-import type { EmptySearch } from "../../output/report/conformance/index.ts";
+import { type CheckerSupervisor, reachesAny } from "../checker/driver/index.ts";
+import { type ComparisonOutcome, type RaisedSettings, settingsThatAllow } from "../conformance/compare/index.ts";
+import type { Model, Property } from "../language/ir/index.ts";
+import type { EmptySearch } from "../output/report/conformance/index.ts";
 import { modelSupervisor } from "./code-supervisor.ts";
 
 /** `modelWith` loads the model with other values of its parameters and fault budgets. */

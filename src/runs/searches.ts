@@ -1,9 +1,9 @@
 /** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
 
-import type { Stop } from "../../base/row-search/index.ts";
-import type { CheckerSupervisor } from "../../checker/driver/index.ts";
-import { MemoryGuard } from "../../host/memory-guard.ts";
-import type { SkippedSearch } from "../../output/report/conformance/index.ts";
+import type { Stop } from "../base/row-search/index.ts";
+import type { CheckerSupervisor } from "../checker/driver/index.ts";
+import { MemoryGuard } from "../host/memory-guard.ts";
+import type { SkippedSearch } from "../output/report/conformance/index.ts";
 import {
   type ComparedFile,
   type ComparisonRequest,

@@ -1,11 +1,11 @@
 /** Validates the options of `explore`, loads the files that they name, and runs the search. */
 
 import { resolve } from "node:path";
-import type { OptionSyntax } from "../../base/options/index.ts";
-import type { Diagnostic } from "../../base/source/index.ts";
-import { isUrl } from "../../base/support/index.ts";
-import { type CheckerEnvironment, type CheckerSupervisor, memoryFor } from "../../checker/driver/index.ts";
-import { releaseServers } from "../../explore/databases/index.ts";
+import type { OptionSyntax } from "../base/options/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import { isUrl } from "../base/support/index.ts";
+import { type CheckerEnvironment, type CheckerSupervisor, memoryFor } from "../checker/driver/index.ts";
+import { releaseServers } from "../explore/databases/index.ts";
 import {
   exploreAsyncCode,
   type ModuleTools,
@@ -14,16 +14,16 @@ import {
   type ScenarioSource,
   type Settings,
   settingsOf,
-} from "../../explore/index.ts";
-import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from "../../explore/operations/index.ts";
-import { type Files, readSource, withTexts } from "../../host/files.ts";
-import { MemoryGuard } from "../../host/memory-guard.ts";
-import { pathOfModel } from "../../host/model-path.ts";
-import { secretMask } from "../../host/secrets.ts";
-import type { Model } from "../../language/ir/index.ts";
-import { quorumOmissions, roughDuration, type WarningOrigin } from "../../output/report/index.ts";
-import { FittedMachine, growProblem } from "../../traces/logs/index.ts";
-import { sequencesProblem } from "../../traces/matching/index.ts";
+} from "../explore/index.ts";
+import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from "../explore/operations/index.ts";
+import { type Files, readSource, withTexts } from "../host/files.ts";
+import { MemoryGuard } from "../host/memory-guard.ts";
+import { pathOfModel } from "../host/model-path.ts";
+import { secretMask } from "../host/secrets.ts";
+import type { Model } from "../language/ir/index.ts";
+import { quorumOmissions, roughDuration, type WarningOrigin } from "../output/report/index.ts";
+import { FittedMachine, growProblem } from "../traces/logs/index.ts";
+import { sequencesProblem } from "../traces/matching/index.ts";
 import { codeSupervisor } from "./code-supervisor.ts";
 import { jobsOf, sourceOf } from "./jobs.ts";
 import { ownFields, textsOfModel } from "./masking.ts";
@@ -93,7 +93,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   // They also share the tools, and with those the files that have been found and read.
   let tools: Promise<ModuleTools> | undefined;
   const loadTools = () => {
-    tools ??= import("../../host/module-tools.ts").then(({ moduleTools }) => moduleTools(file));
+    tools ??= import("../host/module-tools.ts").then(({ moduleTools }) => moduleTools(file));
     return tools;
   };
   const end = () => {
@@ -118,7 +118,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
     if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
     return exploreAsyncCode(input).then(masked).then(withModel).finally(end);
   }
-  const suite = (await import("../../explore/operations/index.ts")).operationSuiteOf(input);
+  const suite = (await import("../explore/operations/index.ts")).operationSuiteOf(input);
   return "problem" in suite ? suite : exploreCases(suite, createRunner(), masked, host).then(withModel).finally(end);
 }
 
@@ -193,7 +193,7 @@ function loadModel(
   const found = jobsOf(path, { config, set }, sources);
   if ("diagnostics" in found) return found;
   const [job, ...others] = found.jobs;
-  warn?.(job.model.warnings, { isStrict: strict, failsOnlyIfDoubtful: true });
+  warn?.(job.model.warnings, { isStrict: strict });
   const problem =
     others.length > 0
       ? `\`${path}\` has several models; keep one`

@@ -1,5 +1,5 @@
 /** Lets `check explore` take over the calls of `explore` that a script makes while the command loads it. */
-import type { ExploreOutcome } from "../../explore/index.ts";
+import type { ExploreOutcome } from "../explore/index.ts";
 
 /** Runs one exploration. `file` is the calling file. */
 export type ExploreHandler = (options: unknown, file: string | undefined) => Promise<ExploreOutcome>;

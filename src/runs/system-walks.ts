@@ -1,5 +1,5 @@
 /** Runs the random walks of a definition with `system`, at each of its sizes. Shared by the command and the function. */
-import type { WalkedSize } from "../../output/report/conformance/index.ts";
+import type { WalkedSize } from "../output/report/conformance/index.ts";
 import { prepareComparison } from "./comparison.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
 

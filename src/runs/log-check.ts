@@ -1,16 +1,16 @@
 /** Reads a model and checks logs against it, for the command `conform` and for the library function. */
 
-import type { Diagnostic } from "../../base/source/index.ts";
-import type { Supervisor } from "../../base/support/index.ts";
-import { createLibrary, type Files } from "../../host/files.ts";
-import { freeMemory } from "../../host/free-memory.ts";
-import { MemoryGuard } from "../../host/memory-guard.ts";
-import { type InputHost, openInput } from "../../host/open-input.ts";
-import { link, lower } from "../../language/ir/index.ts";
-import type { Setting } from "../../language/syntax/index.ts";
-import type { LogReport } from "../../output/report/traces/index.ts";
-import { type ConformanceRequest, conform, defaultLimits, type Stop } from "../../traces/logs/index.ts";
-import { conformKeys, defaultStepsPerKey, type LogFile } from "../../traces/logs/keys/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import type { Supervisor } from "../base/support/index.ts";
+import { createLibrary, type Files } from "../host/files.ts";
+import { freeMemory } from "../host/free-memory.ts";
+import { MemoryGuard } from "../host/memory-guard.ts";
+import { type InputHost, openInput } from "../host/open-input.ts";
+import { link, lower } from "../language/ir/index.ts";
+import type { Setting } from "../language/syntax/index.ts";
+import type { LogReport } from "../output/report/traces/index.ts";
+import { type ConformanceRequest, conform, defaultLimits, type Stop } from "../traces/logs/index.ts";
+import { conformKeys, defaultStepsPerKey, type LogFile } from "../traces/logs/keys/index.ts";
 
 export type MappedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping">;
 

@@ -1,10 +1,10 @@
 /** Translates `--nodes N` into values for the model's parameters. */
 
-import { type Diagnostic, type RuleId, typeSizeRules } from "../../base/source/index.ts";
-import { parseSettings } from "../../checker/driver/index.ts";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import { type Model, settingName } from "../../language/ir/index.ts";
-import { namesIn, type Unit } from "../../language/syntax/index.ts";
+import { type Diagnostic, type RuleId, typeSizeRules } from "../base/source/index.ts";
+import { parseSettings } from "../checker/driver/index.ts";
+import type { Protocol } from "../conformance/protocol/definition/index.ts";
+import { type Model, settingName } from "../language/ir/index.ts";
+import { namesIn, type Unit } from "../language/syntax/index.ts";
 
 /** For each process type, the parameters that determine how many instances it has. */
 export type Sizes = ReadonlyMap<string, readonly string[]>;

@@ -1,10 +1,10 @@
 /** Names and writes the file that keeps a proof. The only file that it replaces is the partial proof that the run has read. */
-import { type Phase, partialProofSuffix } from "../../base/source/index.ts";
-import { type Files, readSource } from "../../host/files.ts";
-import type { Host } from "../../host/host.ts";
-import { writeTexts } from "../../host/outputs.ts";
-import type { ProofFile } from "../../output/report/prover/index.ts";
-import { type ProofResult, variantToSave } from "../../prover/index.ts";
+import { type Phase, partialProofSuffix } from "../base/source/index.ts";
+import { type Files, readSource } from "../host/files.ts";
+import type { Host } from "../host/host.ts";
+import { writeTexts } from "../host/outputs.ts";
+import type { ProofFile } from "../output/report/prover/index.ts";
+import { type ProofResult, variantToSave } from "../prover/index.ts";
 
 type Folder = Pick<Files, "kind" | "read">;
 

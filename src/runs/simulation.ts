@@ -1,11 +1,11 @@
 /** Sets up the campaign of `check simulate` and of the `simulate` function: its simulators, sizes and validation. */
-import type { Diagnostic } from "../../base/source/index.ts";
-import type { Supervisor } from "../../base/support/index.ts";
-import { parseSettings, settingTexts } from "../../checker/driver/index.ts";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import type { Campaign, ClusterSize, Simulator, ValidationMode } from "../../conformance/simulation/index.ts";
-import type { Files } from "../../host/files.ts";
-import { type Model, settingName } from "../../language/ir/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import type { Supervisor } from "../base/support/index.ts";
+import { parseSettings, settingTexts } from "../checker/driver/index.ts";
+import type { Protocol } from "../conformance/protocol/definition/index.ts";
+import type { Campaign, ClusterSize, Simulator, ValidationMode } from "../conformance/simulation/index.ts";
+import type { Files } from "../host/files.ts";
+import { type Model, settingName } from "../language/ir/index.ts";
 import { type OtherSize, otherSizesOf } from "./cluster-sizes.ts";
 import type { Definition } from "./definition.ts";
 import { prepareRuns, type RunOptions } from "./protocol-runs.ts";

@@ -1,7 +1,7 @@
 /** The options `disk` and `resume` of the `check` function. */
 import { fileURLToPath } from "node:url";
-import type { Diagnostic, Phase } from "../../base/source/index.ts";
-import type { TimeLimit } from "../../base/support/index.ts";
+import type { Diagnostic, Phase } from "../base/source/index.ts";
+import type { TimeLimit } from "../base/support/index.ts";
 import {
   type CheckerSupervisor,
   checkJob,
@@ -11,8 +11,8 @@ import {
   type JobRequest,
   type JobResult,
   type StoredSearches,
-} from "../../checker/driver/index.ts";
-import { openDiskFolder, storedSearchesIn } from "../../host/disk/disk-folder.ts";
+} from "../checker/driver/index.ts";
+import { openDiskFolder, storedSearchesIn } from "../host/disk/disk-folder.ts";
 
 interface DiskOptions {
   readonly disk?: string | URL;

@@ -1,6 +1,6 @@
 /** Selects the settings with which the traces of simulated runs are validated. A trace's header has only parameters. */
-import { type Model, settingName } from "../../language/ir/index.ts";
-import { readSettings, type Setting, type Unit } from "../../language/syntax/index.ts";
+import { type Model, settingName } from "../language/ir/index.ts";
+import { readSettings, type Setting, type Unit } from "../language/syntax/index.ts";
 
 /** The faults whose number a trace records, so that validation takes their budgets from it. */
 const countedFaults: readonly string[] = [

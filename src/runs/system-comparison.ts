@@ -1,9 +1,9 @@
 /** Checks a definition with `system` against a loaded model, for `compare`, `simulate` and their library functions. */
 
-import type { Job } from "../../checker/driver/index.ts";
-import { createMachine } from "../../checker/interpreter/index.ts";
-import { Values } from "../../conformance/compare/index.ts";
-import { isProgramSystem, realSystemOf, type System } from "../../conformance/protocol/definition/index.ts";
+import type { Job } from "../checker/driver/index.ts";
+import { createMachine } from "../checker/interpreter/index.ts";
+import { Values } from "../conformance/compare/index.ts";
+import { isProgramSystem, realSystemOf, type System } from "../conformance/protocol/definition/index.ts";
 import {
   bindSystem,
   checkSystem,
@@ -14,12 +14,12 @@ import {
   SetupError,
   statisticsOf,
   TooManyCandidates,
-} from "../../conformance/system/index.ts";
-import { NodeCallGuard } from "../../host/call-guard.ts";
-import { createLibrary, type Files } from "../../host/files.ts";
-import { secretMask } from "../../host/secrets.ts";
-import { link } from "../../language/ir/index.ts";
-import { comparisonResult } from "../../output/report/conformance/index.ts";
+} from "../conformance/system/index.ts";
+import { NodeCallGuard } from "../host/call-guard.ts";
+import { createLibrary, type Files } from "../host/files.ts";
+import { secretMask } from "../host/secrets.ts";
+import { link } from "../language/ir/index.ts";
+import { comparisonResult } from "../output/report/conformance/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
 import { selectProperties, withDesignCheck } from "./design-check.ts";
 import { maskedComparison } from "./masking.ts";

@@ -1,6 +1,6 @@
 /** The options of `check` that cannot be combined with `grow`. */
-import { type OptionName, type OptionSyntax, optionNamer } from "../../base/options/index.ts";
-import type { Diagnostic } from "../../base/source/index.ts";
+import { type OptionName, type OptionSyntax, optionNamer } from "../base/options/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
 
 const choosesWalks = "it takes guided walks of its own, and more in each round";
 const staysInMemory = "its searches stay in memory; search one larger size on disk instead";
