@@ -93,7 +93,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   const caller = callerOf(prove);
   const warnings = new WarningCollector();
   warnings.add(warnOfIgnoredProperties(model));
-  const { signal, ...request } = readOptions("prove", options, caller, warnings);
+  const { signal, ...request } = readOptions("prove", options, caller);
   signal?.throwIfAborted();
   const [refusal] = refusedOutputs("prove", request, [], "options", disk).values();
   if (refusal) throw diagnosticsError(caller, [refusal]);

@@ -1,6 +1,6 @@
 /** The options `disk` and `resume` of the `check` function. */
 import { fileURLToPath } from "node:url";
-import type { Diagnostic, Phase } from "../base/source/index.ts";
+import type { Phase } from "../base/source/index.ts";
 import type { TimeLimit } from "../base/support/index.ts";
 import {
   type CheckerSupervisor,
@@ -18,12 +18,6 @@ interface DiskOptions {
   readonly disk?: string | URL;
   readonly resume?: boolean;
   readonly checkpointEvery?: number;
-}
-
-/** Returns a usage error if an option lacks the `disk` that it needs. */
-export function diskOptionError({ disk, resume, checkpointEvery }: DiskOptions): Diagnostic | undefined {
-  if (disk !== undefined || (!resume && checkpointEvery === undefined)) return undefined;
-  return { rule: "usage", message: `\`${resume ? "resume" : "checkpointEvery"}\` requires \`disk\`` };
 }
 
 const pathOf = (disk: string | URL): string => (typeof disk === "string" ? disk : fileURLToPath(disk));

@@ -14,11 +14,7 @@ export const conform = {
     set: { ...shared.set, help: "set a parameter that is missing from the log's header" },
     grow: shared.grow,
     fault: { ...shared.fault, help: "allow a fault that may have occurred, e.g. restart.total=2" },
-    strict: {
-      flag: "--strict",
-      library: types.boolean,
-      help: "exit 15 if the log conforms with a warning, such as an unlogged fault, a reordering or a file without events",
-    },
+    strict: shared.strict,
   }),
   ...group("Limits", {
     maxStates: {

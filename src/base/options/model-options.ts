@@ -20,7 +20,7 @@ export const check = {
     model: {
       flag: "--model <name>",
       type: types.names,
-      library: types.lenient(types.text),
+      library: types.text,
       help: "check only this model of the file",
       again: true,
     },
@@ -53,10 +53,7 @@ export const check = {
       "--models <folder>",
       "folder of the models that claim the theories being checked (default: models/ next to their folder)",
     ),
-    strict: {
-      ...shared.strict,
-      help: "exit 15 on warnings, such as actions that are never enabled or vacuous implications",
-    },
+    strict: shared.strict,
     mutate: {
       flag: "--mutate",
       library: types.boolean,
@@ -75,9 +72,9 @@ export const check = {
     },
     watch: { flag: "--watch", help: "check again whenever an input file changes" },
   }),
-  maxStates: { ...shared.maxStates, library: types.lenientNumber(types.limit), again: true },
-  maxDepth: { ...shared.maxDepth, library: types.lenientNumber(types.limit), again: true },
-  maxTime: { ...shared.maxTime, type: types.positiveSeconds, library: types.lenient(types.seconds, types.asNumber) },
+  maxStates: { ...shared.maxStates, again: true },
+  maxDepth: { ...shared.maxDepth, again: true },
+  maxTime: { ...shared.maxTime, type: types.positiveSeconds },
   maxMemory: shared.maxMemory,
   ...group("Search", {
     continue: { flag: "--continue", help: "continue after the first violation and report all of them", again: true },
@@ -85,7 +82,7 @@ export const check = {
       flag: "-w, --workers <n>",
       neutral: 1,
       type: types.count,
-      library: types.lenientNumber(types.count),
+      library: types.count,
       help: "number of worker threads (default: one per CPU core, if memory allows)",
     },
     exact: {
@@ -96,6 +93,7 @@ export const check = {
       flag: "--engine <which>",
       type: types.oneOf("compiled", "interpreter"),
       default: "compiled",
+      neutral: "compiled",
       help: "`compiled` (default), or `interpreter` for the slow reference interpreter",
       again: true,
     },
@@ -103,7 +101,7 @@ export const check = {
       flag: "--symmetry <use>",
       neutral: "off",
       type: symmetry,
-      library: { ...symmetry, fallback: () => ({ value: "auto" }) },
+      library: symmetry,
       help: "`auto` merges states that differ only by a permutation of members, where that is sound; large models get this by default, and `off` disables it",
       again: true,
     },
@@ -170,6 +168,7 @@ export const check = {
     disk: {
       flag: "--disk <folder>",
       writes: "state",
+      type: { ...types.path, expectedText: "a folder", parse: (folder: string) => folder },
       library: types.path,
       help: "spill to this folder when memory is short, and save checkpoints there",
     },
@@ -244,7 +243,7 @@ export const prove = {
       library: types.text,
       help: "use this `proof` or `check` declaration instead of the default one",
     },
-    set: { ...shared.set, library: shared.settings, help: "fix a parameter at this value" },
+    set: { ...shared.set, help: "fix a parameter at this value" },
     fault: { ...shared.fault, help: "override a fault budget, e.g. crash.total=any" },
     only: {
       ...check.only,
@@ -338,7 +337,7 @@ export const evaluate = {
 
 export const fmt = {
   check: { flag: "--check", help: "list the files that would change, and exit 1 if there are any" },
-  ascii: { flag: "--ascii", help: "write operators in ASCII: `forall`, `in`", conflicts: ["unicode"] },
+  ascii: { flag: "--ascii", help: "write operators in ASCII: `forall`, `in`" },
   unicode: { flag: "--unicode", help: "write operators as Unicode symbols: `∀`, `∈`" },
   write: { flag: "--write", help: "update the files in place instead of printing them" },
 };

@@ -9,13 +9,13 @@ export const settings = types.record("an object such as `{ Clients: 3 }`");
 export const { config, set, fault } = group("What to check", {
   config: {
     flag: "-c, --config <name>",
-    library: types.lenient(types.text),
+    library: types.text,
     help: "use this configuration of the model",
     again: true,
   },
   set: {
     ...repeatable("-s, --set <parameter=value>", "override a parameter"),
-    library: types.lenient(settings, types.ignoredIfEmpty),
+    library: settings,
     again: true,
   },
   fault: {
@@ -41,7 +41,7 @@ export const grow: OptionSpec = {
 export const strict: OptionSpec = {
   flag: "--strict",
   library: types.boolean,
-  help: "fail a pass on its warnings (exit 15)",
+  help: "also fail on advice, such as a stale `lockstep-ignore` comment (exit 15)",
   group: "What to check",
 };
 
@@ -73,7 +73,7 @@ export const { maxStates, maxDepth, maxTime, maxMemory } = group("Limits", {
   },
 });
 
-export const signal: OptionSpec = { library: types.lenient(types.signal) };
+export const signal: OptionSpec = { library: types.signal };
 
 /** `work` names what becomes jobs. */
 export const queue = (work: string): OptionSpec => ({
@@ -98,7 +98,6 @@ export const coverage = (what: string): OptionSpec => ({
 export const verbose = (help: string): OptionSpec => ({
   flag: "--verbose",
   help,
-  conflicts: ["quiet"],
   group: "Output",
 });
 
@@ -111,7 +110,6 @@ export const pictures = group("Counterexamples", {
   mermaid: {
     flag: "--mermaid",
     help: "print the trace as a Mermaid sequence diagram; other output goes to stderr",
-    conflicts: ["json", "asRun", "dot"],
   },
 });
 

@@ -4,7 +4,7 @@ import { closest } from "../source/index.ts";
 import { tagOf } from "../support/index.ts";
 import { valueText } from "./format.ts";
 import { type CommandName, optionsOf } from "./table.ts";
-import { ignoredIfEmpty, isOptionsObject } from "./value-types.ts";
+import { isOptionsObject } from "./value-types.ts";
 
 /** Names that a user might expect, and that are too far from the real ones for `closest`. */
 const synonyms = new Map([
@@ -31,35 +31,23 @@ export function unknownName(kind: string, name: string, names: readonly string[]
   return `unknown ${kind} \`${name}\`; ${hint}`;
 }
 
-type Validated =
-  | { readonly options: Record<string, unknown>; readonly warnings: readonly string[] }
-  | { readonly problem: string };
+type Validated = { readonly options: Record<string, unknown> } | { readonly problem: string };
 
-/** Returns the options, with a warning for each invalid value that has a fallback. */
+/** Returns the options, or the first problem with their names or values. */
 export function validateOptions(command: CommandName, given: unknown): Validated {
-  if (!isOptionsObject(given) && tagOf(given) !== "Module") {
-    const problem = `the options are ${shown(given)}; expected an object`;
-    // `paths.map(check)` passes an index.
-    return ignoredIfEmpty(given) ? { options: {}, warnings: [`${problem}. They are ignored`] } : { problem };
-  }
+  if (!isOptionsObject(given) && tagOf(given) !== "Module")
+    return { problem: `the options are ${shown(given)}; expected an object` };
   const values = given as Record<string, unknown>;
   const rows = Object.entries(optionsOf(command)).filter(([, { library }]) => library);
   const names = rows.map(([name]) => name);
   const unknown = Object.keys(values).find((key) => !names.includes(key));
   if (unknown !== undefined) return { problem: unknownName("option", unknown, names) };
   const options: Record<string, unknown> = {};
-  const warnings: string[] = [];
   for (const [name, { library: type }] of rows) {
     if (!(name in values)) continue;
     const value = values[name];
     options[name] = value;
-    if (value === undefined || type!.isValid(value)) continue;
-    const problem = mismatch(name, value, type!.expected);
-    const fallback = type!.fallback?.(value);
-    if (!fallback) return { problem };
-    options[name] = fallback.value;
-    const effect = fallback.value === undefined ? "It is ignored" : `It is read as ${shown(fallback.value)}`;
-    warnings.push(fallback.value === value ? problem : `${problem}. ${effect}`);
+    if (value !== undefined && !type!.isValid(value)) return { problem: mismatch(name, value, type!.expected) };
   }
-  return { options, warnings };
+  return { options };
 }

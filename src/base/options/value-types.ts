@@ -14,11 +14,7 @@ export interface ValueType {
   readonly isRepeatable?: boolean;
   /** Whether an empty list differs from an absent one. Its flag then has an empty argument. */
   readonly mayBeEmpty?: boolean;
-  readonly fallback?: Fallback;
 }
-
-/** If a release accepted this invalid value, returns what to use for it. The user then gets a warning instead of an error. */
-export type Fallback = (value: unknown) => { readonly value: unknown } | undefined;
 
 export const valueType = (expected: string, isValid: ValueType["isValid"]): ValueType => ({ expected, isValid });
 
@@ -102,26 +98,6 @@ export const bytes: ValueType = {
   },
   json: { min: 2 ** 20 },
 };
-
-export const ignored = { value: undefined };
-
-/** A type that the released functions did not validate. `null` counts as absent. */
-export const lenient = (type: ValueType, fallback?: Fallback): ValueType => ({
-  ...type,
-  fallback: (value) => (value === null ? ignored : fallback?.(value)),
-});
-
-/** Converts a value as arithmetic does, so that `"10"` is 10. */
-export const asNumber: Fallback = (value) => {
-  try {
-    return Number.isNaN(Number(value)) ? undefined : { value: Number(value) };
-  } catch {
-    return undefined;
-  }
-};
-
-export const lenientNumber = (type: ValueType): ValueType => lenient(type, (value) => asNumber(value) ?? ignored);
-export const ignoredIfEmpty: Fallback = (value) => (Object.keys(Object(value)).length === 0 ? ignored : undefined);
 
 export const sequences = valueType('a list of lists of action names, such as `[["approve", "pay"]]`', (value) =>
   isListOf(value, (names) => texts.isValid(names) && (names as string[]).length > 0),

@@ -14,21 +14,12 @@ import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/sp
 import { jobsOf } from "../../../runs/jobs.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfError } from "../invocation/error-codes.ts";
-import { replacedWarning } from "../invocation/repeated-options.ts";
 import type { CheckRequest } from "./requests.ts";
 
-const supportedFlags =
-  "dot model config set fault only max-states max-depth max-time max-memory workers quiet continue exact".split(" ");
-
-/** `flags` lists the names of the options given on the command line. */
-export async function writeDot(
-  request: CheckRequest,
-  flags: readonly string[],
-  context: CommandContext,
-): Promise<ExitCode> {
+export async function writeDot(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
   const watch = new Supervisor(context.host, request);
   try {
-    const chosen = watch.cancellable(() => choose(request, flags, context));
+    const chosen = watch.cancellable(() => choose(request, context));
     if ("model" in chosen) return draw(chosen, request, context, watch);
     context.printDiagnostics(chosen);
     return worstExitCode(chosen.map(exitCodeOfError));
@@ -42,26 +33,16 @@ export async function writeDot(
   }
 }
 
-function choose(
-  request: CheckRequest,
-  flags: readonly string[],
-  { host, warn }: CommandContext,
-): Job | readonly Diagnostic[] {
+function choose(request: CheckRequest, { host }: CommandContext): Job | readonly Diagnostic[] {
   const usage = (message: string, hint: string): Diagnostic[] => [{ rule: "usage", message, hint }];
-  const { paths, model, config, only, set: settings, fault: faults, symmetry } = request;
-  const other = flags.find((flag) => !supportedFlags.includes(flag) && !(flag === "symmetry" && symmetry === "off"));
-  if (other)
-    return usage(
-      `\`--dot\` cannot be combined with \`--${other}\``,
-      "`--dot` only draws the full state graph of one configuration",
-    );
+  const { paths, model, config, only, set: settings, fault: faults } = request;
   const { files, diagnostics } = expandPaths(host, paths);
   if (diagnostics.length > 0) return diagnostics;
   if (files.length !== 1)
     return usage("`--dot` needs exactly one model file", `\`${host.command} FILE --dot | dot -Tsvg > states.svg\``);
-  for (const [flag, names = []] of Object.entries({ "--model": model, "--config": config }))
-    warn(names.slice(0, -1).map((name) => replacedWarning(`${flag} ${name}`, `${flag} ${names.at(-1)}`)));
-  const found = jobsOf(files[0]!, { model: model?.at(-1), config: config?.at(-1), only, settings, faults }, host);
+  const [repeated] = Object.entries({ model, config }).find(([, names = []]) => names.length > 1) ?? [];
+  if (repeated) return usage(`\`--dot\` takes only one \`--${repeated}\``, "run the command once for each");
+  const found = jobsOf(files[0]!, { model: model?.[0], config: config?.[0], only, settings, faults }, host);
   if ("diagnostics" in found) return found.diagnostics;
   const { jobs } = found;
   if (jobs.length > 1)

@@ -20,46 +20,19 @@ import {
 import { jobsOf } from "../../../runs/jobs.ts";
 import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { reportFormatNames } from "../invocation/reports.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
 import type { CheckRequest } from "./requests.ts";
 import { runNamedScenario } from "./run-scenarios.ts";
 import { saveFirstTrace, traceDocument } from "./trace-document.ts";
 
-const supportedFlags = [
-  "scenario",
-  "model",
-  "config",
-  "set",
-  "fault",
-  "trace",
-  "trace-out",
-  "max-time",
-  "html",
-  "mermaid",
-  "json",
-  "quiet",
-  "strict",
-  ...reportFormatNames,
-];
-
-/** `flags` lists the names of the options given on the command line. */
-export function checkScenario(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
-  return withinLimit(context.host, request, () => runNamedScenarios(request, flags, context));
+export function checkScenario(request: CheckRequest, context: CommandContext): ExitCode {
+  return withinLimit(context.host, request, () => runNamedScenarios(request, context));
 }
 
-function runNamedScenarios(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
+function runNamedScenarios(request: CheckRequest, context: CommandContext): ExitCode {
   const { paths, model: models = [undefined], scenario: wanted = [] } = request;
   const refuse = (...errors: readonly Diagnostic[]) => refuseWith(request, context, errors);
-  const other = flags.find((flag) => !supportedFlags.includes(flag));
-  if (other || paths.length !== 1) {
-    const message = `\`--scenario\` ${other ? `cannot be combined with \`--${other}\`` : "needs exactly one file"}`;
-    return refuse({
-      rule: "usage",
-      message,
-      hint: "`--scenario` only runs scenarios, and does not search",
-    });
-  }
+  if (paths.length !== 1) return refuse({ rule: "usage", message: "`--scenario` needs exactly one file" });
   const given = parseSettings(request.set, request.fault);
   if (!given.value) return refuse(...given.diagnostics);
   const jobs: Job[] = [];

@@ -3,7 +3,7 @@
  * derives the exit code from its verdicts. Otherwise it reports only that the theories are well-typed.
  */
 
-import { ignoredOptions } from "../../../base/options/index.ts";
+import { optionErrors } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { type CheckerSupervisor, stoppedDiagnostic, uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
@@ -28,7 +28,7 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { replacedWarning } from "../invocation/repeated-options.ts";
+import { replacedError } from "../invocation/repeated-options.ts";
 import type { CheckRequest } from "./requests.ts";
 import { modelFolders, traceTheories } from "./traceability.ts";
 
@@ -75,9 +75,9 @@ export async function checkTheories(
     hasModels || limit || diagnostics.length + table.warnings.length > 0
       ? "on the axiom table"
       : "on theories without models";
-  context.warn(ignoredOptions("check", request.given, { input }));
+  context.warn(optionErrors("check", request.given, { input }));
   if (request.json && request.format && request.format !== "json")
-    context.warn([replacedWarning(`--format ${request.format}`, "--json")]);
+    context.warn([replacedError(`--format ${request.format}`, "--json")]);
   if (!reports.json) printTable(rows, request, context);
   // A model repeats the warnings of its theories.
   const ofTheories = uniqueDiagnostics(theories.flatMap(({ warnings }) => warnings));

@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { basename, dirname, isAbsolute, join } from "node:path";
-import { ignoredOptions, localShell, shellQuote } from "../../../base/options/index.ts";
+import { localShell, optionErrors, shellQuote } from "../../../base/options/index.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { readDocument } from "../../../checker/counterexample/index.ts";
 import { replaySavedTrace, settingsOfReplay } from "../../../checker/driver/index.ts";
@@ -57,7 +57,7 @@ async function show(
   let errors = input.errors ?? [];
   if (file === undefined && overrides)
     errors = [{ rule: "usage", message: "`--set` and `--fault` need a model", hint: "pass the model's file" }];
-  if (file === undefined) context.warn(ignoredOptions("view", options, { input: "without a model" }));
+  if (file === undefined) errors = [...errors, ...optionErrors("view", options, { input: "without a model" })];
   if (errors.length === 0) {
     const read = siteReader(host, path, { config: options.config, overrides, trace });
     errors =

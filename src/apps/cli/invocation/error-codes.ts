@@ -10,6 +10,7 @@ export function exitCodeOfError(diagnostic: Diagnostic): ExitCode {
     case "missing-file":
       return diagnostic.span ? exitCodes.input : exitCodes.usage;
     case "usage":
+    case "ignored-option":
     case "checkpoint":
     case "queue":
     case "unreadable-file":

@@ -13,7 +13,7 @@ export function addFlags(command: Command, name: string): Command {
   const specs = Object.values(optionsOf(name));
   for (const group of [...optionGroups, undefined])
     for (const spec of specs) if (spec.flag && spec.group === group) command.addOption(optionOf(spec.flag, spec));
-  // Commander takes any word as the value, so `--junit $UNSET --strict` would lose `--strict`.
+  // Commander takes any word as the value, so `--junit $UNSET --all` would lose `--all`.
   for (const option of command.options.filter(({ required }) => required))
     command.on(`option:${option.name()}`, (value: string) => {
       const [word] = value.split("=");
@@ -29,10 +29,9 @@ export const givenOptions = (command: Command): GivenOptions =>
   Object.fromEntries(Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === "cli"));
 
 function optionOf(flag: string, spec: OptionSpec): Option {
-  const { type, help, group, conflicts = [], isRequired = false } = spec;
+  const { type, help, group, isRequired = false } = spec;
   const option = new Option(flag, flagDescription(spec))
     .default(spec.default)
-    .conflicts([...conflicts])
     .makeOptionMandatory(isRequired)
     .hideHelp(help === undefined);
   if (group) option.helpGroup(`${group}:`);

@@ -1,6 +1,6 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
-import { ignoredOptions, shellQuote } from "../../../base/options/index.ts";
+import { optionErrors, shellQuote } from "../../../base/options/index.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withReplacedCode } from "../../../conformance/compare/index.ts";
@@ -44,14 +44,7 @@ type Loaded = LoadedCode | { readonly diagnostic: Diagnostic };
 
 /** Loads the code, unless `--max-time` or a signal stops that first. */
 export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
-  if (request.queue !== undefined && request.run.length > 0)
-    return usage(
-      "`--run` cannot be combined with `--queue`",
-      "workers never run a command line from a job; omit `--queue` to run the program here",
-    );
   const sequences = (request.sequence ?? []).map((text) => text.split(",").map((item) => item.trim()));
-  if (sequences.length > 0 && request.run.length === 0)
-    return usage("`--sequence` needs `--run`", "list the actions in the definition's `sequences` instead");
   if (request.json) host.reserveOutput?.();
   const load = async () => {
     const loaded = await (request.queue === undefined ? codeOf : recordedCodeOf)(wanted, request, host);
@@ -146,7 +139,7 @@ export const ignoredFor = (
   { protocol }: Definition,
   request: object,
 ): readonly Diagnostic[] =>
-  ignoredOptions(command, request, {
+  optionErrors(command, request, {
     input: realSystemOf(protocol) ? "on a definition with `system`" : "without `system`",
   });
 

@@ -13,14 +13,14 @@ interface Assignment {
   readonly text: string;
 }
 
-export const replacedWarning = (earlier: string, later: string): Diagnostic => ({
+export const replacedError = (earlier: string, later: string): Diagnostic => ({
   rule: "ignored-option",
   message: `\`${earlier}\` has no effect, because \`${later}\` replaces it`,
   hint: "remove one of them, or run the command once for each",
 });
 
-/** Calls `warn` for each replaced value while `command` is parsed. `name` is its key in the option table. */
-export function watchRepeats(command: Command, name: string, warn: (warning: Diagnostic) => void): void {
+/** Calls `report` for each replaced value while `command` is parsed. `name` is its key in the option table. */
+export function watchRepeats(command: Command, name: string, report: (error: Diagnostic) => void): void {
   const latest = new Map<string, Assignment>();
   for (const option of command.options) {
     const [key, flag] = [option.attributeName(), `--${option.name()}`];
@@ -35,7 +35,7 @@ export function watchRepeats(command: Command, name: string, warn: (warning: Dia
     command.on(`option:${option.name()}`, (argument?: string | null) => {
       for (const assignment of assignmentsOf(argument ?? "")) {
         const earlier = latest.get(assignment.target);
-        if (earlier && earlier.value !== assignment.value) warn(replacedWarning(earlier.text, assignment.text));
+        if (earlier && earlier.value !== assignment.value) report(replacedError(earlier.text, assignment.text));
         latest.set(assignment.target, assignment);
       }
     });

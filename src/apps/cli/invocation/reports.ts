@@ -33,7 +33,7 @@ const reportFormats = {
 
 type FormatName = keyof typeof reportFormats;
 
-export const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
+const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
 
 /** An output path per format, `--json`, `--quiet` and `--verbose`. */
 export interface ReportRequest extends Readonly<Partial<Record<FormatName, string>>> {
