@@ -2,7 +2,7 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Coverage, RunResult, Vacuity } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
-import type { Profile } from "../search/index.ts";
+import type { Limit, Profile } from "../search/index.ts";
 import type { Expectation } from "./expectation.ts";
 import type { Growth } from "./growth.ts";
 import type { Job } from "./selection.ts";
@@ -40,6 +40,6 @@ export interface JobResult extends SearchWithWalks, Pick<Vacuity, "usedParts"> {
 }
 
 export interface UnfinishedTask {
-  readonly task: "scenarios" | "warnings" | "profile" | "coverage";
-  readonly limit: "time" | "memory" | "interrupted";
+  readonly task: "scenarios" | "warnings" | "unused parts in other configurations" | "profile" | "coverage";
+  readonly limit: Limit;
 }

@@ -29,6 +29,8 @@ export interface SearchRequest {
   readonly maxMemory?: number;
   /** Whether the interpreter audits what the compiled engine reports as true. By default, it does. */
   readonly audit?: "off" | "auto";
+  /** Whether the verdict has the coverage marks so far, even if a limit stops the search. */
+  readonly keepsMarksAtLimit?: boolean;
   /** The number of checks that share one budget for their audits. Defaults to 1. */
   readonly familySize?: number;
   /** The symmetry reduction to apply, and how to report it. */

@@ -1,57 +1,64 @@
 /**
- * Decides the warnings that depend on all configurations of a run: those about unused parts, and about stale
+ * Decides the warnings that depend on more than one configuration: those about unused parts, and about stale
  * `lockstep-ignore` comments.
  *
  * With one writer, the action that resolves a conflict is never enabled. That is not reported if a configuration with two
- * writers takes the action. It must really take it: one whose parameters disable the action has no warning either, but
- * shows nothing.
+ * writers takes the action, whether or not the run has selected it. It must really take it: one whose parameters disable
+ * the action has no warning either, but shows nothing. Neither does `deep`, which hardly any run checks, or one that
+ * expects a violation.
  */
 import {
+  commandLinePath,
   type Diagnostic,
   diagnosticKey,
   encloses,
   isAboutUnusedPart,
   modelWarningRules,
   type RuleId,
+  severityOf,
   spanKey,
 } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
 import {
   type Configuration,
   configurations,
+  defaultConfiguration,
   expectsFailure,
   settingName,
   unusedIgnoreWarnings,
 } from "../../language/ir/index.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import { configurationsOfAll, type Family, isDeep, isJob, type Job } from "./selection.ts";
+import { keysOfUsedParts, type SearchLimits, searchForUses } from "./unused-parts.ts";
 
 type Check = Job | Family;
 type Program = ReturnType<Job["program"]>;
-
-export interface LateWarning {
-  readonly check: Check;
-  readonly warning: Diagnostic;
-}
+type Warned = Pick<JobResult, "job" | "verdict" | "warnings" | "unfinished">;
 
 const modelNameOf = (check: Check): string => (isJob(check) ? check.model.name : check.modelName);
 
-/** Whether a fault can have no effect in a configuration that sets it. No other configuration uses that setting. */
-const isAboutOwnFault = ({ rule, span }: Diagnostic, check: Check): boolean =>
-  rule === "no-effect" &&
-  isJob(check) &&
-  check.model.faults
-    .filter((fault) => span && encloses(fault.span, span))
-    .some(({ kind }) => check.configuration.settings.some((one) => settingName(one).startsWith(`${kind}.`)));
+/** Whether another configuration may use the part. None uses a setting of this one, or of the command line. */
+function mayBeUsedElsewhere(warning: Diagnostic, { model, configuration }: Job): boolean {
+  const { rule, span } = warning;
+  if (!span || span.source.path === commandLinePath || !isAboutUnusedPart(warning)) return false;
+  const isSetHere = (kind: string) => configuration.settings.some((one) => settingName(one).startsWith(`${kind}.`));
+  return rule !== "no-effect" || !model.faults.some((fault) => encloses(fault.span, span) && isSetHere(fault.kind));
+}
+
+/** For a run that covers only what the user has chosen, and so cannot be expected to use everything. */
+export const withUnusedPartsAsNotes = (warnings: readonly Diagnostic[], job: Job): readonly Diagnostic[] =>
+  warnings.map((one) => (mayBeUsedElsewhere(one, job) ? { ...one, severity: "note", accept: undefined } : one));
 
 export class RunWarnings {
   readonly #checks: readonly Check[];
   /** For each model, the keys of the spans of its used parts. */
   readonly #used = new Map<string, Set<string>>();
+  /** For each model, the keys of the parts that no configuration uses, or else the limit that left that open. */
+  readonly #sought = new Map<string, Map<string, Awaited<ReturnType<typeof searchForUses>>>>();
   /** For each check's name, the number of its members that have given all their warnings. */
   readonly #completed = new Map<string, number>();
   readonly #accepted = new Map<string, Diagnostic>();
-  readonly #deferred: LateWarning[] = [];
   #program: Program | undefined;
 
   /** `checks` are those that the run has selected in one file. */
@@ -68,36 +75,61 @@ export class RunWarnings {
     if (verdict.limit || !(usedParts || isFailing)) return;
     if (job.isAsWritten && !job.isNarrowedByUser)
       this.#completed.set(job.name, (this.#completed.get(job.name) ?? 0) + 1);
-    if (isFailing) return;
-    const used = cached(this.#used, job.model.name, () => new Set<string>());
-    const unused = new Set(warnings.filter(isAboutUnusedPart).map(({ span }) => span && spanKey(span)));
-    for (const key of usedParts!.map(spanKey)) if (!unused.has(key)) used.add(key);
+    if (!isFailing) for (const key of keysOfUsedParts(usedParts!, warnings)) this.#usedIn(job).add(key);
   }
 
-  /** Returns the warnings of `check` that stand whatever the other configurations show, and keeps the rest for `finish`. */
-  withoutDeferred(check: Check, warnings: readonly Diagnostic[]): readonly Diagnostic[] {
-    const hasOthers = this.#checks.some(
-      (one) => one.name !== check.name && modelNameOf(one) === modelNameOf(check) && !expectsFailure(one.configuration),
-    );
-    if (!hasOthers) return warnings;
-    const deferred = warnings.filter((one) => isAboutUnusedPart(one) && !isAboutOwnFault(one, check));
-    this.#deferred.push(...deferred.map((warning) => ({ check, warning })));
-    return warnings.filter((one) => !deferred.includes(one));
+  /**
+   * Returns an observed result without its warnings about parts that another configuration uses, which may take further
+   * searches. If a limit stops those, the result gets an unfinished task. In a narrowed run, such warnings become notes.
+   */
+  async settle<Result extends Warned>(result: Result, limits: SearchLimits, watch: CheckerSupervisor): Promise<Result> {
+    const { job, verdict } = result;
+    const used = this.#usedIn(job);
+    const isUsed = (one: Diagnostic): boolean => mayBeUsedElsewhere(one, job) && used.has(spanKey(one.span!));
+    const remaining = (): readonly Diagnostic[] => result.warnings.filter((one) => !isUsed(one));
+    if (this.#isNarrowed(job)) return { ...result, warnings: withUnusedPartsAsNotes(remaining(), job) };
+    const failing = (): readonly string[] =>
+      remaining()
+        .filter((one) => mayBeUsedElsewhere(one, job) && !one.acceptance && severityOf(one) === "warning")
+        .map(({ span }) => spanKey(span!));
+    const sought = cached(this.#sought, job.model.name, () => new Map());
+    const parts = failing().filter((key) => !sought.has(key));
+    const couldPass = !verdict.limit && (verdict.findings.length === 0 || expectsFailure(job.configuration));
+    if (parts.length > 0 && couldPass) {
+      const others = configurationsOfAll(job.program().models.get(job.model.name)!).filter(
+        (one) =>
+          one.name !== job.configuration.name && !expectsFailure(one) && !this.#isCompleted(job.model.name, one.name),
+      );
+      watch.enter("unused parts");
+      const limit = await searchForUses(job, others, parts, used, limits, watch).finally(() => watch.clear());
+      for (const key of parts) sought.set(key, limit);
+    }
+    const limit = failing()
+      .map((key) => sought.get(key))
+      .find(Boolean);
+    const unfinished = limit ? [{ task: "unused parts in other configurations", limit } as const] : [];
+    return { ...result, warnings: remaining(), unfinished: [...result.unfinished, ...unfinished] };
   }
 
-  /** Returns the deferred warnings whose parts are still unused, and those about stale comments. */
-  finish(): readonly LateWarning[] {
-    const isUsed = ({ check, warning: { span } }: LateWarning): boolean =>
-      span !== undefined && this.#used.get(modelNameOf(check))?.has(spanKey(span)) === true;
-    const stale = this.#program ? this.#staleComments(this.#program) : [];
-    return [
-      ...this.#deferred.filter((one) => !isUsed(one)),
-      ...stale.map((warning) => ({ check: this.#checks[0]!, warning })),
-    ];
+  /** Returns the warnings about stale comments, which need the results of the whole file. */
+  finish(): readonly Diagnostic[] {
+    return this.#program ? this.#staleComments(this.#program) : [];
+  }
+
+  #usedIn({ model }: Job): Set<string> {
+    return cached(this.#used, model.name, () => new Set<string>());
+  }
+
+  /** Whether the user has chosen settings, properties, or configurations other than those of a plain or a full check. */
+  #isNarrowed({ isAsWritten, isNarrowedByUser, otherConfigurations, model, program }: Job): boolean {
+    if (!isAsWritten || isNarrowedByUser) return true;
+    if (otherConfigurations.every((one) => one.isDeep)) return false;
+    const { name } = defaultConfiguration(configurations(program().models.get(model.name)!));
+    return !this.#checks.some((one) => modelNameOf(one) === model.name && one.configuration.name === name);
   }
 
   /** A comment in a theory or in another file may serve other models, so it is not judged. */
-  #staleComments({ units, ignoreComments }: Program): readonly LateWarning["warning"][] {
+  #staleComments({ units, ignoreComments }: Program): readonly Diagnostic[] {
     const own = ignoreComments.filter(
       ({ span }) =>
         span.source.path === units[0]!.name.span.source.path &&
@@ -116,7 +148,7 @@ export class RunWarnings {
     };
     const stale = unusedIgnoreWarnings(own, [...this.#accepted.values()], isComplete);
     if (!unchecked(configurations).some(isDeep)) return stale;
-    // Hardly any run has `deep` and all the others, so the comment is reported, but fails no strict check.
+    // Hardly any run has `deep` and all the others, so the comment is reported although `deep` may need it.
     return stale.map((one) => ({
       ...one,
       message: `${one.message}, unless \`deep\` has one`,
@@ -129,9 +161,20 @@ export class RunWarnings {
   }
 }
 
+/** `RunWarnings.settle` for a run that checks this configuration alone. */
+export function withUnusedPartsSettled(
+  result: JobResult,
+  limits: SearchLimits,
+  watch: CheckerSupervisor,
+): Promise<JobResult> {
+  const run = new RunWarnings([result.job]);
+  run.observe(result);
+  return run.settle(result, limits, watch);
+}
+
 /** Returns all warnings of a run that has checked this configuration alone. */
 export function warningsOfSingleRun(result: JobResult): readonly Diagnostic[] {
   const run = new RunWarnings([result.job]);
   run.observe(result);
-  return [...result.warnings, ...run.finish().map(({ warning }) => warning)];
+  return [...result.warnings, ...run.finish()];
 }

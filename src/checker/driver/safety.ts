@@ -72,7 +72,7 @@ export async function checkSafety(
       ...(found.partialOrderUnused && { partialOrderUnused: found.partialOrderUnused }),
       ...(found.mayHaveShorterTrace && { mayHaveShorterTrace: true }),
       outOfMemoryAt: found.outOfMemoryAt,
-      ...(outcome.kind === "holds" ? { marks } : {}),
+      ...(outcome.kind === "holds" || request.keepsMarksAtLimit ? { marks } : {}),
       statistics: {
         states: statistics.states,
         transitions: statistics.transitions,

@@ -56,6 +56,11 @@ export async function checkFamily(
         break;
       }
       summary.add(result);
+      results.runOf(family).observe(result);
+      if (checked + 1 === family.members.length)
+        summary.warnings = (
+          await results.runOf(family).settle({ ...result, warnings: summary.warnings }, request, watch)
+        ).warnings;
       checked += 1;
       const checks = checksOfResult(result, request);
       const worse = worstExitCode([code, conclusionOf(checks).exit]);

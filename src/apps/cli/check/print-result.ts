@@ -136,7 +136,7 @@ export function printResult(
     for (const line of footnoteLines(footnotesOf(result, request, detail, isPass), paint, width)) print(line);
     if (smallerViolationOf(result))
       for (const line of againLines(smallerCommand(result, request, context.host.command), paint)) print(line);
-    for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
+    for (const line of undecidedCheckLines(checksAfterSearch(result), paint, width)) print(line);
     if (isPass && job.member.length === 0) printOtherConfigurations(job, request, context);
   }
   for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));

@@ -181,6 +181,6 @@ async function checkWholeFamily(
     watch.end();
   }
   const shown = subject && liveResult(subject, { again: againOf(subject.job) });
-  const warnings = [...summary.warnings, ...run.finish().map(({ warning }) => warning)];
+  const warnings = [...summary.warnings, ...run.finish()];
   return { value: { live: withWarnings(liveFamily(summary, shown), warnings), subject }, diagnostics: [] };
 }

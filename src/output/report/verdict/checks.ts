@@ -21,8 +21,6 @@ import { limitTexts } from "./verdict-line.ts";
 export interface CheckListOptions {
   /** Whether the search continued after the first violation. */
   readonly continue?: boolean;
-  /** Whether the check is strict, and so is undecided if a limit stops the search for warnings. */
-  readonly strict?: boolean;
   /** How much of a counterexample the details show. */
   readonly trace?: CounterexampleOptions["trace"];
 }
@@ -33,7 +31,7 @@ export function checksOfResult(result: JobResult, options: CheckListOptions = {}
   const checks = [
     ...(expectation ? [] : checksOfVerdict(result, options)),
     ...(compared ? [checkOfExpectation(expectationText(compared, verdict), result, options)] : []),
-    ...checksAfterSearch(result, options),
+    ...checksAfterSearch(result),
   ];
   const isInterrupted = result.unfinished.some(({ limit }) => limit === "interrupted");
   if (isInterrupted && conclusionOf(checks).exit !== exitCodes.interrupted)
@@ -143,19 +141,17 @@ const holds: CheckOutcome = { verdict: "holds" };
  * The items for excluded expectations, and for scenarios, warnings and measurements, which run after the search and
  * share its time limit.
  */
-export function checksAfterSearch(result: JobResult, { strict }: CheckListOptions): readonly Checked[] {
+export function checksAfterSearch(result: JobResult): readonly Checked[] {
   const { job, runs, unfinished } = result;
   const scenarios = runs.map((run) => checkOfScenario(job, run));
-  const undecidedTasks = unfinished
-    .filter(({ task }) => task !== "warnings" || strict)
-    .map(({ task, limit }) => ({
-      ...subjectOf(result, task),
-      ...undecided({ limit, findings: [] }),
-      ...(limit === "memory" &&
-        result.verdict.fallback === "no-webassembly" && {
-          reason: "it needs WebAssembly; run Node without `--jitless`",
-        }),
-    }));
+  const undecidedTasks = unfinished.map(({ task, limit }) => ({
+    ...subjectOf(result, task),
+    ...undecided({ limit, findings: [] }),
+    ...(limit === "memory" &&
+      result.verdict.fallback === "no-webassembly" && {
+        reason: "it needs WebAssembly; run Node without `--jitless`",
+      }),
+  }));
   const excluded = (result.unsought ?? []).map((outcome) => `expect ${outcomeText(outcome)}`);
   const unsought = excluded.map((name) => ({ ...subjectOf(result, name), ...notRequested(exclusionReasons.only) }));
   return [...unsought, ...scenarios, ...undecidedTasks];
