@@ -22,12 +22,12 @@ import { oversizedError } from "./invocation/oversized.ts";
 /** The commands that run the user's code, or read what it has recorded. No other can come across a secret. */
 const maskedCommands = ["compare", "simulate", "explore", "conform", "history", "worker"];
 
-/** `warnings` are those that the caller has about the arguments from which it built `typed`. */
+/** `errors` are those that the caller has found in the arguments from which it built `typed`. */
 export async function main(
   typed: readonly string[],
   given: Host,
   listener?: CommandListener,
-  warnings: readonly Diagnostic[] = [],
+  errors: readonly Diagnostic[] = [],
 ): Promise<ExitCode> {
   const { args, environment } = movePasswords(typed, given.environment);
   const plain = { ...given, environment };
@@ -36,7 +36,7 @@ export async function main(
     ? createContext(withoutSecrets(plain, paths), listener, () => secretMask(environment, paths))
     : createContext(plain, listener);
   const { host } = context;
-  context.warn(warnings);
+  if (errors.length > 0) return concludeWithErrors({}, context, errors);
   try {
     const parsed = await parseArguments(args, host.command, host.version, host.output.columns, host);
     switch (parsed.kind) {

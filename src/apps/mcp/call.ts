@@ -17,8 +17,8 @@ export interface ToolCall {
   readonly suggestSeconds: number;
   /** The parameter and fault overrides in `args`, such as `N=3`. */
   readonly settings: readonly string[];
-  /** Warnings about arguments that `args` leaves out. */
-  readonly warnings?: readonly Pick<Diagnostic, "rule" | "message">[];
+  /** Errors about arguments that `args` leaves out. */
+  readonly errors?: readonly Pick<Diagnostic, "rule" | "message">[];
   readonly unsaved?: { readonly path: string; readonly text: string };
 }
 

@@ -29,7 +29,7 @@ type Main = (
   args: readonly string[],
   host: Host,
   listener: CommandListener,
-  warnings: ToolCall["warnings"],
+  errors: ToolCall["errors"],
 ) => Promise<ExitCode>;
 
 export async function answerCall(
@@ -76,7 +76,7 @@ export async function answerCall(
 }
 
 /** Runs the command. `failure` is the first event that reports a problem. */
-async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, host: Host) {
+async function runCommand({ args, seconds, errors }: ToolCall, main: Main, host: Host) {
   const written = { output: "", errors: "" };
   const parts: AnswerPart[] = [];
   const codes: ExitCode[] = [exitCodes.inconclusive];
@@ -108,7 +108,7 @@ async function runCommand({ args, seconds, warnings }: ToolCall, main: Main, hos
       parts.unshift(part);
     } else parts.push({ ...part, places: [] });
   };
-  const exit = await main(args, listening, listener, warnings);
+  const exit = await main(args, listening, listener, errors);
   const code = exit === exitCodes.interrupted ? worstExitCode(codes) : exit;
   const lists: AnswerPart = Object.fromEntries(
     listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),

@@ -69,7 +69,7 @@ function callOfModel(
   return text === undefined ? call : { ...call, unsaved: { path, text } };
 }
 
-const ignored = (given: Arguments, names: readonly string[], where: string): ToolCall["warnings"] =>
+const ignored = (given: Arguments, names: readonly string[], where: string): ToolCall["errors"] =>
   names
     .filter((name) => given[name])
     .map((name) => ({ rule: "ignored-option", message: `\`${name}\` has no effect ${where}` }));
@@ -120,11 +120,11 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       given.protocol === undefined
         ? {
             ...callOfModel({ ...given, simulate: true, walks: given.runs, grow: undefined }),
-            warnings: ignored(given, ["validate", "grow"], "without `protocol`"),
+            errors: ignored(given, ["validate", "grow"], "without `protocol`"),
           }
         : {
             ...callOf("simulate", [given.protocol], { ...given, seeds: given.runs ?? 100 }),
-            warnings: ignored(given, ["guided", "depth"], "with `protocol`"),
+            errors: ignored(given, ["guided", "depth"], "with `protocol`"),
           },
   ),
   lockstep: agentTool(

@@ -22,7 +22,6 @@ import {
   type Value,
 } from "../interpreter/index.ts";
 import { lastState, type Trace } from "./behaviours/trace.ts";
-import { cutReason } from "./blocked.ts";
 import { explain } from "./explain.ts";
 import { namedFullNetworks } from "./full-networks.ts";
 import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
@@ -43,15 +42,17 @@ export interface RunResult {
   readonly isAtLimit?: boolean;
   /** Set if a step fails because a network or a collection is full. */
   readonly isAtCapacity?: boolean;
-  /** The warnings about a scenario that passes. */
-  readonly warnings?: readonly Diagnostic[];
+  /** Set if it is undecided, because a bound cuts a step that it names. The system may still take that step. */
+  readonly isCut?: boolean;
+  /** Set if it fails because of this one of its `violations`. */
+  readonly unexpected?: ScenarioViolation["kind"];
   /** One trace that follows the scenario to its end, or to a state in which it fails. It has the first violation. */
   readonly trace?: Trace;
   /** What the steps violate, by the number of the step. Present only if that was asked for. */
   readonly violations?: readonly ScenarioViolation[];
 }
 
-type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit" | "isAtCapacity">;
+type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit" | "isAtCapacity" | "isCut">;
 
 /** A scenario with more candidate states than this is rejected as too vague. */
 const maxCandidates = 20_000;
@@ -100,7 +101,7 @@ const stepsOf = ({ trace }: RunResult): number => trace?.steps.length ?? Number.
 function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined): RunResult {
   const paths = new ScenarioPaths(machine);
   const fail = (
-    { isAtLimit, isAtCapacity, ...diagnostic }: Problem,
+    { isAtLimit, isAtCapacity, isCut, ...diagnostic }: Problem,
     state?: State,
     failed?: FailedStep,
   ): RunResult => ({
@@ -110,6 +111,7 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
     violations: checks && state && violationsOf(paths, checks, failed),
     ...(isAtLimit && { isAtLimit }),
     ...(isAtCapacity && { isAtCapacity }),
+    ...(isCut && { isCut }),
   });
   const initial = machine.initialStates();
   const error = initial.failures[0];
@@ -120,7 +122,6 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
       isAtLimit: isEvaluatorLimit(error),
     });
   let candidates = paths.start(initial.states);
-  const onlyCut = new Set<RunTarget>();
   for (const step of run.steps) {
     if (step.kind === "expect" && step.isFilter) {
       const states = paths.reached;
@@ -140,6 +141,7 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
       continue;
     }
     const next: Arrival[] = [];
+    let cutIn: State | undefined;
     for (const state of candidates) {
       const invalid = argumentError(machine, run, step.target, state);
       if (invalid) return fail(invalid, state);
@@ -170,10 +172,10 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
           state,
         );
       }
-      if (step.kind === "disabled" && expansion.cuts.some((label) => matchesSoFar(machine, step.target, label, state)))
-        onlyCut.add(step.target);
+      if (expansion.cuts.some((label) => matchesSoFar(machine, step.target, label, state))) cutIn ??= state;
       for (const item of found) next.push({ from: state, step: item });
     }
+    if (next.length === 0 && cutIn) return fail(cutProblem(run, step.target), cutIn);
     if (step.kind === "disabled") continue;
     if (next.length === 0) return fail(disabledStepError(paths, run, step.target, candidates), candidates[0]);
     candidates = paths.extend(next);
@@ -189,14 +191,14 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
   const violations = checks && violationsOf(paths, checks);
   const shown = violations?.[0]?.finding?.trace;
   const trace = shown ? paths.completed(shown) : candidates[0] && paths.traceTo(candidates[0]);
-  return { run, trace, violations, warnings: [...onlyCut].map((target) => cutWarning(run, target)) };
+  return { run, trace, violations };
 }
 
-const cutWarning = (run: Run, target: RunTarget): Diagnostic => ({
-  rule: "no-effect",
+const cutProblem = (run: Run, target: RunTarget): Problem => ({
   span: target.span,
-  message: `run ${run.name}: ${text(target)} is not disabled here, but only cut by a bound`,
-  hint: "a bound limits only the search; raise it, or add a guard if the system must not take the step",
+  message: `run ${run.name}: a bound cuts ${text(target)} here, so the system may still take this step`,
+  hint: `a bound limits only the search: raise it, as in \`run ${run.name} with { … }\`, or write a guard if the system must not take the step`,
+  isCut: true,
 });
 
 /** Reports the first value of a line that causes a model error. Such a line would match no step. */
@@ -285,15 +287,13 @@ function disabledStepError(paths: ScenarioPaths, run: Run, target: RunTarget, ca
   };
 }
 
-/** Explains why the wanted step is not enabled: its message is not in flight, a bound cuts it, or a guard blocks it. */
+/** Explains why the wanted step is not enabled: its message is not in flight, or a guard blocks it. */
 function blockingReason(machine: Machine, target: RunTarget, trace: Trace): string | undefined {
   const state = lastState(trace);
   const { envelope: wanted } = target;
   const to = wanted?.to && machine.value(wanted.to, state);
   const missing = wanted && missingMessageReason(machine, wanted, to, state);
   if (missing !== undefined) return droppedMessageReason(machine, wanted!, trace) ?? missing;
-  const cuts = machine.expand(state, target.actions, { parameters: integerArguments(machine, target, state) }).cuts;
-  if (cuts.some((label) => matchesSoFar(machine, target, label, state))) return cutReason;
   const self = target.self ? machine.value(target.self, state) : to;
   const blocked = machine
     .blocked(state, 2000)

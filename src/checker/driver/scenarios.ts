@@ -1,11 +1,12 @@
 /** Runs the scenarios of a job, each with the settings that it declares, and takes counterexamples from them. */
 
-import type { Phase } from "../../base/source/index.ts";
-import { configurations, defaultConfiguration, type Run, type Scenario, scenariosOf } from "../../language/ir/index.ts";
+import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import { expectedViolations, expectsFailure, type Run, type Scenario, scenariosOf } from "../../language/ir/index.ts";
 import type { Setting } from "../../language/syntax/index.ts";
-import { type RunResult, runScenario, type Verdict } from "../counterexample/index.ts";
+import { type RunResult, runScenario, type ScenarioViolation, type Verdict } from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
-import { checksProperty, givenSettingTexts, isJob, type Job, override, selectModel } from "./selection.ts";
+import { scenarioHeading } from "./scenario-text.ts";
+import { checksProperty, isJob, isListed, type Job, override, selectModel } from "./selection.ts";
 import { withFindings } from "./walks-at-limit.ts";
 
 const hasSettingsOf = (job: Job, { configuration, settings }: Scenario): boolean =>
@@ -40,24 +41,65 @@ export function selectScenario(
 export const declaredScenarios = ({ model, program }: Job): readonly Scenario[] =>
   scenariosOf(program().models.get(model.name)!);
 
-/** Runs a scenario, and checks the job's properties on it. `machine` has the job's model or a variant of it. */
-export const judgeScenario = ({ job, run }: SelectedScenario, machine = createMachine(job.model)): RunResult =>
-  runScenario(machine, run, job.model, { deadlock: checksProperty("deadlock", job) });
+/**
+ * Runs a scenario, and checks the job's properties on it. It fails if it violates one, unless its configuration expects
+ * that violation. `machine` has the job's model or a variant of it. `counts` selects the properties that can fail it.
+ */
+export function judgeScenario(
+  { job, run }: SelectedScenario,
+  machine = createMachine(job.model),
+  counts = (_property: string): boolean => true,
+): RunResult {
+  const result = runScenario(machine, run, job.model, { deadlock: checksProperty("deadlock", job) });
+  const { configuration } = job;
+  const isExpected = ({ kind, name }: ScenarioViolation): boolean =>
+    kind === "deadlock"
+      ? configuration.outcomes.some((outcome) => outcome.kind === "deadlocks")
+      : isListed(name, expectedViolations(configuration) ?? []);
+  const violations = (result.violations ?? []).filter(({ kind }) => kind !== "error");
+  // As in its search, a configuration without `checks` counts no other property once it has an expected violation.
+  if (!configuration.checks && violations.some(isExpected)) return result;
+  const first = violations.find((one) => !isExpected(one) && counts(one.name));
+  if (!first || (result.failure && !result.isCut)) return result;
+  const outcome = first.kind === "deadlock" ? "deadlocks" : `violates ${first.name}`;
+  const failure: Diagnostic = {
+    rule: "scenario",
+    span: run.span,
+    message: `run ${run.name} ${outcome} ${first.step === 0 ? "in the initial state" : `at step ${first.step}`}`,
+    hint: expectsFailure(configuration)
+      ? `\`check ${configuration.name}\` expects another violation; add this one to its \`expect\` clause if it is known too`
+      : `if it shows a known bug, declare \`check bug { … } expect ${outcome}\`, and write \`run ${run.name} in bug\``,
+  };
+  return { ...result, failure, unexpected: first.kind, isCut: undefined };
+}
 
 /** Runs the scenarios of a job. One with other settings gets no traces, since they would not fit `machine`. */
 export function runScenariosOf(job: Job, machine: Machine): readonly RunResult[] {
+  const counts = (property: string): boolean => !job.isNarrowedByUser || isListed(property, job.wanted!);
   return job.scenarios.flatMap((scenario): readonly RunResult[] => {
     const { name, span } = scenario;
-    // If it is invalid, there has been a warning.
-    if (hasSettingsOf(job, scenario))
-      return job.model.runs.filter((run) => run.name === name).map((run) => judgeScenario({ job, run }, machine));
-    const { value, diagnostics } = selectScenario(job, scenario);
-    if (!value) return [{ run: { name, span }, failure: { span, ...diagnostics[0]!, rule: "scenario" } }];
-    const { trace: _, violations, ...result } = judgeScenario(value);
-    const heading = scenarioHeading(name, value.job);
-    return [
-      { ...result, run: { name, span }, heading, violations: violations?.map(({ finding: _, ...rest }) => rest) },
-    ];
+    const withAllClaims = (): RunResult => {
+      const { value, diagnostics } = selectScenario(job, scenario);
+      if (!value) return { run: { name, span }, failure: { span, ...diagnostics[0]!, rule: "scenario" } };
+      const { trace: _, violations, ...result } = judgeScenario(value, undefined, counts);
+      const heading = scenarioHeading(name, value.job);
+      return {
+        ...result,
+        run: { name, span },
+        heading,
+        violations: violations?.map(({ finding: _, ...rest }) => rest),
+      };
+    };
+    if (!hasSettingsOf(job, scenario)) return [withAllClaims()];
+    // If it is invalid, there has been a diagnostic.
+    const run = job.model.runs.find((one) => one.name === name);
+    if (!run) return [];
+    const own = judgeScenario({ job, run }, machine);
+    // The search looks only for the expected violations, and a scenario may show another bug.
+    const mayHaveOthers = !own.failure && !job.isNarrowedByUser && expectedViolations(job.configuration);
+    if (!mayHaveOthers || (own.violations!.length > 0 && !job.configuration.checks)) return [own];
+    const wider = withAllClaims();
+    return [wider.failure ? wider : own];
   });
 }
 
@@ -81,15 +123,4 @@ export function withScenarioViolation(
   const properties = [{ name: shortest.name, verdict: "violated" as const }];
   const { largestFinished: _, ...rest } = withFindings(verdict, { findings: [shortest.finding!], properties });
   return { ...rest, fromScenario: shortest.scenario };
-}
-
-/** Returns what follows `run` in a scenario that has the job's settings: `NAME in CONFIG with { N = 3 }`. */
-export function scenarioHeading(name: string, job: Job): string {
-  const standard = defaultConfiguration(configurations(job.program().models.get(job.model.name)!));
-  const settings = givenSettingTexts(job).map((text) => text.replace("=", " = "));
-  return [
-    name,
-    ...(job.configuration.name === standard.name ? [] : [`in ${job.configuration.name}`]),
-    ...(settings.length === 0 ? [] : [`with { ${settings.join(", ")} }`]),
-  ].join(" ");
 }

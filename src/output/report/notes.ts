@@ -173,13 +173,21 @@ function noPropertiesNotes(model: Model, verdict: Verdict): readonly Footnote[] 
 }
 
 function scenarioNotes({ runs }: JobResult, isUnderPass: boolean): readonly Footnote[] {
-  const failed = runs.filter(({ failure }) => failure).length;
-  if (failed > 0) return [{ text: `${failed} of ${plural(runs.length, "scenario")} failed`, style: "bad" }];
+  const cut = runs.filter(({ isCut }) => isCut).length;
+  const failed = runs.filter(({ failure }) => failure).length - cut;
+  const share = (part: number): string => `${part} of ${plural(runs.length, "scenario")}`;
+  if (failed + cut > 0)
+    return [
+      ...(failed > 0 ? [{ text: `${share(failed)} failed`, style: "bad" as const }] : []),
+      ...(cut > 0 ? [warning(`${share(cut)} ${cut === 1 ? "is" : "are"} inconclusive`)] : []),
+    ];
   return runs.length === 0 || isUnderPass ? [] : [faint(`${plural(runs.length, "scenario")} passed`)];
 }
 
-/** What a scenario violates is only a note, because a saved counterexample must keep passing. */
+/** Says what a scenario violates, unless its failure has said all of that. */
 export function violationNotes(result: RunResult): readonly Footnote[] {
   const text = violationsText(result);
-  return text ? [warning(`run ${result.heading ?? result.run.name} ${text}`)] : [];
+  return text && !(result.unexpected && result.violations!.every((one, at) => at === 0 && one.isWithinConstraints))
+    ? [warning(`run ${result.heading ?? result.run.name} ${text}`)]
+    : [];
 }

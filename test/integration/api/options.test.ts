@@ -1,5 +1,5 @@
 /** Tests that the library, the command line and MCP take their options from one table. */
-import { afterEach, describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { commandTools } from "../../../src/apps/mcp/tools.ts";
 import { againLine, optionsOf, optionTable, validateOptions } from "../../../src/base/options/index.ts";
@@ -22,30 +22,30 @@ const calls = {
     explore({ stores: { db: new Map() }, nodes: { a: ({ db }) => db.set("k", 1) }, ...options }),
 };
 
-afterEach(() => void vi.restoreAllMocks());
-
 describe("the library", () => {
   it.each(["check", "lockstep", "explore"] as const)("has the same limits in `%s`", async (name) => {
     await expect(calls[name]({ maxStates: 1, maxMemory: 2 ** 30, maxTime: 600 })).rejects.toThrow("inconclusive");
     await expect(calls[name]({ maxMemory: "1GB" })).rejects.toThrow('`maxMemory` is "1GB"; expected a number of bytes');
   });
 
-  it("rejects a value that no release accepted", async () => {
+  it("rejects an invalid value", async () => {
     for (const call of Object.values(calls))
       await expect(call({ maxTime: "10s" })).rejects.toThrow('`maxTime` is "10s"; expected a number of seconds');
     await expect(calls.check({ only: "Small" })).rejects.toMatchObject({ diagnostics: [{ rule: "usage" }] });
   });
 
   it.each([
-    ["check", { maxStates: "many" }, "It is ignored"],
-    ["check", { maxTime: "600" }, "It is read as 600"],
-    ["check", { symmetry: false }, 'expected "off" or "auto". It is read as "auto"'],
+    ["check", { maxStates: "many" }, '`maxStates` is "many"'],
+    ["check", { maxTime: "600" }, '`maxTime` is "600"'],
+    ["check", { symmetry: false }, 'expected "off" or "auto"'],
+    ["check", { config: null }, "`config` is null"],
+    ["check", { walks: 5 }, "`walks` requires `simulate`"],
+    ["check", { simulate: true, symmetry: "auto" }, "`symmetry` has no effect with `simulate`"],
+    ["check", { mutate: true, maxDepth: 3 }, "`mutate` cannot be combined with `maxDepth`"],
     ["lockstep", { maxStates: "many" }, '`maxStates` is "many"'],
-    ["simulate", { seeds: [2] }, "It is read as 2"],
-  ] as const)("warns about %s(%j), which a release accepted", async (name, options, message) => {
-    const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-    await calls[name]({ ...options, strict: false });
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining(message), "LockstepWarning");
+    ["simulate", { seeds: [2] }, "`seeds` is [2]"],
+  ] as const)("refuses %s(%j)", async (name, options, message) => {
+    await expect(calls[name](options)).rejects.toThrow(message);
   });
 
   it("validates every option", () => {

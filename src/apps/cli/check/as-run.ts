@@ -1,7 +1,7 @@
 /** `--as-run`: prints traces as scenarios. The standard output has nothing else, so that it can be appended to the model. */
 
 import { asRun, type Finding, isWitness } from "../../../checker/counterexample/index.ts";
-import { declaredScenarios, type Job, scenarioHeading } from "../../../checker/driver/index.ts";
+import { configurationsOf, declaredScenarios, type Job, scenarioFor } from "../../../checker/driver/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import { printable } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -26,7 +26,8 @@ export function printAsRun(
   if (!("trace" in finding) || !finding.trace) return;
   const model = job.model.name;
   const isTaken = (name: string): boolean =>
-    printed.has(`${model}.${name}`) || declaredScenarios(job).some((one) => one.name === name);
+    printed.has(`${model}.${name}`) ||
+    [...declaredScenarios(job), ...configurationsOf(job)].some((one) => one.name === name);
   let name = base;
   for (let number = 2; isTaken(name); number++) name = `${base}${number}`;
   const { source } = job.program().units.at(-1)!.name.span;
@@ -35,7 +36,8 @@ export function printAsRun(
   if (job.program().units.at(-1)?.name.text !== model) host.output.write(`// belongs to the model ${model}\n`);
   // A step that fails has no successor state, so the trace ends just before it.
   const failing = finding.kind === "error" ? finding.label : undefined;
-  host.output.write(asRun(finding.trace, machine, scenarioHeading(name, job), failing));
+  const { heading, declarations } = scenarioFor(name, finding, job, printed);
+  host.output.write(declarations + asRun(finding.trace, machine, heading, failing));
 }
 
 /** Returns a name such as `violatesAgreement`. */

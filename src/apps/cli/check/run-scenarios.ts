@@ -10,13 +10,13 @@ import {
   type SelectedScenario,
 } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
-import { markAccepted } from "../../../language/ir/index.ts";
 import {
   type Checked,
   checkOfScenario,
   diagnosticText,
   footnoteLines,
   formatCounterexample,
+  scenarioOutcomeText,
   verdictMark,
   violationNotes,
 } from "../../../output/report/index.ts";
@@ -63,16 +63,15 @@ function report(
   job: Job,
   result: RunResult,
   { json, quiet }: CheckRequest,
-  { print, paint, width, warn }: CommandContext,
+  { print, paint, width }: CommandContext,
 ): Checked {
-  const { run, failure, warnings = [] } = result;
-  warn(markAccepted(warnings, job.program().ignoreComments));
+  const { run, failure } = result;
   const check = checkOfScenario(job, result);
   if (json || (quiet && !failure)) return check;
   if (failure) print(diagnosticText(failure, paint, width));
   const given = givenSettingTexts(job);
   print(
-    `${verdictMark([check], paint)} ${job.name}${given.length > 0 ? ` with ${given.join(", ")}` : ""}: run ${run.name} ${failure ? "failed" : "passed"}`,
+    `${verdictMark([check], paint)} ${job.name}${given.length > 0 ? ` with ${given.join(", ")}` : ""}: run ${run.name} ${scenarioOutcomeText(result)}`,
   );
   for (const line of footnoteLines(violationNotes(result), paint, width)) print(line);
   return check;

@@ -157,10 +157,21 @@ export function checksAfterSearch(result: JobResult): readonly Checked[] {
   return [...unsought, ...scenarios, ...undecidedTasks];
 }
 
-export function checkOfScenario({ name: suite, path: file }: Job, { run, failure }: RunResult): Checked {
+export function checkOfScenario(
+  { name: suite, path: file }: Job,
+  { run, failure, isCut, unexpected }: RunResult,
+): Checked {
   const subject = { suite, file, name: `run ${run.name}`, place: failure?.span ?? run.span };
   if (!failure) return { ...subject, verdict: "holds" };
-  return { ...subject, verdict: "violated", rule: "scenario", reason: failure.message, exit: exitCodes.missed };
+  const reason = failure.message;
+  if (isCut) return { ...subject, verdict: "undecided", rule: "scenario", reason };
+  if (!unexpected) return { ...subject, verdict: "violated", rule: "scenario", reason, exit: exitCodes.missed };
+  return {
+    ...subject,
+    verdict: "violated",
+    rule: unexpected === "deadlock" || unexpected === "liveness" ? unexpected : "safety",
+    reason,
+  };
 }
 
 export function ruleOf(finding: Finding): CheckRule {

@@ -17,13 +17,18 @@ export function violationsText(result: RunResult): string {
   return [...(properties.length > 0 ? [`violates ${properties.join(", ")}`] : []), ...deadlocks].join(", and ");
 }
 
+export const scenarioOutcomeText = ({ failure, isCut }: RunResult): string =>
+  isCut ? "is inconclusive" : failure ? "failed" : "passed";
+
 /** The result of one scenario. */
 export interface ScenarioResult {
   readonly name: string;
   readonly passed: boolean;
-  /** Why it fails. */
+  /** True if it did not pass because a bound cuts one of its steps. Otherwise absent. */
+  readonly inconclusive?: boolean;
+  /** Why it did not pass. */
   readonly message?: string;
-  /** The checked properties that its steps violate, which may include `deadlock`. They do not make it fail. */
+  /** The checked properties that its steps violate, which may include `deadlock`. They fail it unless its configuration expects them. */
   readonly violates?: readonly { readonly property: string; readonly step: number }[];
 }
 
@@ -33,6 +38,7 @@ export function scenarioJson(result: RunResult): ScenarioResult {
   return {
     name: run.name,
     passed: !failure,
+    ...(result.isCut && { inconclusive: true }),
     ...(failure && { message: failure.message }),
     ...(violates.length > 0 && { violates }),
   };

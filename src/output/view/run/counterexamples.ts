@@ -2,7 +2,7 @@
 
 import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
-import { briefExplanation, extentText, remarksOf, violationsText } from "../../report/index.ts";
+import { briefExplanation, extentText, remarksOf, scenarioOutcomeText, violationsText } from "../../report/index.ts";
 import { emptyRun } from "./blank.ts";
 import type { LiveRun, RemarkData, RunData } from "./data.ts";
 import { withFormula } from "./formula.ts";
@@ -49,15 +49,15 @@ export function liveScenario(result: RunResult, machine: Machine): LiveRun {
     violations,
   } = result;
   const violates = violationsText(result);
-  const title = `run ${name} ${failure ? "failed" : "passed"}${violates && `, and ${violates}`}`;
-  const finding = failure ? undefined : violations?.[0]?.finding;
+  const title = `run ${name} ${scenarioOutcomeText(result)}${violates && `, and ${violates}`}`;
+  const finding = failure && !result.unexpected ? undefined : violations?.[0]?.finding;
   const run = trace ? liveTrace(trace, machine, title) : withoutSteps(title);
   const property = finding?.kind === "violated" ? finding.property : undefined;
   const { message: why, expected, found, hint } = failure ?? {};
   const data: RunData = {
     ...(property ? withFormula(run.data, trace!, property, machine) : run.data),
     kind: "scenario",
-    tone: failure ? "bad" : violates ? "open" : "good",
+    tone: failure && !result.isCut ? "bad" : failure || violates ? "open" : "good",
     place: lineRange(failure?.span ?? span),
     remarks: finding
       ? liveFinding(finding, machine, false).data.remarks

@@ -33,12 +33,44 @@ const json = async (flags: string, files?: Record<string, string>) =>
 const counter = (rest: string) => withText(rest, "model Counter\nstate x: 0..9 = 0\naction up when x < 5 { x += 1 }\n");
 
 describe("a scenario that violates a property", () => {
-  it.each(["", "--all", "--strict", "--scenario incident"])("passes with a note under `%s`", async (flags) => {
-    const { exit, output } = await run(flags);
-    expect(output).toMatch(/run incident (in bug )?violates NoOversell at step 6/);
-    expect(output.match(/violates NoOversell at/g)).toHaveLength(1);
-    expect(exit).toBe(0);
+  it.each(["", "--all", "--scenario incident"])("fails under `%s` if nothing expects that", async (flags) => {
+    const { exit, output } = await run(flags, withText(`run incident with { Checks = False } ${steps}`));
+    expect(output).toContain("run incident violates NoOversell at step 6");
+    expect(exit).toBe(12);
   });
+
+  it.each([
+    ["another bug", "check b { N = 3 } expect violates Five\nrun r in b { up; up; up }", 12],
+    ["a consequence", "check b { N = 3 } expect violates Five\nrun r in b { up; up; up; up; up }", 0],
+    ["a listed property", "check b { N = 3 } checks Low, Five expect violates Five, Low\nrun r in b { up; up; up }", 0],
+    [
+      "one that is only listed",
+      "check b { N = 3 } checks Low, Five expect violates Five\nrun r in b { up; up; up; up; up }",
+      12,
+    ],
+    ["one that is not listed", "check b { N = 3 } checks Five expect violates Five\nrun r in b { up; up; up }", 0],
+  ])("beside an expected violation: %s", async (_, text, exit) => {
+    const files = counter(
+      `param N = 9\nterminal when True\ninvariant Low: x != N\ninvariant Five: x < N + 2\ncheck default {}\n${text}`,
+    );
+    for (const flags of ["", "--all", "--scenario r"]) expect((await run(flags, files)).exit, flags).toBe(exit);
+  });
+
+  it("fails at a deadlock that nothing expects", async () => {
+    const stuck = "param N = 9\nterminal when x != N\ncheck default {}\ncheck b { N = 5 } expect deadlocks\n";
+    expect((await run("", counter(`${stuck}run r with { N = 5 } { up; up; up; up; up }`))).exit).toBe(11);
+    expect((await run("", counter(`${stuck}run r in b { up; up; up; up; up }`))).exit).toBe(0);
+  });
+
+  it.each(["", "--all", "--strict", "--scenario incident"])(
+    "passes with a note under `%s` if it is expected",
+    async (flags) => {
+      const { exit, output } = await run(flags);
+      expect(output).toMatch(/run incident (in bug )?violates NoOversell at step 6/);
+      expect(output.match(/violates NoOversell at/g)).toHaveLength(1);
+      expect(exit).toBe(0);
+    },
+  );
 
   it.each([
     "-c bug --max-states 2",
@@ -62,7 +94,8 @@ describe("a scenario that violates a property", () => {
     const files = counter("constraint x < 2\ninvariant Low: x < 4\nrun far { up; up; up; up }");
     const { exit, output } = await run("--max-depth 1", files);
     expect(output).toContain("run far violates Low at step 4 (beyond the `constraint` of the search)");
-    expect(exit).toBe(3);
+    expect(output).not.toContain("the counterexample is from");
+    expect(exit).toBe(12);
   });
 
   it.each([
@@ -79,7 +112,7 @@ describe("a scenario that violates a property", () => {
     const result = await json("--max-depth 1", counter(text));
     expect(result.results[0]).toMatchObject({
       fromScenario: "r",
-      runs: [{ passed: true, violates: [{ property: "P", step }] }],
+      runs: [{ passed: false, violates: [{ property: "P", step }] }],
     });
     expect(result.exit).toBe(exit);
   });
@@ -140,7 +173,7 @@ describe("the settings of a scenario", () => {
 
   it("are replaced as a whole by a configuration", async () => {
     const files = withText(`run incident with { Checks = False } ${steps}`);
-    expect((await run("--scenario incident", files)).exit).toBe(0);
+    expect((await run("--scenario incident", files)).exit).toBe(12);
     expect((await run("--scenario incident -c default", files)).exit).toBe(1);
   });
 
@@ -190,9 +223,13 @@ run r { a.ping(1); a.ping(2); deliver Ping; deliver Ping { n: 2 } }`;
     expect(output).toContain("step 2 sent this message, but the network was full and dropped it (Room = 1)");
   });
 
-  it("says if only a bound is in the way", async () => {
-    const { output } = await run("--scenario r", counter("action big bound x < 1 { x += 1 }\nrun r { big; big }"));
-    expect(output).toContain("its guard is true, but a bound cuts it");
+  it("is inconclusive if only a bound is in the way", async () => {
+    const { exit, output } = await run(
+      "--scenario r",
+      counter("action big bound x < 1 { x += 1 }\nrun r { big; big }"),
+    );
+    expect(output).toContain("a bound cuts `big` here");
+    expect(exit).toBe(3);
   });
 });
 
@@ -220,8 +257,8 @@ check default {} expect violates Low
 
   it.each([
     ["-c bug", design, "run violatesNoOversell in bug {"],
-    ["--set Checks=False --set Items=1", design, "with { Checks = False, Items = 1 } {"],
-    ["--grow Items", hidden, "run violatesNoOversell with { Items = 3 } {"],
+    ["--set Checks=False --set Items=1", design, "{ Checks = False, Items = 1 } expect violates NoOversell\nrun "],
+    ["--grow Items", hidden, "check violatesNoOversell { Items = 3 } expect"],
     ["--only SoldOut", design, "run reachesSoldOut {"],
     ["-c sizes --set Items=1", family, "in sizes with { Items = 1 } {"],
     [
@@ -239,6 +276,17 @@ check default {} expect violates Low
     const runs = pasted.results.flatMap((one) => one.runs ?? []);
     expect(runs.map((one) => one.passed)).toEqual(output.match(/^run /gm)!.map(() => true));
     expect(pasted.exit).toBe(0);
+  });
+
+  it.each([
+    ["invariant Low: x < 2\nterminal when True", 12],
+    ["", 11],
+    ["terminal when True\nproperty Full: eventually x = 9", 13],
+  ])("keeps the default configuration of a model that declares none: %s", async (text, exit) => {
+    const files = counter(text);
+    const { output } = await run("--as-run", files);
+    const pasted = await json("", { "m.spec": files["m.spec"] + output });
+    expect(pasted).toMatchObject({ exit, results: [{ config: "default", runs: [{ passed: true }] }] });
   });
 
   it("passes for every saved counterexample, and has its violation", { tags: "slow" }, async () => {

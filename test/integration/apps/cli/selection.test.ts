@@ -1,6 +1,5 @@
 /** Tests that everything that a command line asks for is checked, or else gets a diagnostic. */
-import { describe, expect, it, vi } from "vitest";
-import { check } from "../../../../src/api/check.ts";
+import { describe, expect, it } from "vitest";
 import { commandTools } from "../../../../src/apps/mcp/tools.ts";
 import { runLine } from "./option-effects.ts";
 
@@ -86,45 +85,38 @@ it.each<Case>([
   ["typed/models --only Lwo", 151, "no property"],
   ["good/spec --set Mxa=5", 151, "unknown parameter"],
   ["good/spec --config lrage --config default", 151, "no configuration"],
-  ["good/spec --only Bounded --strict", 15, "`--only` has no effect on the axiom table"],
+  ["good/spec --only Bounded", 151, "`--only` has no effect on the axiom table"],
   ["runs.spec --scenario wrong --scenario right", 1, "run right passed"],
   ["runs.spec --scenario wrnog --scenario right", 151, "unknown scenario `wrnog`"],
   ["empty.spec --simulate", 3, "Empty"],
   ["empty.spec --simulate --guided --all", 3, "3 did not pass"],
   ["empty.spec --reduce auto --symmetry auto --exact --continue", 3, "no state was explored"],
-  ["one.spec --set Max=5 --set Max=2", 0, "`--set Max=5` has no effect, because `--set Max=2` replaces it"],
-  ["one.spec --set Max=5,Max=2 --strict", 15, "`--set Max=5` has no effect"],
-  ["one.spec --max-states 1 --max-states=9 --strict", 15, "`--max-states 1` has no effect"],
+  ["one.spec --set Max=5 --set Max=2", 151, "`--set Max=5` has no effect, because `--set Max=2` replaces it"],
+  ["one.spec --set Max=5,Max=2", 151, "`--set Max=5` has no effect"],
+  ["one.spec --max-states 1 --max-states=9", 151, "`--max-states 1` has no effect"],
   ["one.spec --max-states 1_000 --max-states 1000 -s Max=2 -s Max=2 --strict", 0, "One holds"],
   ["one.spec --engine interpreter --symmetry off --workers 1 --strict", 0, "One holds"],
-  ["one.spec --dot -c large -c default", 0, "`--config large` has no effect"],
+  ["one.spec --dot -c large -c default", 151, "takes only one `--config`"],
   ["two.spec --model Fast --as-run --coverage", 12, "overage"],
-  ["eval one.spec Max -c large -c default", 0, "`--config large` has no effect"],
-  ["--set Max=5 eval one.spec Max", 0, "`--set` has no effect in front of `eval`"],
-  ["--strict eval one.spec Max", 0, "`--strict` has no effect in front of `eval`"],
+  ["eval one.spec Max -c large -c default", 151, "`--config large` has no effect"],
+  ["--set Max=5 eval one.spec Max", 151, "`--set` has no effect in front of `eval`"],
+  ["--strict eval one.spec Max", 151, "`--strict` has no effect in front of `eval`"],
   ["prove one.spec -c lrage -c default", 151, "did you mean `large`?"],
   ["prove two.spec --model Fats --model Slow", 151, "no model Fats"],
   ["prove two.spec --only Low --only Positive --set Max=5", 12, "0 of 2 proofs"],
   ["prove empty.spec -c large -c default", 3, "0 of 2 proofs"],
 ])("%s exits with %i", expectResult);
 
-it("lists each configuration and each warning in the reports", async () => {
-  const line = "one.spec -c large -c default --seed 1 --seed 2 --json --junit j.xml --sarif s.sarif";
+it("lists each configuration, or an ignored option, in the reports", async () => {
+  const line = "one.spec -c large -c default --json --junit j.xml --sarif s.sarif";
   const result = await runLine(line, files);
-  expect(JSON.parse(result.output)).toMatchObject({
-    results: [{ config: "large" }, { config: "default" }],
-    warnings: [{ rule: "ignored-option" }],
-  });
+  expect(JSON.parse(result.output)).toMatchObject({ results: [{ config: "large" }, { config: "default" }] });
   expect(result.files["j.xml"]).toMatch(/"One \(large\)".*"One"/s);
-  expect(result.files["s.sarif"]).toContain("`--seed 1` has no effect");
+  const refused = await runLine(`${line} --seed 1 --seed 2`, files);
+  expect(JSON.parse(refused.output)).toMatchObject({ exit: 151, results: [] });
+  expect(refused.files["s.sarif"]).toContain("`--seed 1` has no effect");
 });
 
-it("warns of an ignored option in the library and in MCP", { tags: "slow" }, async () => {
-  const emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  await check({ file: "one.spec", text: files["one.spec"]! }, { simulate: true, walks: 1, symmetry: "auto" });
-  expect(emit).toHaveBeenCalledWith("`symmetry` has no effect with `simulate`", "LockstepWarning");
-  emit.mockRestore();
-  expect(commandTools.simulate!.use({ protocol: "raft", depth: 5 }).warnings).toMatchObject([
-    { rule: "ignored-option" },
-  ]);
+it("refuses an ignored option in MCP", () => {
+  expect(commandTools.simulate!.use({ protocol: "raft", depth: 5 }).errors).toMatchObject([{ rule: "ignored-option" }]);
 });

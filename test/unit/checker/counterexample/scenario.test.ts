@@ -73,9 +73,10 @@ test.each([
   "late with { n: 1, k: 1 }",
 ])("a failure after another choice does not count: %s", (lines) => expect(failingOutcomeOf(lines)).toBe("passes"));
 
-function warningsOf(lines: string): readonly string[] | undefined {
+function cutOutcomeOf(lines: string) {
   const machine = machineOf(textOf(lines));
-  return runScenario(machine, machine.model.runs[0]!).warnings?.map(({ message }) => message);
+  const { failure, isCut } = runScenario(machine, machine.model.runs[0]!);
+  return isCut ? "cut" : (failure?.message ?? "passed");
 }
 
 test.each([
@@ -84,13 +85,13 @@ test.each([
   "c1.ask(1); expect disabled c2.ask(2)",
   "c1.ask(1); expect disabled c2.post with { n: 1 }",
   "c1.ask(1); expect disabled c2.twice with { n: 1, k: 2 }",
-])("`expect disabled` gets a warning for a cut step: %s", (lines) => {
-  expect(warningsOf(lines)).toEqual([expect.stringContaining("only cut by a bound")]);
+])("`expect disabled` is inconclusive for a cut step: %s", (lines) => {
+  expect(cutOutcomeOf(lines)).toBe("cut");
 });
 
 test.each(["c1.more with { n: 2 }; expect disabled c1.more", "c1.ask(1); expect disabled c2.post with { n: 2 }"])(
   "a false guard or `require` disables a step beyond a bound: %s",
-  (lines) => expect(warningsOf(lines)).toEqual([]),
+  (lines) => expect(cutOutcomeOf(lines)).toBe("passed"),
 );
 
 test("`disconnect` gets a warning unless it names two processes", () => {
