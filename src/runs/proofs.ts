@@ -1,4 +1,4 @@
-/** What the command and the function `prove` share: opening the solver, the search for lemmas, and saving the queries. */
+/** The services that a proof needs: the solver, the search for lemmas, and the files of its queries. */
 import { join } from "node:path";
 import type { Diagnostic, Phase } from "../base/source/index.ts";
 import { cacheFolders } from "../files/code-cache.ts";

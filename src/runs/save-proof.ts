@@ -56,14 +56,13 @@ export const savedFields = (file: ProofFile | undefined): { saved?: string; save
   !file ? {} : file.isComplete ? { saved: file.path } : { savedPartial: file.path };
 
 interface CarriedOptions {
-  readonly strict?: boolean;
   readonly effort?: number;
   readonly seed?: number;
   readonly z3?: string;
 }
 
 /** The options for a run on a partial proof. The file itself has the settings and the claims. */
-export const nextRoundOptions = ({ strict, effort, seed, z3 }: CarriedOptions): CarriedOptions & { search: false } => ({
-  ...Object.fromEntries(Object.entries({ strict, effort, seed, z3 }).filter(([, value]) => value !== undefined)),
+export const nextRoundOptions = ({ effort, seed, z3 }: CarriedOptions): CarriedOptions & { search: false } => ({
+  ...Object.fromEntries(Object.entries({ effort, seed, z3 }).filter(([, value]) => value !== undefined)),
   search: false,
 });

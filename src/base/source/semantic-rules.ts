@@ -251,7 +251,7 @@ export const semanticRules = {
   "only-lemmas": {
     title: "A proof claims lemmas, but no property",
     explanation:
-      "`prove` claims a temporal property or `deadlock` only if `proves` or `--only` names it. This proof passes even if that property is false. Name the property, or name the lemmas if they are all that you want to prove. The warning affects the exit code only under `--strict`.\n\n    proof default { } proves Ends",
+      "`prove` claims a temporal property or `deadlock` only if `proves` or `--only` names it. This proof passes even if that property is false. Name the property, or name the lemmas if they are all that you want to prove.\n\n    proof default { } proves Ends",
   },
   "quorum-whole": {
     title: "It is not evident of what `isQuorum` needs a majority",

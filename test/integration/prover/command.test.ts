@@ -7,6 +7,7 @@ import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { prove } from "../../../src/index.ts";
 import { program, project } from "../../e2e/editors/project.ts";
+import { resultOf } from "../../outcome.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { connect } from "../../unit/apps/mcp/client.ts";
 
@@ -55,14 +56,6 @@ describe("before the induction", () => {
     expect(JSON.parse(files.get("a.sarif") as string).runs[0].results).toMatchObject([{ ruleId: "safety" }]);
   });
 
-  it("has the warnings in its JSON", async () => {
-    const model = `${broken}\ndefine both(a: Bool, b: Bool) = a => b and b => a`;
-    const { text } = await run({ "a.spec": model }, "prove", "a.spec", "--json");
-    const [errors, json] = text.split(/^(?=\{$)/m);
-    expect(errors).toContain("warning[misleading-precedence]");
-    expect(JSON.parse(json).results).toMatchObject([{ warnings: [{ rule: "misleading-precedence" }] }]);
-  });
-
   it.each([
     [151, "did you mean `Distinct`", tickets, "--only", "Distinc"],
     [151, "did you mean `draw`", tickets, "--action", "drew"],
@@ -89,14 +82,6 @@ describe("with the induction", () => {
     execFileSync(process.execPath, ["build.js"]);
     vi.stubEnv("NODE_DISABLE_COMPILE_CACHE", "1");
     return () => void vi.unstubAllEnvs();
-  });
-
-  it("warns if only lemmas are claimed, which fails a strict proof", async () => {
-    const text = "model A\nstate x: Bool = True\naction a { }\nlemma Stays: x\nproperty Ends: ◇ ¬x\n";
-    const command = (...flags: string[]) => run({ "a.spec": text }, "prove", "a.spec", ...flags);
-    expect(await command()).toMatchObject(ending(0, "warning[only-lemmas]"));
-    expect(await command("--strict")).toMatchObject(ending(15, "`Ends`"));
-    await expect(prove({ file: "a.spec", text }, { strict: true })).rejects.toThrow("claims only lemmas");
   });
 
   it("proves each model of a folder, and writes queries that another solver confirms", { tags: "slow" }, async () => {
@@ -155,7 +140,7 @@ describe("with the induction", () => {
     const scope = { arbitrary: ["Clients", "Max"], faults: ["any number of crashes"] };
     const good = await prove({ file: "a.spec", text: proved }, { set: { "crash.total": "any" } });
     expect(good).toMatchObject({ verdict: "proved", report: "", scope });
-    const bad = await prove({ file: "a.spec", text: broken });
+    const bad = await resultOf(prove({ file: "a.spec", text: broken }));
     expect(bad).toMatchObject({ verdict: "violated", trace: { steps: [{}, {}] } });
     expect(bad.report).toContain("Distinct violated");
   });

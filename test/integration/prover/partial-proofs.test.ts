@@ -13,6 +13,7 @@ import { savingLines } from "../../../src/output/report/prover/index.ts";
 import type { LemmaSearch } from "../../../src/prover/index.ts";
 import { savedFields, saveProof } from "../../../src/runs/save-proof.ts";
 import { project } from "../../e2e/editors/project.ts";
+import { resultOf } from "../../outcome.ts";
 import { supervised } from "../../supervised.ts";
 import { createFakeHost, type FakeSettings } from "../../unit/apps/cli/fake-host.ts";
 import { closeSolverAfterAll, proveModel } from "./support.ts";
@@ -60,7 +61,7 @@ async function run(args: readonly string[], settings?: FakeSettings) {
 }
 const proveWith = (line: string, settings?: FakeSettings) =>
   run(["prove", "--z3=z3", "--no-search", ...line.split(" ")], settings);
-const resultOf = async (line: string) => JSON.parse((await proveWith(`${line} --json`)).text).results[0];
+const jsonOf = async (line: string) => JSON.parse((await proveWith(`${line} --json`)).text).results[0];
 
 /** Proves and saves with a scripted search, which leaves open what the real one would prove. */
 async function searchAndSave(path: string, findLemmas: LemmaSearch, only: readonly string[] = []) {
@@ -80,13 +81,12 @@ it("the command in the report leads to the complete proof, with the scope of the
   const stem = "my models/it's $a";
   const path = `${stem}-partial.spec`;
   files = new Map([[`${stem}.spec`, `${model}proof big { Max = 3 }`]]);
-  const flags =
-    "--save --no-search --strict --z3 z3 --model Copies --config big --only LowX --only LowY --effort 2 --seed 7";
+  const flags = "--save --no-search --z3 z3 --model Copies --config big --only LowX --only LowY --effort 2 --seed 7";
   const first = await run(["prove", `${stem}.spec`, ...flags.split(" ")]);
   const next = nextRoundIn(first.text);
   expect([first.exit, next]).toEqual([
     3,
-    ["prove", path, ..."--effort 2 --no-search --seed 7 --z3 z3 --strict --save".split(" ")],
+    ["prove", path, ..."--effort 2 --no-search --seed 7 --z3 z3 --save".split(" ")],
   ]);
   add(readX, path);
   const second = await run(next);
@@ -95,11 +95,11 @@ it("the command in the report leads to the complete proof, with the scope of the
   expect(await run(next)).toEqual({ exit: 0, text: expect.stringContaining(`saved the proof as ${stem}-proof.spec`) });
   files.delete(path);
   expect(files.get(`${stem}-proof.spec`)).toMatch(/^use .*proves LowX, LowY.*\/\/ Mine\./s);
-  expect(await run(["prove", `${stem}-proof.spec`, "--no-search", "--strict", "--z3=z3"])).toEqual({
+  expect(await run(["prove", `${stem}-proof.spec`, "--no-search", "--z3=z3"])).toEqual({
     exit: 0,
     text: expect.stringMatching(/proved LowX, LowY, with 2 lemmas.*fixed +Max=3/s),
   });
-  for (const command of [["--strict"], ["fmt", "--check"]])
+  for (const command of [[], ["fmt", "--check"]])
     expect(await run([...command, `${stem}-proof.spec`])).toMatchObject({ exit: 0 });
 });
 
@@ -111,7 +111,7 @@ describe("a partial proof", () => {
     ["an interrupt", "", { tick: 100, interruptAfter: 1 }, 130],
   ])("keeps its open claims after %s", async (_, flags, settings, exit) => {
     expect(await proveWith(`a.spec --save${flags}`, settings)).toMatchObject({ exit });
-    const { claims } = await resultOf(partial);
+    const { claims } = await jsonOf(partial);
     expect(claims).toMatchObject([...Array(3).fill({ status: "not inductive" }), { name: "noModelError" }]);
   });
 
@@ -129,13 +129,13 @@ describe("a partial proof", () => {
 
   it("replaces neither a complete proof nor an earlier partial one", async () => {
     files.set("a-proof.spec", "mine");
-    const result = await resultOf("a.spec --save");
+    const result = await jsonOf("a.spec --save");
     expect([result.saved, result.savedPartial]).toEqual([undefined, partial]);
-    expect(await resultOf("a.spec --save")).toMatchObject({ savedPartial: partial });
+    expect(await jsonOf("a.spec --save")).toMatchObject({ savedPartial: partial });
     const before = [...add(readX)];
     expect((await proveWith("a.spec --save")).text).toContain(`${partial} has other contents`);
     add(all, "a-partial-2.spec");
-    expect(await resultOf("a-partial-2.spec --save")).toMatchObject({ saved: "a-proof-2.spec" });
+    expect(await jsonOf("a-partial-2.spec --save")).toMatchObject({ saved: "a-proof-2.spec" });
     expect([...files].slice(0, 3)).toEqual(before);
   });
 
@@ -149,9 +149,9 @@ describe("a partial proof", () => {
   it.each(["a.spec", partial])("claims an invariant that is added after a search on %s", async (path) => {
     if (path === partial) await proveWith("a.spec --save");
     await searchAndSave(path, finding(readX, { LowX: ["ReadX"] }), path === partial ? ["LowX"] : []);
-    expect((await resultOf(partial)).claims).toContainEqual({ name: "LowX", kind: "invariant", status: "proved" });
+    expect((await jsonOf(partial)).claims).toContainEqual({ name: "LowX", kind: "invariant", status: "proved" });
     add(`${readY}\n${readZ}\ninvariant Wrong: top = 0`);
-    expect(await proveWith(`${partial} --strict`)).toMatchObject({ exit: 12 });
+    expect(await proveWith(partial)).toMatchObject({ exit: 12 });
   });
 
   it("gains the lemmas of later searches, and keeps the user's", async () => {
@@ -163,7 +163,7 @@ describe("a partial proof", () => {
     expect(await searchAndSave(partial, finding(readZ, { LowZ: ["ReadZ"] }))).toEqual({ saved: "a-proof.spec" });
     files.delete(partial);
     expect(files.get("a-proof.spec")).toMatch(/Why\..*Mine\./s);
-    expect(await proveWith("a-proof.spec --strict")).toEqual({
+    expect(await proveWith("a-proof.spec")).toEqual({
       exit: 0,
       text: expect.stringContaining("LowX, LowY, LowZ, with 3 lemmas"),
     });
@@ -182,21 +182,18 @@ describe("a partial proof", () => {
   it.each(["--only ReadX", "--set Max=0"])("is neither completed nor narrowed by %s", async (flags) => {
     await proveWith("a.spec --save");
     const before = new Map(add(readX));
-    const { verdict, saved } = await resultOf(`${partial} --save ${flags}`);
+    const { verdict, saved } = await jsonOf(`${partial} --save ${flags}`);
     expect([verdict, saved, files]).toEqual(["proved", undefined, before]);
   });
 
   it("has a `check` that covers the user's lemmas, and is skipped in a folder", async () => {
     await proveWith("a.spec --save");
-    for (const command of [
-      ["--all", "--strict"],
-      ["fmt", "--check"],
-    ])
+    for (const command of [["--all"], ["fmt", "--check"]])
       expect(await run([...command, partial])).toMatchObject({ exit: 0 });
     add("lemma Wrong: top = 0");
     expect(await run([partial])).toMatchObject({ exit: 12 });
     add(all, "a.spec");
-    expect([await run([".", "--all", "--strict"]), await proveWith(". --strict")]).toMatchObject([
+    expect([await run([".", "--all"]), await proveWith(".")]).toMatchObject([
       { exit: 0, text: expect.stringContaining(`not checked: ${partial}`) },
       { exit: 0, text: expect.stringContaining(`not checked: ${partial}`) },
     ]);
@@ -209,7 +206,7 @@ describe("a partial proof", () => {
     await proveWith("a.spec --save");
     files.set(partial, files.get(partial).replace("expect holds", `${list}expect holds`));
     add(`${all}\nproperty Full: ◇ top = Max`);
-    expect(await resultOf(`${partial} --save`)).toMatchObject({ saved: "a-proof.spec" });
+    expect(await jsonOf(`${partial} --save`)).toMatchObject({ saved: "a-proof.spec" });
     expect(files.get("a-proof.spec")).toContain(`check default { } ${completed}expect holds`);
     expect(await run(["a-proof.spec"])).toMatchObject({ exit: 13 });
   });
@@ -260,7 +257,9 @@ it.each([
 describe("the library", () => {
   it("saves each round", async () => {
     const folder = project({ "a.spec": model });
-    const { savedPartial, report } = await prove(join(folder, "a.spec"), { z3: "z3", search: false, save: true });
+    const { savedPartial, report } = await resultOf(
+      prove(join(folder, "a.spec"), { z3: "z3", search: false, save: true }),
+    );
     appendFileSync(savedPartial!, all);
     const nextRound = new Function("prove", `return ${report.split("\n").at(-1)}`);
     expect(await nextRound(prove)).toMatchObject({ saved: expect.stringContaining("a-proof.spec") });
@@ -287,9 +286,9 @@ it("the MCP tool returns the files to write, and the next call", async () => {
     });
     return { next: answer.next, ...(answer.results![0] as { file: string; partial: string; nextCall: object }) };
   }
-  const first = await ask({ path: "a.spec", strict: true, search: false });
+  const first = await ask({ path: "a.spec", search: false });
   expect([first.nextCall, first.next, files.size]).toEqual([
-    { path: partial, strict: true, search: false },
+    { path: partial, search: false },
     expect.stringContaining("with `nextCall`."),
     1,
   ]);

@@ -71,8 +71,8 @@ describe("saving", () => {
   it("can be left to the caller of the library, which gets the text", async () => {
     const { verdict, lemmaSearch } = await prove({ file: "a.spec", text: tickets }, { z3: "z3" });
     expect([verdict, lemmaSearch?.variant]).toEqual(["proved", expect.stringContaining('use "./a.spec"')]);
-    expect(await prove({ file: "a.spec", text: tickets }, { z3: "z3", search: false })).toMatchObject({
-      verdict: "not proved",
+    await expect(prove({ file: "a.spec", text: tickets }, { z3: "z3", search: false })).rejects.toMatchObject({
+      result: { verdict: "not proved" },
     });
   });
 });

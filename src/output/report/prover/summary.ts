@@ -70,7 +70,10 @@ export interface ProofSummary {
   readonly model: string;
   /** The name of the `proof` or `check` declaration. */
   readonly config: string;
-  /** `violated` and `error` (a model error) come with a real trace. After `not proved`, the claims may still be true. */
+  /**
+   * `violated` and `error` (a model error) come with a real trace. After `not proved`, the claims may still be true.
+   * That is also the verdict if all claims are proved, but a warning fails the proof.
+   */
   readonly verdict: "proved" | "violated" | "error" | "not proved";
   /** The requested claims, and those that their proofs assume. */
   readonly claims: readonly ProofClaim[];

@@ -3,8 +3,10 @@
 import { allCodeIn, isAboutAllBehaviours, type Model } from "../../../language/ir/index.ts";
 import { isProgress, type ProofResult, type Search } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { omissionNotes, verdictMark } from "../checks/conclusion.ts";
+import { conclusionOf, omissionNotes, verdictMark } from "../checks/conclusion.ts";
+import { exitCodes } from "../checks/exit-codes.ts";
 import { footnoteLines } from "../notes.ts";
+import { firstItems } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import { statesText } from "../text/statistics.ts";
 import { labelled } from "../text/table.ts";
@@ -63,7 +65,7 @@ export function proofText(
   return [
     ...failures,
     ...lemmaSections(summary, options),
-    ...headline(result, summary, verdictMark(checks, paint), options),
+    ...headline(result, summary, checks, options),
     ...section("open", violation ? [] : openTexts(result, summary)),
     ...section(
       "cause",
@@ -98,14 +100,23 @@ export function proofText(
 function headline(
   { job, violation }: ProofResult,
   { verdict, scope, obligations, seconds }: ProofSummary,
-  mark: string,
+  checks: readonly Checked[],
   { width, paint }: ProofTextOptions,
 ): readonly string[] {
+  const mark = verdictMark(checks, paint);
   const hasFixedSize = scope.fixedTypes.length > 0 || scope.fixed.some(({ value }) => /^-?\d+$/.test(value));
   const sizes = scope.arbitrary.length === 0 ? "one size" : hasFixedSize ? "the sizes below" : "all sizes";
   const parameters = violation?.machine.model.parameters.map(({ name, shown }) => `${name}=${shown}`) ?? [];
   const caveat = verdict === "proved" && scope.caveat ? `, but ${scope.caveat}` : "";
-  const outcome = verdict === "proved" ? `is proved for ${sizes}${caveat}` : "is not proved";
+  const doubts = checks.flatMap((one) =>
+    one.verdict === "violated" && one.exit === exitCodes.warning ? one.reason : [],
+  );
+  const outcome =
+    conclusionOf(checks).exit === exitCodes.warning
+      ? `is not established: ${firstItems(doubts, 2).join(" ")}`
+      : verdict === "proved"
+        ? `is proved for ${sizes}${caveat}`
+        : "is not proved";
   const text = `${job.name} ${violation ? `fails${parameters.length > 0 ? ` for ${parameters.join(", ")}` : ""}` : outcome}`;
   const size = [...(obligations > 0 ? [plural(obligations, "obligation")] : []), duration(seconds)].join(" · ");
   if (displayWidth(`${text}  ${size}`) + 2 <= width) return [`${mark} ${text}  ${paint.faint(size)}`];

@@ -1,0 +1,232 @@
+/** The plan of `prove`: selects the proofs, runs and saves each, and judges them. Entry points only present the result. */
+import { type Diagnostic, EnvironmentError, type Phase, reportableDiagnostics } from "../base/source/index.ts";
+import type { TimeLimit } from "../base/support/index.ts";
+import {
+  type CheckerEnvironment,
+  type CheckerSupervisor,
+  type NameMatches,
+  parseSettings,
+  type RequestedNames,
+  type SkippedModel,
+  skippedWarning,
+  unknownNames,
+} from "../checker/driver/index.ts";
+import { createLibrary, expandPaths, type Files } from "../host/files.ts";
+import type { Host } from "../host/host.ts";
+import { saveOutput } from "../host/outputs.ts";
+import {
+  type Checked,
+  type JudgedWarnings,
+  judgeWarnings,
+  limitTexts,
+  type Strictness,
+  type Warning,
+} from "../output/report/index.ts";
+import { checksOfProof, type ProofFile, type ProofSummary, summaryOf } from "../output/report/prover/index.ts";
+import {
+  type ProofJob,
+  type ProofRequest,
+  type ProofResult,
+  type ProverEnvironment,
+  proveJob,
+  selectProofs,
+} from "../prover/index.ts";
+import { findLemmas, queryWriter, solverFor } from "./proofs.ts";
+import { saveProof } from "./save-proof.ts";
+
+export interface ProveRequest extends TimeLimit, ProofRequest, Strictness, Pick<RequestedNames, "model" | "config"> {
+  readonly paths: readonly string[];
+  readonly set: readonly string[];
+  readonly fault: readonly string[];
+  readonly only: readonly string[];
+  readonly action: readonly string[];
+  readonly all?: boolean;
+  readonly z3?: string;
+  readonly smt2?: string;
+  readonly save?: boolean;
+  /** Whether the input must select exactly one proof, as for a library call. */
+  readonly isSingle?: boolean;
+}
+
+export interface ProveEnvironment {
+  /** Where the models are read. It may have a text that is not saved. */
+  readonly files: Files & Pick<Host, "list">;
+  /** Where proofs and queries are written. */
+  readonly host: Pick<Host, "kind" | "read" | "write" | "writeAll" | "destinationOf">;
+  readonly variables: NodeJS.ProcessEnv;
+  readonly watch: CheckerSupervisor;
+  /** The environment that shows the progress of one proof. */
+  progressOf?(job: ProofJob): CheckerEnvironment;
+  onSelected?(selection: ProofSelection): void;
+  onErrors?(errors: readonly Diagnostic[]): void;
+  onOnlyCapacity?(job: ProofJob): void;
+  onProof?(proof: JudgedProof): void;
+}
+
+export interface ProofSelection {
+  readonly jobs: readonly ProofJob[];
+  /** The messages about requested names that some of the models lack. */
+  readonly warnings: readonly Warning[];
+  /** An item for each of those models. */
+  readonly notRequested: readonly Checked[];
+  /** The partial proofs in the folders. */
+  readonly skippedFiles: readonly string[];
+}
+
+/** One proof. Its `checks` end with the warnings that fail it. */
+export interface JudgedProof extends JudgedWarnings {
+  readonly result: ProofResult;
+  readonly summary: ProofSummary;
+  /** The verdict to publish. Unlike that of `summary`, it is not `proved` if a warning fails the proof. */
+  readonly verdict: ProofSummary["verdict"];
+  /** Present with `save`. */
+  readonly saving?: Phase<ProofFile>;
+}
+
+export interface ProveRun extends ProofSelection {
+  readonly proofs: readonly JudgedProof[];
+  /** Errors in the input, a missing solver, and outputs that could not be written. */
+  readonly errors: readonly Diagnostic[];
+  /** The solver's version. Absent if there is nothing to prove, or no solver. */
+  readonly solver?: string;
+  /** The checks of the whole run, before `warnings` are judged. */
+  readonly checks: readonly Checked[];
+}
+
+/** Loading has the whole time limit, and so has each proof. */
+export async function runProve(request: ProveRequest, environment: ProveEnvironment): Promise<ProveRun> {
+  const { files, host, variables, watch } = environment;
+  const { value: selection, diagnostics } = select(request, environment);
+  const { jobs } = selection;
+  const errors: Diagnostic[] = [];
+  const fail = (more: readonly Diagnostic[]): void => {
+    errors.push(...more);
+    environment.onErrors?.(more);
+  };
+  const opened = jobs.length > 0 ? solverFor(request.z3, files.packageFolder, variables) : undefined;
+  fail([...diagnostics, ...(opened?.diagnostics ?? [])]);
+  environment.onSelected?.(selection);
+
+  const solver = opened?.value;
+  const proofs: JudgedProof[] = [];
+  const checks: Checked[] = [];
+  let unwritten: Diagnostic | undefined;
+  const saveQuery = (path: string, text: string): void => {
+    unwritten ??= saveOutput("query", text, path, host);
+  };
+  const onQueryOf = request.smt2 === undefined ? undefined : queryWriter(request.smt2, saveQuery);
+  try {
+    for (const job of solver ? jobs : []) {
+      if (watch.limit) {
+        const subject = { suite: job.name, name: "all claims", file: job.path };
+        checks.push({ ...subject, verdict: "undecided", reason: limitTexts.interrupted, cause: "interrupt" });
+        continue;
+      }
+      const prover: ProverEnvironment = {
+        watch: watch.child(request, environment.progressOf?.(job)),
+        solver: solver!,
+        findLemmas,
+        onQuery: onQueryOf?.(job),
+        onOnlyCapacity: () => environment.onOnlyCapacity?.(job),
+      };
+      const result = await proveJob(job, request, prover);
+      const summary = summaryOf(result);
+      const own = checksOfProof(result, summary);
+      const proof = judgedProof(result, summary, own, request, host);
+      checks.push(...own);
+      proofs.push(proof);
+      environment.onProof?.(proof);
+    }
+  } catch (error) {
+    if (!(error instanceof EnvironmentError)) throw error;
+    fail([error.diagnostic]);
+  } finally {
+    solver?.close();
+  }
+  // An unfinished proof keeps its exit code, even if it cannot be saved.
+  const unsaved = proofs.flatMap(({ summary, saving }) => (summary.verdict === "proved" && saving?.diagnostics) || []);
+  fail([...(unwritten ? [unwritten] : []), ...unsaved]);
+  return {
+    ...selection,
+    proofs,
+    errors,
+    solver: solver?.version,
+    checks: [...checks, ...selection.notRequested],
+    warnings: [...selection.warnings, ...proofs.flatMap(({ warnings }) => warnings)],
+  };
+}
+
+function judgedProof(
+  result: ProofResult,
+  summary: ProofSummary,
+  checks: readonly Checked[],
+  request: ProveRequest,
+  host: ProveEnvironment["host"],
+): JudgedProof {
+  const { job } = result;
+  const origin = { suite: job.name, file: job.path, listedIn: "configuration" } as const;
+  const warnings = job.warnings.map((one): Warning => ({ ...one, ...origin }));
+  const judged = judgeWarnings(checks, warnings, request);
+  const isProved = summary.verdict === "proved";
+  return {
+    ...judged,
+    result,
+    summary,
+    verdict: isProved && judged.failing.length > 0 ? "not proved" : summary.verdict,
+    ...(request.save && { saving: saveProof(result, isProved, host) }),
+  };
+}
+
+type Selected = { readonly value: ProofSelection; readonly diagnostics: readonly Diagnostic[] };
+
+function select(request: ProveRequest, { files, watch }: ProveEnvironment): Selected {
+  const nothing = (diagnostics: readonly Diagnostic[]) => ({
+    value: { jobs: [], warnings: [], notRequested: [], skippedFiles: [] },
+    diagnostics,
+  });
+  const { value: settings, diagnostics } = parseSettings(request.set, request.fault);
+  if (!settings) return nothing(diagnostics);
+  const expanded = expandPaths(files, request.paths);
+  const errors = new Set(expanded.diagnostics);
+  const library = createLibrary(files);
+  const loading = watch.child(request);
+  const jobs: ProofJob[] = [];
+  const matches: NameMatches[] = [];
+  for (const path of expanded.files) {
+    const before = library.diagnostics.length;
+    const selected = loading.cancellable(() => selectProofs(path, library, { ...request, settings }));
+    const found = reportableDiagnostics(library.diagnostics.slice(before), selected.diagnostics);
+    for (const error of found) errors.add(error);
+    if (found.length > 0 || !selected.value) continue;
+    jobs.push(...selected.value.jobs);
+    matches.push(selected.value);
+  }
+  const unknown = unknownNames(matches, request, jobs.length > 0);
+  if (unknown.length > 0) return nothing([...errors, ...unknown]);
+  if (request.isSingle && jobs.length !== 1)
+    return nothing(errors.size > 0 ? [...errors] : [notSingleError(request.paths[0]!, jobs)]);
+  const skipped = matches.flatMap((one) => one.skipped);
+  const value = {
+    jobs,
+    warnings: skipped.map(skippedWarning),
+    notRequested: skipped.map(checkOfSkipped),
+    skippedFiles: expanded.skipped,
+  };
+  return { value, diagnostics: [...errors] };
+}
+
+function notSingleError(path: string, jobs: readonly ProofJob[]): Diagnostic {
+  const names = jobs.map((job) => job.model.name);
+  const problem = jobs.length === 0 ? "no model" : `several models: ${names.join(", ")}`;
+  const hint = names[0] && `choose one, for example \`model: "${names[0]}"\``;
+  return { rule: "usage", message: `\`${path}\` has ${problem}`, hint };
+}
+
+const checkOfSkipped = ({ model, diagnostic, isPartial }: SkippedModel): Checked => ({
+  suite: model,
+  name: isPartial ? "the names that it lacks" : "all claims",
+  file: "",
+  verdict: "not requested",
+  reason: diagnostic.message,
+  ...(!isPartial && { summary: { label: model, reason: "a requested name is missing" } }),
+});
