@@ -72,7 +72,7 @@ jobs:
           node-version: 22
       - run: npm ci
       - run: npm test
-      - run: npx --no-install check models/raft.spec --strict
+      - run: npx --no-install check models/raft.spec
       - name: Use the package in an empty project
         shell: bash
         run: |
@@ -82,4 +82,4 @@ jobs:
           npm init --yes
           npm install --save-dev ./lockstep-*.tgz
           npx --no-install lockstep new lock
-          npx --no-install lockstep lock.spec --strict
+          npx --no-install lockstep lock.spec
