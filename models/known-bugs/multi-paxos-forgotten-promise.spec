@@ -12,7 +12,7 @@ process Acceptor {
 }
 
 /// a2 promises p2 to reject proposals below 2, restarts, and then accepts p1's proposal 1 without p2's knowledge.
-run forgetsItsPromise {
+run forgetsItsPromise in promise {
   p1.prepare
   deliver Prepare from p1 to a1
   deliver Prepare from p1 to a2
@@ -36,3 +36,4 @@ run forgetsItsPromise {
 }
 
 check default { restart.total = 1 } expect violates Agreement
+check promise { restart.total = 1 } expect violates PromisesAreKept

@@ -36,7 +36,7 @@ export function scenarioHeading(name: string, job: Job): string {
  * Returns the heading of a scenario with the steps of `finding`, and the lines that must precede it. A scenario fails on a
  * violation that its configuration does not expect, so it gets a configuration that does:
  *
- *     check default {}
+ *     check default {} expect holds
  *     check violatesOneHolder { Clients = 3 } expect violates OneHolder
  *
  * Without the first line, that would become the default configuration of a model that declares none. `declared` has the
@@ -62,5 +62,8 @@ export function scenarioFor(
   // The steps of a lasso do not show its violation, and so would not excuse others.
   const checks = finding.kind === "liveness" ? ` checks ${property}` : "";
   const check = `check ${name} ${settingsText(job.settings)}${checks} expect ${outcome}\n`;
-  return { heading: `${name} in ${name}`, declarations: (needsDefault ? "check default {}\n" : "") + check };
+  return {
+    heading: `${name} in ${name}`,
+    declarations: (needsDefault ? "check default {} expect holds\n" : "") + check,
+  };
 }

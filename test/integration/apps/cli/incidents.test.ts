@@ -42,7 +42,11 @@ describe("a scenario that violates a property", () => {
   it.each([
     ["another bug", "check b { N = 3 } expect violates Five\nrun r in b { up; up; up }", 12],
     ["a consequence", "check b { N = 3 } expect violates Five\nrun r in b { up; up; up; up; up }", 0],
-    ["a listed property", "check b { N = 3 } checks Low, Five expect violates Five, Low\nrun r in b { up; up; up }", 0],
+    [
+      "a listed property",
+      "check b { N = 3 } checks Low, Five expect violates Five or Low\nrun r in b { up; up; up }",
+      0,
+    ],
     [
       "one that is only listed",
       "check b { N = 3 } checks Low, Five expect violates Five\nrun r in b { up; up; up; up; up }",
@@ -51,13 +55,14 @@ describe("a scenario that violates a property", () => {
     ["one that is not listed", "check b { N = 3 } checks Five expect violates Five\nrun r in b { up; up; up }", 0],
   ])("beside an expected violation: %s", async (_, text, exit) => {
     const files = counter(
-      `param N = 9\nterminal when True\ninvariant Low: x != N\ninvariant Five: x < N + 2\ncheck default {}\n${text}`,
+      `param N = 9\nterminal when True\ninvariant Low: x != N\ninvariant Five: x < N + 2\ncheck default {} expect holds\n${text}`,
     );
     for (const flags of ["", "--all", "--scenario r"]) expect((await run(flags, files)).exit, flags).toBe(exit);
   });
 
   it("fails at a deadlock that nothing expects", async () => {
-    const stuck = "param N = 9\nterminal when x != N\ncheck default {}\ncheck b { N = 5 } expect deadlocks\n";
+    const stuck =
+      "param N = 9\nterminal when x != N\ncheck default {} expect holds\ncheck b { N = 5 } expect deadlocks\n";
     expect((await run("", counter(`${stuck}run r with { N = 5 } { up; up; up; up; up }`))).exit).toBe(11);
     expect((await run("", counter(`${stuck}run r in b { up; up; up; up; up }`))).exit).toBe(0);
   });
@@ -285,7 +290,7 @@ check default {} expect violates Low
   ])("keeps the default configuration of a model that declares none: %s", async (text, exit) => {
     const files = counter(text);
     const { output } = await run("--as-run", files);
-    const pasted = await json("", { "m.spec": files["m.spec"] + output });
+    const pasted = await json("-w 1", { "m.spec": files["m.spec"] + output });
     expect(pasted).toMatchObject({ exit, results: [{ config: "default", runs: [{ passed: true }] }] });
   });
 

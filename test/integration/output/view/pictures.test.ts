@@ -142,7 +142,7 @@ test("a model's history marks the response that cannot be linearized", async () 
 });
 
 test("--mermaid and --json cannot be combined", async () => {
-  expect((await call(["m.spec", "--json", "--mermaid"], new Map())).errors).toContain("cannot be used with");
+  expect((await call(["m.spec", "--json", "--mermaid"], new Map())).errors).toContain("cannot be combined with");
 });
 
 test("Mermaid output escapes special characters and stays within Mermaid's size limit", async () => {
