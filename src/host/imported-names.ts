@@ -5,8 +5,10 @@
 import { pathToFileURL } from "node:url";
 import { types } from "node:util";
 import type { Jiti } from "jiti";
+import type { TextCache } from "../files/text-cache.ts";
 import { packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
 import { type Node, nameOf, parseFile, type Reference, stringOf } from "../instrumentation/javascript/index.ts";
+import { remember } from "./transform-cache.ts";
 
 interface ImportedName {
   readonly file: string;
@@ -64,8 +66,32 @@ function forwardedIn(
   return forwarded;
 }
 
+/** What a file takes from other modules, as JSON data. Null if it has a syntax error. */
+function namesIn(file: string, source: string) {
+  const syntax = parseFile(source, file);
+  if (!syntax) return null;
+  const { body } = syntax.program;
+  const outer = syntax.references.filter(({ scope }) => !scope);
+  const imports = importsIn(body, file);
+  const forwarded = forwardedIn(body, file, imports);
+  return {
+    reexported: body.flatMap((node) =>
+      node.type === "ExportAllDeclaration" && node.exportKind !== "type" ? node.source.value : [],
+    ),
+    forwarded: [...forwarded],
+    defaults: [...imports.values(), ...forwarded.values()].flatMap((one) =>
+      one.name === "default" ? one.specifier : [],
+    ),
+    used: [...imports].flatMap(([local, imported]) => {
+      const uses = outer.filter(({ name }) => name === local);
+      return uses.some(readsValue) && !uses.some(testsPresence) ? imported : [];
+    }),
+  };
+}
+
 export class ImportedNames {
   readonly #loader: Jiti;
+  readonly #cache: TextCache;
   readonly #imported: ImportedName[] = [];
   /** For each compiled file, the specifiers of its `export *` declarations. */
   readonly #reexported = new Map<string, readonly string[]>();
@@ -75,8 +101,9 @@ export class ImportedNames {
   readonly #defaults = new Map<string, readonly string[]>();
 
   /** Observes the files that `loader` compiles from now on, except those of packages. */
-  constructor(loader: Jiti) {
+  constructor(loader: Jiti, cache: TextCache) {
     this.#loader = loader;
+    this.#cache = cache;
     const { transform } = loader.options;
     loader.options.transform = (options) => {
       const { filename, source } = options;
@@ -99,26 +126,12 @@ export class ImportedNames {
   }
 
   #add(file: string, source: string): void {
-    const syntax = parseFile(source, file);
-    if (!syntax) return;
-    const { body } = syntax.program;
-    const reexported = body.flatMap((node) =>
-      node.type === "ExportAllDeclaration" && node.exportKind !== "type" ? node.source.value : [],
-    );
-    this.#reexported.set(file, reexported);
-    const outer = syntax.references.filter(({ scope }) => !scope);
-    const imports = importsIn(body, file);
-    const forwarded = forwardedIn(body, file, imports);
-    this.#forwarded.set(file, forwarded);
-    const defaults = [...imports.values(), ...forwarded.values()].filter(({ name }) => name === "default");
-    this.#defaults.set(
-      file,
-      defaults.map(({ specifier }) => specifier),
-    );
-    for (const [local, imported] of imports) {
-      const uses = outer.filter(({ name }) => name === local);
-      if (uses.some(readsValue) && !uses.some(testsPresence)) this.#imported.push(imported);
-    }
+    const names = remember(this.#cache, ["imported names", file, source], () => namesIn(file, source));
+    if (!names) return;
+    this.#reexported.set(file, names.reexported);
+    this.#forwarded.set(file, new Map(names.forwarded));
+    this.#defaults.set(file, names.defaults);
+    this.#imported.push(...names.used);
   }
 
   /**

@@ -5,7 +5,7 @@ import { createJiti } from "jiti";
 import { cached } from "../base/support/index.ts";
 import type { ModuleTools } from "../explore/index.ts";
 import { ownLibrary } from "./own-modules.ts";
-import { keepModuleSyntax, TypeScriptCompiler } from "./typescript/index.ts";
+import { errorPrefix, keepModuleSyntax, TypeScriptCompiler } from "./typescript/index.ts";
 
 /** Resolves an import under Yarn Plug'n'Play, where jiti would find only what a package exports to `require`. */
 function resolveWithYarn(specifier: string, from: string): string | undefined {
@@ -54,9 +54,8 @@ export async function moduleTools(baseFile: string): Promise<ModuleTools> {
         highlightCode: false,
       };
       const code = compiler.transform({ source, filename, ts: true, babel }, runSlowly);
-      const error = /^exports\.__JITI_ERROR__ = (.*)/.exec(code)?.[1];
-      if (error === undefined) return code;
-      const { message, line } = JSON.parse(error);
+      if (!code.startsWith(errorPrefix)) return code;
+      const { message, line } = JSON.parse(code.slice(errorPrefix.length));
       throw new SyntaxError(`${String(message).split("\n")[0]!.trim()}${line ? ` (line ${line})` : ""}`);
     },
   };

@@ -13,17 +13,19 @@ const write = process.stdout.write.bind(process.stdout);
 // What the service prints must not be taken for an answer.
 process.stdout.write = process.stderr.write.bind(process.stderr) as typeof write;
 
-/** Loads what Node cannot, such as TypeScript. The loader takes a while to start. */
+/** Loads TypeScript, for which Node would ignore `tsconfig.json`, and what Node cannot load. It takes a while to start. */
 async function loadTranspiled(): Promise<unknown> {
   const { createLoader } = await import("./user-module.ts");
-  return (await createLoader(file, { sourceMaps: true })).import(file);
+  return (await createLoader(file)).import(file);
 }
 
 /** Returns the service, or why it cannot be used. */
 async function load(): Promise<AsyncService | string> {
   let exports: { readonly [name: string]: unknown };
   try {
-    exports = await import(pathToFileURL(file).href).catch(loadTranspiled);
+    exports = Object(
+      await (/\.[cm]?tsx?$/.test(file) ? loadTranspiled() : import(pathToFileURL(file).href).catch(loadTranspiled)),
+    );
   } catch (problem) {
     return `cannot be loaded: ${String(problem).split("\n")[0]}`;
   }

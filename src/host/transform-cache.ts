@@ -1,8 +1,7 @@
 /**
- * Keeps Babel's output for users' modules between runs. jiti gives Babel the text and all settings as options, and lets it
- * read no file. So the options are the key, and the size and time of a file play no part.
+ * Keeps what is derived from the text of users' modules between runs, such as Babel's output. The text and all settings
+ * are the key, so the size and time of a file play no part.
  */
-import type { Jiti } from "jiti";
 import jitiPackage from "jiti/package.json" with { type: "json" };
 import { cacheFolders } from "../files/code-cache.ts";
 import { TextCache } from "../files/text-cache.ts";
@@ -14,18 +13,18 @@ export function openTransformCache(entry: string, version: string): TextCache {
   return new TextCache(`modules of ${entry}`, cacheFolders("", process.env), compiler);
 }
 
-/** Makes `loader`, which must have jiti's own transform, use the cache. */
-export function cacheTransforms(loader: Jiti, cache: TextCache): void {
-  const transform = loader.options.transform!;
-  loader.options.transform = (options) => {
-    // A plugin is a function, whose behaviour no key describes.
-    if (options.babel?.plugins?.length) return transform(options);
-    const input = JSON.stringify(options);
-    const code = cache.get(input);
-    if (code !== undefined) return { code };
-    const result = transform(options);
-    // An error may depend on the run, as a stack overflow does.
-    if (!result.error) cache.set(input, result.code);
-    return result;
-  };
+/** Returns the result of `compute`, which must be JSON data that `inputs` determine, or that of an earlier run. */
+export function remember<Result>(
+  cache: TextCache | undefined,
+  inputs: readonly unknown[],
+  compute: () => Result,
+  isLasting: (result: Result) => boolean = () => true,
+): Result {
+  if (!cache) return compute();
+  const key = JSON.stringify(inputs);
+  const known = cache.get(key);
+  if (known !== undefined) return JSON.parse(known);
+  const result = compute();
+  if (isLasting(result)) cache.set(key, JSON.stringify(result));
+  return result;
 }

@@ -461,8 +461,8 @@ describe("the library under Jest, whose tests run in another realm", () => {
     ...["language/", "checker/", "lemmas/", "apps/"],
     ...["conformance/system/saved-calls.ts", "host/disk/checked-json.ts", "traces/input/parse-json.ts"],
     ...["explore/operations/trees.ts", "explore/runtime/node-table.ts"],
-    // These tests are in the text of other programs.
-    ...["explore/runtime/globals/addon-thread.ts", "host/typescript/class-lowering.ts"],
+    // This test is in the text of another program.
+    "explore/runtime/globals/addon-thread.ts",
   ];
   const knowsRealms = ["base/support/built-in-values.ts", "explore/runtime/values/realm.ts"];
   const builtIn = String.raw`(?:Object|Function|Array|(?:Weak)?(?:Map|Set)|Date|RegExp|Promise|URL|(?:Type|Range|Syntax|Reference|Aggregate)?Error|(?:Big)?(?:Int|Uint|Float)\w+Array|(?:Shared)?ArrayBuffer|DataView)`;

@@ -93,6 +93,8 @@ export class InstrumentedCopies {
     const read = edits[0]?.span ?? readSource(this.host, path);
     if ("diagnostic" in read) throw new Error(read.diagnostic.message);
     const pre = ({ ast: { program } }: { readonly ast: { readonly program: BabelNode } }) => {
+      // The offsets in the output of `tsc` are not those of the source, so such a file gets no edits.
+      if (Object(program).extra?.isCompiled) return;
       if (edits.length === 0) this.scripts.set(path, scriptOf(program, read.source));
       instrument(program, counter);
     };

@@ -17,6 +17,7 @@ import {
   usesFiles,
 } from "../../instrumentation/interception/index.ts";
 import { isOwn } from "../own-modules.ts";
+import { compilerInputs } from "../typescript/index.ts";
 import { createLoader } from "../user-module.ts";
 import { digestOf, type FileInput, keyOfInput, type RecordedFile, streamDigest } from "./file-inputs.ts";
 import { loadedModules } from "./loaded-modules.ts";
@@ -88,9 +89,12 @@ export class InputRecorder {
     this.#hookFiles(patches);
     this.#hookProcess(patches);
     syncImports();
+    const addCompilerInput = (path: unknown): void => this.#addFile({ kind: "module", path: String(path) });
+    compilerInputs.subscribe(addCompilerInput);
     try {
       return await work();
     } finally {
+      compilerInputs.unsubscribe(addCompilerInput);
       patches.restore();
       syncImports();
     }

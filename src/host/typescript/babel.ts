@@ -3,16 +3,13 @@ import type * as types from "@babel/types";
 
 export interface BabelPath<Node = types.Node> {
   readonly node: Node;
-  readonly scope: { crawl(): void; hasGlobal(name: string): boolean };
+  readonly scope: { hasGlobal(name: string): boolean };
   traverse(visitor: Readonly<Record<string, (path: never) => void>>): void;
   replaceWith(node: object): void;
-  getStatementParent(): BabelPath;
-  insertAfter(nodes: readonly types.Node[]): void;
 }
 
 export interface BabelApi {
   readonly types: typeof types;
-  readonly template: { readonly statements: { ast(code: string): types.Statement[] } };
 }
 
 /** `pre` runs before the visitors of jiti's own plugins. */

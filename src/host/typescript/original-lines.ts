@@ -7,7 +7,7 @@ import type { BabelApi, BabelPlugin } from "./babel.ts";
  * Babel prints a node on its line, unless it is already past it. So code that has moved up, such as a field's initializer
  * in the constructor, would push the methods after it down. This removes the positions of such code.
  */
-export function dropMovedPositions({ types }: BabelApi, program: Node): void {
+function dropMovedPositions({ types }: BabelApi, program: Node): void {
   types.traverseFast(program, (node) => {
     if (node.type !== "ClassBody") return;
     let nextLine = Number.POSITIVE_INFINITY;
@@ -20,7 +20,7 @@ export function dropMovedPositions({ types }: BabelApi, program: Node): void {
   });
 }
 
-/** Gives each node of the compiler's output its position in `source`. */
+/** Gives each node of the compiler's output its line and column in `source`, and marks the program as `isCompiled`. */
 export const originalLines =
   (source: string, payload: SourceMapPayload): BabelPlugin =>
   (api) => ({
@@ -36,5 +36,6 @@ export const originalLines =
       dropMovedPositions(api, file.path.node);
       // Babel puts this text into its own source map.
       file.code = source;
+      file.path.node.extra = { ...file.path.node.extra, isCompiled: true };
     },
   });

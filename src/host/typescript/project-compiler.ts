@@ -31,6 +31,9 @@ const compilations = new Map<string, Map<string, Compilation>>();
 const compilationsOf = (config: ProjectConfig): Map<string, Compilation> =>
   cached(compilations, JSON.stringify(config), () => new Map<string, Compilation>());
 
+/** The files that the compiler has read, apart from the declarations of packages. */
+export const compiledFiles = (config: ProjectConfig): Iterable<string> => compilationsOf(config).keys();
+
 let revision = 0;
 
 /**

@@ -22,10 +22,12 @@ interface ConfigFile {
 
 export interface ProjectConfig {
   readonly file: string;
+  /** `file` and the files that it extends. */
+  readonly files: readonly string[];
   /** With those that it inherits. */
   readonly options: CompilerOptions;
-  /** The path of the project's `tsc`, and its version as in 509 for 5.9. Undefined if TypeScript is not installed. */
-  readonly compiler: { readonly program: string; readonly version: number } | undefined;
+  /** The project's `tsc` and its `package.json`, and its version as in 509 for 5.9. Undefined if it is not installed. */
+  readonly compiler: { readonly program: string; readonly manifest: string; readonly version: number } | undefined;
   /** The effective value of `useDefineForClassFields`. */
   readonly definesFields: boolean;
   /** Whether the project is compiled to CommonJS. */
@@ -56,13 +58,17 @@ function tryResolve(from: string, specifier: string): string | undefined {
   }
 }
 
-/** Like `tsc`, this goes on without a base that is missing, such as one that a framework has yet to generate. */
-function optionsOf(file: string, extenders: readonly string[] = []): CompilerOptions {
+/**
+ * Adds the files that it reads to `read`. Like `tsc`, this goes on without a base that is missing, such as one that a
+ * framework has yet to generate.
+ */
+function optionsOf(file: string, read: string[], extenders: readonly string[] = []): CompilerOptions {
+  read.push(file);
   const config = readConfig(file);
   const inherited = [config.extends ?? []].flat().map((name) => {
     const candidates = [name, `${name}.json`, `${name}/tsconfig.json`].map((one) => tryResolve(file, one));
     const base = candidates.find((one) => one?.endsWith(".json"));
-    return base && !extenders.includes(base) ? optionsOf(base, [...extenders, file]) : {};
+    return base && !extenders.includes(base) ? optionsOf(base, read, [...extenders, file]) : {};
   });
   return Object.assign({}, ...inherited, config.compilerOptions);
 }
@@ -83,7 +89,7 @@ function compilerOf(file: string): ProjectConfig["compiler"] {
   const { version, bin } = JSON.parse(readFileSync(manifest, "utf8"));
   const [major = 0, minor = 0] = String(version).split(".").map(Number);
   const program = bin?.tsc ?? Object.values(bin ?? {})[0];
-  return program && { program: path.join(path.dirname(manifest), program), version: 100 * major + minor };
+  return program && { program: path.join(path.dirname(manifest), program), manifest, version: 100 * major + minor };
 }
 
 function packageTypeOf(folder: string): unknown {
@@ -93,7 +99,8 @@ function packageTypeOf(folder: string): unknown {
 }
 
 function projectOf(file: string): ProjectConfig {
-  const options = optionsOf(file);
+  const files: string[] = [];
+  const options = optionsOf(file, files);
   const compiler = compilerOf(file);
   const followsNode = /^node/i.test(options.module ?? "");
   const target = options.target ?? (compiler && compiler.version < 600 && !followsNode ? "es5" : "esnext");
@@ -105,6 +112,7 @@ function projectOf(file: string): ProjectConfig {
       : /^commonjs$/i.test(options.module ?? "");
   return {
     file,
+    files,
     options,
     compiler,
     lacksInterop: isCommonJs && version < 700 && !(options.esModuleInterop ?? (followsNode || version >= 600)),

@@ -197,10 +197,13 @@ function tryParse(text: string, options: ParserOptions): Syntax | undefined {
 
 /** Parses a file, whose name selects the language. Returns undefined if it cannot be parsed. */
 export function parseFile(text: string, filename: string): Syntax | undefined {
-  const plugins: ParserPlugin[] = ["decorators-legacy", "decoratorAutoAccessors"];
+  const plugins: ParserPlugin[] = ["decoratorAutoAccessors", "deprecatedImportAssert"];
   if (/\.[cm]?tsx?$/.test(filename)) plugins.push("typescript");
   if (/\.[jt]sx$/.test(filename)) plugins.push("jsx");
-  return tryParse(text, { sourceType: "unambiguous", allowReturnOutsideFunction: true, plugins });
+  const parseWith = (decorators: ParserPlugin): Syntax | undefined =>
+    tryParse(text, { sourceType: "unambiguous", allowReturnOutsideFunction: true, plugins: [...plugins, decorators] });
+  // Only the first allows a decorator on a parameter, and only the second one after `export`.
+  return parseWith("decorators-legacy") ?? parseWith("decorators");
 }
 
 /** The text of a function, a class or a method, taken out of its file. */

@@ -38,6 +38,9 @@ terminal when True
 /** A pair has the client's text and the worker's. */
 const files: Readonly<Record<string, string | readonly (string | undefined)[]>> = {
   "tally.spec": model,
+  "typed/tsconfig.json": '{ "extends": "./base.json" }',
+  "typed/base.json": ["{}", '{ "compilerOptions": { "verbatimModuleSyntax": true } }'],
+  "typed/part.ts": "export const one: number = 1;",
   "same.json": "1",
   "same.cjs": "",
   "same.mjs": "",
@@ -117,6 +120,7 @@ for (const [what, command, file, names] of [
   ["an asynchronous read", "compare", protocol('await promises.readFile(near("other.json"));', ""), ["other.json"]],
   ["a JSON module", "compare", protocol('import "./other.json" with { type: "json" };', ""), ["other.json"]],
   ["a transitive CommonJS package", "compare", protocol('import "outer";', "", "ts"), ["inner/index.js"]],
+  ["a `tsconfig.json`", "compare", protocol('import "./typed/part.ts";', "", "ts"), ["typed/base.json"]],
   ["a transitive ES module", "compare", protocol('import "modern/index.mjs";', ""), ["modern/part.mjs"]],
   ["an optional package", "compare", protocol('try { require("optional"); } catch {}', ""), ["optional"]],
   ["`require` in a step", "compare", protocol("", requires), requiredNames],

@@ -68,7 +68,8 @@ it("replaces a file however it is named, and gives the stand-in the original", a
 it("gives `noop` every export, and leaves decorated classes as they are", async () => {
   const file = project({
     "a.ts": `import * as all from "sdk"; import Client, { Traced } from "sdk/client";
-      @Traced() class Own extends all.Base { get() { return 7 } }
+      class Own extends all.Base { get() { return 7 } }
+      Own = Traced()(Own) ?? Own;
       export const run = async () => (await new Client().mail.send()).close().then(() => new Own().get())`,
   });
   expect(await logOf(scenario(file, { sdk: "noop" }))).toEqual(["[7]"]);

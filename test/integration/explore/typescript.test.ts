@@ -1,10 +1,13 @@
-/** TypeScript in a node does what the output of `tsc` does in Node, with each compiler and with none. */
+/** TypeScript does what the output of `tsc` does in Node: in a node of `explore`, and in a definition of `compare`. */
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
+import { main } from "../../../src/apps/cli/main.ts";
 import { cached } from "../../../src/base/support/index.ts";
+import { disk } from "../../../src/host/host.ts";
+import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { counterexampleOf, endsOf, Log } from "../../unit/explore/outcomes.ts";
 import { project } from "./project.ts";
 import { saveReflect } from "./reflect.ts";
@@ -17,9 +20,34 @@ const compilers = {
   7: path.resolve("test/clients/node_modules/typescript-7"),
 };
 
+/** A correct system, which writes what `main.ts` logs to `logged` as it loads. */
+const definition = {
+  "lamp.spec": "model Lamp\nstate isLit: Bool = False\naction toggle { isLit := not isLit }\n",
+  logged: "",
+  "lamp.mts": `import { writeFileSync } from "node:fs";
+    import { run } from "./main.ts";
+    await run({ add: (value) => writeFileSync(new URL("logged", import.meta.url), JSON.stringify(value)) });
+    const toggle = (lamp) => void (lamp.isLit = !lamp.isLit);
+    export default { model: "lamp.spec", system: { start: () => ({ isLit: false }), actions: { toggle }, shows: (lamp) => ({ ...lamp }) } };`,
+};
+
+/** What `main.ts` logs when `compare` loads it. Throws the command's output if it fails. */
+async function loggedInCompare(file: string): Promise<string> {
+  const host = { ...createFakeHost(new Map(), { columns: 1000 }), ...disk };
+  const exit = await main(["compare", path.join(file, "../lamp.mts")], host);
+  if (exit !== 0) throw new Error(host.written.map(({ text }) => text).join(""));
+  return readFileSync(path.join(file, "../logged"), "utf8");
+}
+
+async function expectRefusal(file: string, message: RegExp): Promise<void> {
+  await expect(endsOf(scenario(file), () => 0)).rejects.toThrow(message);
+  await expect(loggedInCompare(file)).rejects.toThrow(message);
+}
+
 function install(files: object, compilerOptions: object, version: string): string {
   const file = project({
     ...files,
+    ...definition,
     "base.json": JSON.stringify({ compilerOptions: { module: "commonjs", strict: true, ...compilerOptions } }),
     "tsconfig.json": '{ /* comment */ "extends": "./base", "compilerOptions": { "incremental": true }, }',
   });
@@ -49,6 +77,7 @@ async function compare(files: object, options: object, version: string): Promise
   const file = install(files, options, version);
   const before = readdirSync(path.dirname(file));
   expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual([referenceOf(files, options)]);
+  expect(await loggedInCompare(file)).toBe(referenceOf(files, options));
   expect(readdirSync(path.dirname(file))).toEqual(before);
   return file;
 }
@@ -100,8 +129,6 @@ describe("decorators, metadata and fields", { tags: "slow" }, () => {
     ["5", "es2021"],
     ["6", "es2022"],
     ["7", "es2021"],
-    ["none", "es2021"],
-    ["none", "es2022"],
   ])("match, and keep their lines, with compiler %s and target %s", async (version, target) => {
     const file = await compare(entities, { ...legacy, target }, version);
     const { steps } = await counterexampleOf({ ...scenario(file), atEnd: ({ log }) => log.entries.length === 0 });
@@ -116,30 +143,54 @@ it("gives metadata the types of other files", { tags: "slow" }, async () => {
   await compare({ "main.ts": main, "support.ts": support }, legacy, "7");
 });
 
-it("runs standard decorators, or asks for a compiler", { tags: "slow" }, async () => {
+it("runs standard decorators", { tags: "slow" }, async () => {
   const main = `const twice = (_: unknown, { kind }: any) => (value: number) => kind + 2 * value;
-    export const run = (log: any) => log.add(new (class { @twice size = 4 })().size);`;
+    const named = (_: unknown, { name }: any) => class { static kind = name };
+    export @named class Shop {}
+    export const run = (log: any) => log.add([new (class { @twice size = 4 })().size, (Shop as any).kind]);`;
   await compare({ "main.ts": main }, { target: "es2022" }, "7");
-  await expect(compare({ "main.ts": main }, {}, "none")).rejects.toThrow(/npm\s+install/);
-  for (const decorator of ["(method) => () => 2 * method()", "(_, context) => context.addInitializer(() => {})"]) {
-    const file = install({ "main.ts": `const wrap = ${decorator}; class Shop { @wrap size() {} }` }, {}, "none");
-    await expect(endsOf(scenario(file), () => 0)).rejects.toThrow(/npm\s+install/);
-  }
 });
 
-it.each(["none", "7"])(
-  "runs experimental decorators without their option, with compiler %s",
-  { tags: "slow" },
-  async (version) => {
-    const main = `import { note, seen } from "./support";
-    @note("class") class Shop { constructor(@note("parameter") size: number) {} }
-    export const run = (log: any) => log.add(seen);`;
-    const files = { "main.ts": main, "support.ts": support };
-    expect(await endsOf(scenario(install(files, {}, version)), ({ log }) => log.entries[0])).toEqual([
-      referenceOf(files, legacy),
-    ]);
-  },
+const decorated = "const wrap = (method) => () => 2 * method(); class Shop { @wrap size() {} }";
+
+it.each([
+  [decorated, {}],
+  [decorated, legacy],
+  [`import data from "./base.json" assert { type: "json" }; ${decorated}`, {}],
+  ["class Shop { free = this.max; constructor(private max: number) {} }", { target: "es2021" }],
+])("asks for a compiler for %s with %j", (main, options) =>
+  expectRefusal(install({ "main.ts": main }, options, "none"), /main\.ts:1\s+needs.*npm\s+install\s+-D\s+typescript/s),
 );
+
+it("asks for a `tsconfig.json` for a decorator", () =>
+  expectRefusal(project({ "main.ts": decorated, ...definition }), /add\s+a\s+`tsconfig\.json`/));
+
+it.each([
+  ["class Shop { constructor(@note size: number) {} }", {}],
+  ["abstract class Shop { @note abstract size: number }", {}],
+  ["const Shop = class { @note size = 1 }", legacy],
+  ["class Shop { @note #size = 1 }", legacy],
+])("refuses a decorator that `tsc` would drop, in %s with %j", (main, options) =>
+  expectRefusal(install({ "main.ts": main }, options, "7"), /drops\s+the\s+decorator/),
+);
+
+it("resolves the `paths` of `tsconfig.json` in a definition", async () => {
+  const files = {
+    "main.ts": 'import { one } from "@/one"; export const run = (log) => log.add(one)',
+    "src/one.ts": "export const one = 1",
+  };
+  expect(await loggedInCompare(install(files, { paths: { "@/*": ["./src/*"] } }, "none"))).toBe("1");
+});
+
+it("evaluates an unused import with `verbatimModuleSyntax`", { tags: "slow" }, async () => {
+  const files = {
+    "main.ts": 'import { seen } from "./seen"; import { unused } from "./b"; export const run = (log) => log.add(seen)',
+    "b.ts": 'import { seen } from "./seen"; export const unused = seen.push(1)',
+    "seen.ts": "export const seen = []",
+  };
+  const resultWith = (options) => loggedInCompare(install(files, options, "none"));
+  expect([await resultWith({}), await resultWith({ verbatimModuleSyntax: true })]).toEqual(["[]", "[1]"]);
+});
 
 it("follows `esModuleInterop` and `verbatimModuleSyntax`", async () => {
   const files = {
@@ -212,11 +263,13 @@ it.each(["none", "7"])("runs the code above an import first in CommonJS, with co
     seen.push("configured");
     import {
       count } from "./app";
-    @note("class") class Shop {}
+    ${version === "none" ? "" : '@note("class")'} class Shop {}
     export * from "./last";
     export const run = (log: any) => log.add([count, seen]);`;
   const app = 'import { seen } from "./support"; export const count = seen.push("loaded");';
-  await compare({ "main.ts": main, "app.ts": app, "last.ts": app, "support.ts": support }, legacy, version);
+  const files = { "main.ts": main, "app.ts": app, "last.ts": app, "support.ts": support };
+  const file = install(files, legacy, version);
+  expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual([referenceOf(files, legacy)]);
 });
 
 it("hoists imports for code that uses a name above its import", async () => {

@@ -7,7 +7,8 @@ import { pathToFileURL } from "node:url";
 import { createJiti } from "jiti";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { createHost } from "../../../src/host/host.ts";
-import { cacheTransforms, openTransformCache } from "../../../src/host/transform-cache.ts";
+import { openTransformCache } from "../../../src/host/transform-cache.ts";
+import { TypeScriptCompiler } from "../../../src/host/typescript/index.ts";
 import { loadModule } from "../../../src/host/user-module.ts";
 
 let root: string;
@@ -29,8 +30,7 @@ function isCached(changes = {}, cache = open()) {
   const plain = createJiti("/main.ts", { fsCache: false });
   const transform = vi.fn(plain.options.transform);
   const loader = createJiti("/main.ts", { fsCache: false, transform });
-  cacheTransforms(loader, cache);
-  expect(loader.transform(options)).toBe(plain.transform(options));
+  expect(new TypeScriptCompiler(loader, cache).transform(options)).toBe(plain.transform(options));
   cache.save();
   return transform.mock.calls.length === 0;
 }
@@ -79,14 +79,23 @@ it("keeps the entries of runs that overlap", () => {
 it("follows a change of tsconfig.json, and an edit that keeps the size and the time", async () => {
   const host = createHost(pathToFileURL(resolve("dist/cli.js")).href);
   const file = join(root, "main.ts");
-  async function keysWith(field: string, useDefineForClassFields: boolean) {
+  function loadWith(field: string, useDefineForClassFields: boolean) {
     fs.writeFileSync(join(root, "tsconfig.json"), JSON.stringify({ compilerOptions: { useDefineForClassFields } }));
     fs.writeFileSync(file, `class A { ${field}?: number }; export const keys = Object.keys(new A());`);
     fs.utimesSync(file, 1, 1);
-    return (await loadModule(host, file, "protocol", { followsProject: true })).exports.keys;
+    return loadModule(host, file, "protocol");
   }
-  expect(await keysWith("a", true)).toEqual(["a"]);
+  expect((await loadWith("a", true)).exports.keys).toEqual(["a"]);
   expect(fs.readFileSync(cacheFile(), "utf8")).toContain("class A");
-  expect(await keysWith("b", true)).toEqual(["b"]);
-  expect(await keysWith("b", false)).toEqual([]);
+  expect((await loadWith("b", true)).exports.keys).toEqual(["b"]);
+  expect((await loadWith("b", false)).diagnostic.message).toContain("needs the project's compiler");
+});
+
+it("keeps the output of a file whose imports `verbatimModuleSyntax` preserves", () => {
+  fs.writeFileSync(join(root, "tsconfig.json"), '{ "compilerOptions": { "verbatimModuleSyntax": true } }');
+  const options = { source: 'import { a } from "a"', filename: join(root, "main.ts"), ts: true };
+  const cache = open();
+  const code = new TypeScriptCompiler(createJiti(root, { fsCache: false }), cache).transform(options);
+  expect(code).toContain('require("a")');
+  expect(new TypeScriptCompiler(undefined, cache).transform(options)).toBe(code);
 });

@@ -120,7 +120,7 @@ export async function loadSystems(
   }
   async function load() {
     const hasWork = watchWork(timers);
-    const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false, followsProject: true });
+    const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false });
     let awaited = passed.length;
     // After awaited calls, an open connection from before them is no sign of further calls.
     if (hasWorkSinceCall) await nextCall(awaited, hasWorkSinceCall);
