@@ -1,14 +1,7 @@
 /** Selects and loads the configurations of a model that function options or command-line flags ask for. */
 
 import { type Diagnostic, reportableDiagnostics, spanText } from "../base/source/index.ts";
-import {
-  type Job,
-  parseSettings,
-  type StoredSearches,
-  selectJobs,
-  settingTexts,
-  withResumeAdvice,
-} from "../checker/driver/index.ts";
+import { type Job, parseSettings, selectJobs, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import { settingName } from "../language/ir/index.ts";
 import { readSettings } from "../language/syntax/index.ts";
@@ -32,13 +25,6 @@ export interface ModelChoice extends ModelOptions {
   readonly largeSets?: boolean;
   /** Whether to include the model's `reachable` claims if the configuration's `checks` clause lists none. */
   readonly needsClaims?: boolean;
-  /**
-   * Whether the model will be searched. A search checks only the property whose violation the configuration expects,
-   * whereas code is checked against all properties.
-   */
-  readonly isSearched?: boolean;
-  /** Set when a search is resumed. */
-  readonly stored?: StoredSearches | undefined;
 }
 
 /** Returns the selected configurations, or diagnostics. */
@@ -47,28 +33,15 @@ export function jobsOf(
   options: ModelChoice,
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
-  const {
-    model,
-    config,
-    set = {},
-    only = [],
-    settings = [],
-    faults = [],
-    largeSets,
-    needsClaims,
-    isSearched,
-  } = options;
+  const { model, config, set = {}, only = [], settings = [], faults = [], largeSets, needsClaims } = options;
   const given = settingTexts(set);
   const [defaults, overrides] = [parseSettings(given.set, given.fault), parseSettings(settings, faults)];
   if (!defaults.value || !overrides.value) return { diagnostics: [...defaults.diagnostics, ...overrides.diagnostics] };
   const parsed = [...defaults.value, ...overrides.value];
   const library = createLibrary(from);
-  const choice = { config, all: false, only, settings: parsed, model, largeSets, needsClaims, continue: !isSearched };
-  const selected = selectJobs(path, library, { ...choice, stored: options.stored });
-  const diagnostics = withResumeAdvice(
-    reportableDiagnostics(library.diagnostics, selected.diagnostics),
-    options.stored,
-  );
+  const choice = { config, all: false, only, settings: parsed, model, largeSets, needsClaims, continue: true };
+  const selected = selectJobs(path, library, choice);
+  const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];
   if (first && diagnostics.length === 0) return { jobs: [first, ...others] };
   return {

@@ -216,7 +216,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "host/startup": ["files", "node:"],
   "host/code-inputs": ["instrumentation", "conformance", "queue", "host", "zod", "node:"],
   "host/typescript": ["base/source", "files", "instrumentation/javascript", "@babel", "jiti", "node:"],
-  runs: [...layersBefore("runs"), "node:"],
+  runs: [...layersBefore("runs"), "runs/check", "node:"],
+  "runs/check": ["base/source", "language", "checker", "output/report"],
   api: [...layersBefore("api"), "node:"],
   "apps/lsp/language": ["base/source", "language", "checker/driver"],
   "apps/lsp": [
@@ -245,6 +246,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "checker/search",
     "checker/driver",
     "output",
+    "runs/check",
     "apps/lsp/language",
     "preact",
     "@preact",

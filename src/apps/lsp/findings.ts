@@ -4,8 +4,16 @@
  */
 import { resolve } from "node:path";
 import { type Diagnostic, DiagnosticSeverity, type Location, Range } from "vscode-languageserver";
+import type { Severity } from "../../base/source/index.ts";
 import type { LineRange, ResultData, RunData } from "../../output/view/run/index.ts";
 import type { Workspace } from "./workspace.ts";
+
+export const editorSeverities: Readonly<Record<Severity, DiagnosticSeverity>> = {
+  error: DiagnosticSeverity.Error,
+  warning: DiagnosticSeverity.Warning,
+  advice: DiagnosticSeverity.Information,
+  note: DiagnosticSeverity.Hint,
+};
 
 /** Only the last steps are listed; the full report has all of them. */
 const maxSteps = 100;
@@ -44,8 +52,8 @@ export function findingsIn(result: ResultData, origin: Location, workspace: Work
   const errors = failed.map((run) => diagnostic(DiagnosticSeverity.Error, summaryOf(run, result), run.place, run));
   if (result.tone === "bad" && failed.length === 0)
     errors.push(diagnostic(DiagnosticSeverity.Error, [result.verdict, ...result.notes.map(({ text }) => text)]));
-  const warnings = result.warnings.map(({ rule, message, hint = "", place }) => ({
-    ...diagnostic(DiagnosticSeverity.Warning, [message, hint], place),
+  const warnings = result.warnings.map(({ rule, severity = "warning", message, hint = "", place }) => ({
+    ...diagnostic(editorSeverities[severity], [message, hint], place),
     code: rule,
     data: { isInFile: place !== undefined && locate(place).uri === origin.uri },
   }));

@@ -1,7 +1,9 @@
 /** Publishes the diagnostics of open files when typing pauses: their errors, and the results of their last check. */
+
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { type Connection, type Diagnostic, DiagnosticSeverity, Range } from "vscode-languageserver";
 import { cancellable } from "../../host/cancellable.ts";
+import { editorSeverities } from "./findings.ts";
 import type { Problem } from "./language/index.ts";
 import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 
@@ -90,7 +92,7 @@ export class Publisher {
   diagnosticOf(file: OpenFile, problem: Problem): Diagnostic {
     return {
       range: rangeIn(file.text, problem),
-      severity: problem.severity === "warning" ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error,
+      severity: editorSeverities[problem.severity],
       source: "lockstep",
       code: problem.rule,
       message: problem.message,

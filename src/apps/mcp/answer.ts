@@ -12,6 +12,7 @@ export interface AnswerLocation extends Partial<ReturnType<typeof jsonRange>> {
 export interface ToolAnswer {
   readonly verdict?:
     | "holds"
+    | "warning"
     | "violated"
     | "deadlock"
     | "error"

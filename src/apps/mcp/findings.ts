@@ -1,6 +1,6 @@
 /** Converts the results of a command to the fields of a tool answer. */
 
-import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
+import { type Finding, fullNetworkHint, fullNetworkOf } from "../../checker/counterexample/index.ts";
 import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { SystemOutcome } from "../../conformance/system/index.ts";
 import type { Model } from "../../language/ir/index.ts";
@@ -24,7 +24,9 @@ import {
   jsonDiagnostic,
   plural,
   quorumFields,
+  resultVerdict,
   uncheckedItems,
+  verdictTone,
   warningsField,
 } from "../../output/report/index.ts";
 import type { MutationResult } from "../../output/report/mutation/index.ts";
@@ -132,7 +134,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     case "conclusion":
       return {
         checks: checkItems(event.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
-        notChecked: event.conclusion.verdict === "violated" ? [] : uncheckedItems(event.conclusion.checks),
+        notChecked: verdictTone(event.conclusion.checks) === "bad" ? [] : uncheckedItems(event.conclusion.checks),
         ...warningsField(event.conclusion.warnings ?? []),
       };
     case "family":
@@ -157,7 +159,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const others = job.otherConfigurations.map(({ name }) => name);
       const result = {
         name: job.name,
-        verdict: verdictKind(verdict),
+        verdict: resultVerdict(verdict, event.checks),
         property: finding && "property" in finding ? finding.property?.name : undefined,
         within: compactBoundsText(job.model, statistics) || "the sizes in the model",
         only: job.wanted,
@@ -184,6 +186,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       };
       const part = { results: [result] };
       if (isFine) return { ...part, ...passFields };
+      if (result.verdict === "warning") return part;
       if (result.growth && result.verdict === "inconclusive")
         return { ...part, verdict: "inconclusive", next: adviceOnGrowth };
       if (simulation && !finding && !runs.some(({ failure }) => failure))

@@ -121,18 +121,25 @@ async function runCommand({ args, seconds, errors }: ToolCall, main: Main, host:
   // Remove underlines, which would be misaligned once the padding is collapsed.
   const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
   const advice = verdict === "holds" ? nextAfterPass(parts, lists) : (first?.next ?? nextAfter(verdict, lists));
-  const next = code === exitCodes.warning ? afterStrictFailure : advice;
-  const answer: ToolAnswer = { verdict, next, ...lists, report };
+  const next = verdict === "warning" ? afterWarning : advice;
+  // No result may read as a pass if a warning fails the call, whichever part of the run has found it.
+  const results = lists.results?.map((one) =>
+    verdict === "warning" && "verdict" in one && passes.includes(one.verdict) ? { ...one, verdict } : one,
+  );
+  const answer: ToolAnswer = { verdict, next, ...lists, results, report };
   return { answer, wrong: failure };
 }
 
 const mayBeFailure = ({ verdict }: AnswerPart): boolean => verdict !== "holds" && verdict !== "inconclusive";
 
-const afterStrictFailure =
-  "The check is strict, so resolve each warning or assumption in `checks` and `warnings`, and call again.";
+const passes: readonly unknown[] = ["holds", "proved", "conforms", "linearizable"];
+
+const afterWarning =
+  "Nothing is violated, but the check does not pass: see `warnings`. Fix the cause of each. Only if one is intended, paste its `accept` line, with a true reason, and tell the user. Then call again.";
 
 const verdicts: Readonly<Partial<Record<ExitCode, ToolAnswer["verdict"]>>> = {
   [exitCodes.holds]: "holds",
+  [exitCodes.warning]: "warning",
   [exitCodes.missed]: "unexpected",
   [exitCodes.inconclusive]: "inconclusive",
   [exitCodes.deadlock]: "deadlock",
@@ -147,7 +154,7 @@ function nextAfterPass(parts: readonly AnswerPart[], { warnings = [] }: AnswerPa
   const caveats = new Set(parts.flatMap(({ verdict, next }) => (verdict === "holds" && next ? [next] : [])));
   const withoutWarnings = parts.some(({ needsReview }) => needsReview) ? "The check passes." : "Nothing to fix.";
   return [
-    warnings.length > 0 ? "The check passes, but possibly vacuously or in part. Review `warnings`." : withoutWarnings,
+    warnings.length > 0 ? "The check passes. `warnings` has only advice and notes." : withoutWarnings,
     [...caveats].join(" ") ||
       "The verdict is valid only for the bounds in `within` and the notes in `report`; include them when you report it.",
   ].join(" ");

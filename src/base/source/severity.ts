@@ -17,3 +17,10 @@ export type Severity = "error" | "warning" | "advice" | "note";
  */
 export const severityOf = ({ rule, severity }: Pick<Diagnostic, "rule" | "severity">): Exclude<Severity, "error"> =>
   severity ?? (rules[rule] as Rule).severity ?? "warning";
+
+/** Marks a message as a note, for a run whose verdict it does not bear on. */
+export const asNote = <Message extends Diagnostic>(message: Message): Message => ({
+  ...message,
+  severity: "note",
+  accept: undefined,
+});

@@ -8,6 +8,7 @@
  * expects a violation.
  */
 import {
+  asNote,
   commandLinePath,
   type Diagnostic,
   diagnosticKey,
@@ -48,7 +49,7 @@ function mayBeUsedElsewhere(warning: Diagnostic, { model, configuration }: Job):
 
 /** For a run that covers only what the user has chosen, and so cannot be expected to use everything. */
 export const withUnusedPartsAsNotes = (warnings: readonly Diagnostic[], job: Job): readonly Diagnostic[] =>
-  warnings.map((one) => (mayBeUsedElsewhere(one, job) ? { ...one, severity: "note", accept: undefined } : one));
+  warnings.map((one) => (mayBeUsedElsewhere(one, job) ? asNote(one) : one));
 
 export class RunWarnings {
   readonly #checks: readonly Check[];
@@ -170,11 +171,4 @@ export function withUnusedPartsSettled(
   const run = new RunWarnings([result.job]);
   run.observe(result);
   return run.settle(result, limits, watch);
-}
-
-/** Returns all warnings of a run that has checked this configuration alone. */
-export function warningsOfSingleRun(result: JobResult): readonly Diagnostic[] {
-  const run = new RunWarnings([result.job]);
-  run.observe(result);
-  return [...result.warnings, ...run.finish()];
 }

@@ -48,6 +48,7 @@ import {
   verdictLine,
   verdictMark,
 } from "../../../output/report/index.ts";
+import { checksAll } from "../../../runs/check/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { printAsRun } from "./as-run.ts";
 import { requestOfTrial } from "./grow.ts";
@@ -166,8 +167,6 @@ const measurementTexts = (
   ...(coverage ? [coverageText(coverage, paint, width)] : []),
 ];
 
-export const checksAll = ({ all, config }: CheckRequest): boolean => all && config === undefined;
-
 const passOptions = (request: CheckRequest, { paint, width }: CommandContext): PassOptions => ({
   paint,
   width,
@@ -179,8 +178,7 @@ const passOptions = (request: CheckRequest, { paint, width }: CommandContext): P
  */
 export function printOtherConfigurations(check: Job | Family, request: CheckRequest, context: CommandContext): void {
   if (checksAll(request)) return;
-  const plain = againLine(context.host.command, "check", [check.path], { model: modelOf(check, request) });
-  const command = request.strict ? `${plain} --strict` : plain;
+  const command = againLine(context.host.command, "check", [check.path], { model: modelOf(check, request) });
   for (const line of otherConfigurationLines(check, command, passOptions(request, context))) context.print(line);
 }
 
@@ -251,7 +249,7 @@ const commandOfJob = (job: Job, request: CheckRequest, command: string, more: Op
 const secondsToGrow = 60;
 
 /** Returns the command that grows the sizes that cut a pass, if there are any. */
-function growCommand(result: JobResult, { set, fault, strict }: CheckRequest, command: string): string | undefined {
+function growCommand(result: JobResult, { set, fault }: CheckRequest, command: string): string | undefined {
   const { job } = result;
   const grow = result.growth ? [] : sizesThatCut(result);
   if (grow.length === 0) return undefined;
@@ -259,7 +257,7 @@ function growCommand(result: JobResult, { set, fault, strict }: CheckRequest, co
   const hasOthers = job.program().units.filter(({ kind }) => kind === "model").length > 1;
   const selection = { model: hasOthers ? job.model.name : undefined, config: configOf(job), only: onlyOf(job) };
   const line = againLine(command, "check", [job.path], { ...selection, set: [...job.member, ...set], fault, grow });
-  return `${line} --max-time ${secondsToGrow}${strict ? " --strict" : ""}`;
+  return `${line} --max-time ${secondsToGrow}`;
 }
 
 /** Of the names that the user gave, a command for one result repeats those that concern it. */

@@ -3,10 +3,11 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { type checkJob, type Family, growJob, isJob, type Job } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
+import { jobRequest, memberRequest } from "../../../runs/check/index.ts";
 import { QueuedChecks } from "../jobs/queued-checks.ts";
 import { queuedGrowth } from "../jobs/queued-growth.ts";
 import { withQueue } from "../jobs/session.ts";
-import { type CheckRequest, jobRequest, memberRequest } from "./requests.ts";
+import type { CheckRequest } from "./requests.ts";
 
 /** Calls `work` with a replacement for `checkJob` that waits for the workers. Returns the error if the queue fails. */
 export async function checkInQueue(

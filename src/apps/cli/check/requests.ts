@@ -1,31 +1,21 @@
 /** The parsed options of the main `check` command, as produced by `arguments.ts`. */
 
 import type { GivenOptions } from "../../../base/options/index.ts";
-import type { TimeLimit } from "../../../base/support/index.ts";
-import type { GrowthRequest, JobRequest } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
+import type { CheckSettings } from "../../../runs/check/index.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 
-export interface CheckRequest extends Omit<GrowthRequest, "compares" | "coverage">, ReportRequest, TimeLimit {
+export interface CheckRequest extends CheckSettings, ReportRequest {
   /** The whole command line, without the program. */
   readonly args: readonly string[];
   readonly paths: readonly string[];
   readonly given: GivenOptions;
-  readonly model?: readonly string[];
-  readonly config?: readonly string[];
   readonly scenario?: readonly string[];
   /** The values of `--set` and `--fault`, in order. */
   readonly set: readonly string[];
   readonly fault: readonly string[];
-  /** Check every configuration and compare each verdict with its expectation. */
-  readonly all: boolean;
-  readonly only: readonly string[];
-  /** The LCOV output path, or the empty string to print coverage only. */
-  readonly coverage?: string;
-  readonly mutate?: boolean;
   /** The folder of a disk-backed search. */
   readonly disk?: string;
-  readonly resume?: boolean;
   /** The time between checkpoints, in seconds. */
   readonly checkpointEvery?: number;
   readonly trace: TraceRequest;
@@ -40,23 +30,9 @@ export interface CheckRequest extends Omit<GrowthRequest, "compares" | "coverage
   readonly quiet: boolean;
   /** Shorten no list in a pass. */
   readonly verbose?: boolean;
-  /** Whether advice fails too. */
-  readonly strict: boolean;
   /** The URL of the job queue. It may contain a password, so it is never printed. */
   readonly queue?: string;
 }
-
-export const jobRequest = (request: CheckRequest): JobRequest => ({
-  ...request,
-  coverage: request.coverage !== undefined,
-  compares: request.all,
-});
-
-/** The request for the members of a family. Their expected verdict does not apply when `--only` selects other properties. */
-export const memberRequest = (request: CheckRequest): JobRequest => ({
-  ...jobRequest(request),
-  compares: request.only.length === 0,
-});
 
 export const hidesProgress = ({ quiet, json }: CheckRequest, { errors }: Host): boolean =>
   quiet || (json && !errors.isTerminal);

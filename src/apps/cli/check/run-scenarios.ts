@@ -1,14 +1,7 @@
 /** Reports the scenarios that run without a search. */
 
 import { explainFinding, formatTrace, type RunResult } from "../../../checker/counterexample/index.ts";
-import {
-  givenSettingTexts,
-  type Job,
-  judgeScenario,
-  localRuns,
-  runScenariosOf,
-  type SelectedScenario,
-} from "../../../checker/driver/index.ts";
+import { givenSettingTexts, type Job, judgeScenario, type SelectedScenario } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import {
   type Checked,
@@ -22,12 +15,6 @@ import {
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
-
-/** Runs the scenarios of a job whose search is skipped. */
-export function runScenarios(job: Job, request: CheckRequest, context: CommandContext): readonly Checked[] {
-  for (const run of localRuns(job)) context.listener?.({ kind: "scenario", job, run });
-  return runScenariosOf(job, createMachine(job.model)).map((result) => report(job, result, request, context));
-}
 
 /** Runs a scenario that the user has named. With `--trace`, it prints the steps, or the first violation as a counterexample. */
 export function runNamedScenario(
@@ -50,7 +37,7 @@ export function runNamedScenario(
     const options = { width, paint, trace: request.trace, shortest: false, path: job.path };
     print(`${formatCounterexample(explanation, options)}\n`);
   }
-  const check = report(job, result, request, context);
+  const check = reportScenario(job, result, request, context);
   const note = finding
     ? !showsTrace && "to see the steps and the cause, add `--trace changes`"
     : !failure && "its steps violate no checked property";
@@ -59,7 +46,7 @@ export function runNamedScenario(
   return { check, result };
 }
 
-function report(
+export function reportScenario(
   job: Job,
   result: RunResult,
   { json, quiet }: CheckRequest,

@@ -9,6 +9,7 @@ import {
   selectScenario,
   settingsByFlag,
   uniqueDiagnostics,
+  withUnusedPartsAsNotes,
 } from "../../../checker/driver/index.ts";
 import {
   checkedDiagnostic,
@@ -41,7 +42,7 @@ function runNamedScenarios(request: CheckRequest, context: CommandContext): Exit
     if ("diagnostics" in found) return refuse(...found.diagnostics);
     jobs.push(...found.jobs);
   }
-  context.warn(jobs.flatMap(({ warnings }) => warnings));
+  context.warn(jobs.flatMap((job) => withUnusedPartsAsNotes(job.warnings, job)));
   const names = jobs.flatMap((job) => declaredScenarios(job).map(({ name }) => name));
   const unknown = wanted.filter((name) => !names.includes(name));
   if (unknown.length > 0) return refuse(...unknown.map((name) => unknownScenario(name, names)));
@@ -55,7 +56,7 @@ function runNamedScenarios(request: CheckRequest, context: CommandContext): Exit
   const errors = uniqueDiagnostics(selected.flatMap(({ diagnostics }) => diagnostics));
   if (errors.length > 0) return refuse(...errors);
   const results = selected.map(({ value }) => {
-    context.warn(value!.job.warnings);
+    context.warn(withUnusedPartsAsNotes(value!.job.warnings, value!.job));
     return { job: value!.job, ...runNamedScenario(value!, request, context) };
   });
   const traces = results.flatMap(({ job, result }) =>

@@ -4,7 +4,6 @@
  */
 
 import { optionErrors } from "../../../base/options/index.ts";
-import type { Diagnostic } from "../../../base/source/index.ts";
 import { type CheckerSupervisor, stoppedDiagnostic, uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import type { SpecLibrary } from "../../../host/files.ts";
 import {
@@ -26,19 +25,14 @@ import {
   traceabilityMarkdown,
   traceabilityText,
 } from "../../../output/report/index.ts";
+import { checkOfTypes, type WellTyped } from "../../../runs/check/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { replacedError } from "../invocation/repeated-options.ts";
 import type { CheckRequest } from "./requests.ts";
 import { modelFolders, traceTheories } from "./traceability.ts";
 
-export interface WellTyped {
-  readonly path: string;
-  readonly name: string;
-  readonly warnings: readonly Diagnostic[];
-}
-
-export function reportWarnings(theories: readonly WellTyped[], { quiet }: CheckRequest, context: CommandContext): void {
+function reportWarnings(theories: readonly WellTyped[], { quiet }: CheckRequest, context: CommandContext): void {
   for (const { name, path, warnings } of theories) context.warn(warnings, !quiet, { suite: name, file: path });
 }
 
@@ -119,13 +113,6 @@ function printTable(
 
 const unaudited = ({ audit }: Pick<CheckRequest, "audit">): readonly Checked[] =>
   omissions({ suite: "models", file: "" }, [audit === "off" && auditOff]);
-
-export const checkOfTypes = ({ name, path }: WellTyped): Checked => ({
-  suite: name,
-  name: "the theory is well-typed",
-  file: path,
-  verdict: "holds",
-});
 
 /** Returns one check for each axiom in each model that claims it. */
 const checksOfTheory = ({ name: suite, path: file, axioms }: TracedTheory): readonly Checked[] =>

@@ -33,7 +33,9 @@ import { classify } from "../../lsp/language/index.ts";
 function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
   switch (event.kind) {
     case "model":
-      return event.result.job.member.length > 0 ? undefined : liveResult(event.result, event.asked);
+      return event.result.job.member.length > 0
+        ? undefined
+        : liveResult(event.result, { ...event.asked, checks: event.checks });
     case "family":
       return liveFamily(event.summary, event.member && liveResult(event.member.result, event.member.asked));
     case "replay":

@@ -1,6 +1,6 @@
 /** Converts diagnostics to editor problems, all located in the current file. */
 
-import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
+import { type Diagnostic, positionAt, type Span, severityOf } from "../../../base/source/index.ts";
 import { type Library, markAccepted } from "../../../language/ir/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
 import { ignoreFix } from "./ignore-fix.ts";
@@ -43,7 +43,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
         ...fileRange(one.span),
         message: one.message,
       })),
-      ...(severity === "warning" && accepted && { ignoreFix: ignoreFix(source, accepted.start, rule) }),
+      ...(severity !== "error" && accepted && { ignoreFix: ignoreFix(source, accepted.start, rule) }),
       ...(fix &&
         !external && {
           fix: { title: fix.title, edits: fix.edits.map((edit) => ({ ...fileRange(edit.span), text: edit.text })) },
@@ -61,5 +61,5 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
   if (errors.length > 0) return errors;
   return [...markAccepted(warnings, program?.ignoreComments ?? []), ...analysis.warnings]
     .filter(({ acceptance }) => !acceptance)
-    .map((one) => problem(one, "warning"));
+    .map((one) => problem(one, severityOf(one)));
 }

@@ -1,5 +1,5 @@
 /** The editor-independent query interface. Results are plain data, with UTF-16 offsets into the current text. */
-import type { RuleId, Source } from "../../../base/source/index.ts";
+import type { RuleId, Severity, Source } from "../../../base/source/index.ts";
 
 export interface TextRange {
   readonly start: number;
@@ -21,7 +21,7 @@ export interface FileEdit extends FileRange {
  */
 export interface Problem extends TextRange {
   readonly rule: RuleId;
-  readonly severity: "error" | "warning";
+  readonly severity: Severity;
   /** Plain text: the error, then one line each for what was expected, what was found, and the hint. */
   readonly message: string;
   readonly related: readonly (FileRange & { readonly message: string })[];

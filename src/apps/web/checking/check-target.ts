@@ -2,29 +2,24 @@
 
 import { againLine } from "../../../base/options/index.ts";
 import { type Diagnostic, type Phase, reportableDiagnostics } from "../../../base/source/index.ts";
-import { Supervisor, type TimeLimit } from "../../../base/support/index.ts";
+import { Supervisor } from "../../../base/support/index.ts";
 import {
   type CheckerEnvironment,
-  checkJob,
-  checkMembers,
+  type CheckerSupervisor,
   declaredScenarios,
-  defaultRequest,
-  type Family,
   isJob,
   type Job,
   type JobRequest,
   type JobResult,
+  LimitReached,
   parseSettings,
   profile,
-  RunWarnings,
   replaySavedTrace,
-  selectJobs,
   selectScenario,
-  unsupportedFeaturesOfJobs,
-  warningsOfSingleRun,
+  withUnusedPartsAsNotes,
 } from "../../../checker/driver/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
-import { FamilySummary } from "../../../output/report/index.ts";
+import { type FamilySummary, judgeWarnings, WarningCollector } from "../../../output/report/index.ts";
 import {
   executeScenario,
   type LiveResult,
@@ -34,6 +29,15 @@ import {
   type TextLibrary,
   withWarnings,
 } from "../../../output/view/index.ts";
+import {
+  type CheckObserver,
+  type CheckSelection,
+  type CheckSettings,
+  defaultCheckSettings,
+  jobRequest,
+  runCheck,
+  selectChecks,
+} from "../../../runs/check/index.ts";
 import type { CheckRequest, Target } from "./protocol.ts";
 
 export interface CheckedTarget {
@@ -65,29 +69,32 @@ export async function checkTarget(
     });
     return { value: subject && { live: liveSavedTrace(trace.name, subject), subject }, diagnostics };
   }
-  const config = target?.kind === "check" ? target.name : undefined;
   const { set = [], fault = [] } = overrides;
-  const { value: settings, diagnostics: invalid } = parseSettings(set, fault);
-  if (!settings) return { diagnostics: invalid };
-  const choice = { model: target?.model, config, all: false, only: [], settings, families: true };
-  const selected = selectJobs(path, library, choice);
-  const diagnostics = reportableDiagnostics(
-    library.diagnostics,
-    selected.diagnostics.length > 0 ? selected.diagnostics : theoryErrors(path, library),
-  );
-  const job = selected.value?.checks[0];
-  if (!job || diagnostics.length > 0) return { diagnostics };
-  const request = { ...defaultRequest, ...limits };
-  const againOf = (failed: Job) => commandFor(failed, order, library);
-  if (!isJob(job)) return checkWholeFamily(job, request, world, againOf);
-  if (target?.kind !== "run") return checkConfiguration(job, request, world, againOf(job));
-  const scenario = selectScenario(job, declaredScenarios(job).find(({ name }) => name === target.name)!, settings);
-  if (!scenario.value) return { diagnostics: scenario.diagnostics };
-  const { live, machine } = executeScenario(scenario.value);
-  return {
-    value: { live: withWarnings(live, job.warnings), subject: { job: scenario.value.job, machine } },
-    diagnostics,
-  };
+  const { value: given, diagnostics: invalid } = parseSettings(set, fault);
+  if (!given) return { diagnostics: invalid };
+  const names = { model: target && [target.model], config: target?.kind === "check" ? [target.name] : undefined };
+  const settings = { ...defaultCheckSettings, ...limits, ...names };
+  const watch = new Supervisor(world);
+  try {
+    const selection = selectChecks({ paths: [path], library, overrides: given, families: true }, settings, watch);
+    const errors = [...selection.errors, ...selection.refusals];
+    const diagnostics =
+      errors.length > 0 ? errors : reportableDiagnostics(library.diagnostics, theoryErrors(path, library));
+    const [job] = selection.checks;
+    if (!job || diagnostics.length > 0) return { diagnostics };
+    if (target?.kind !== "run" || !isJob(job))
+      return await checkSelected(selection, settings, watch, (failed) => commandFor(failed, order, library));
+    const scenario = selectScenario(job, declaredScenarios(job).find(({ name }) => name === target.name)!, given);
+    if (!scenario.value) return { diagnostics: scenario.diagnostics };
+    const { live, machine } = executeScenario(scenario.value);
+    const { warnings, failing } = judgeWarnings([], withUnusedPartsAsNotes(job.warnings, job), settings);
+    return {
+      value: { live: withWarnings(live, warnings, failing), subject: { job: scenario.value.job, machine } },
+      diagnostics,
+    };
+  } finally {
+    watch.end();
+  }
 }
 
 /**
@@ -125,19 +132,48 @@ function commandFor(
   return /\p{C}/u.test(line) ? undefined : line;
 }
 
-async function checkConfiguration(
-  job: Job,
-  request: JobRequest & TimeLimit,
-  world: CheckerEnvironment,
-  again: string | undefined,
+const isUnexpected = ({ expectation, verdict }: JobResult): boolean =>
+  expectation ? expectation.met === false : verdict.findings.length > 0;
+
+/** Checks one configuration, or one family, of which the first member with an unexpected result is shown. */
+async function checkSelected(
+  selection: CheckSelection,
+  settings: CheckSettings,
+  watch: CheckerSupervisor,
+  againOf: (job: Job) => string | undefined,
 ): Promise<Phase<CheckedTarget>> {
-  const diagnostics = unsupportedFeaturesOfJobs([job]);
-  if (diagnostics.length > 0) return { diagnostics };
-  const watch = new Supervisor(world, request);
-  const subject = await checkJob(job, request, watch).finally(watch.end);
-  const { machine, verdict } = subject;
+  const found: { subject?: JobResult; family?: FamilySummary } = {};
+  const observer: CheckObserver = {
+    result(result) {
+      if (result.job.member.length === 0 || isUnexpected(result)) found.subject ??= result;
+    },
+    family: (_, family) => void Object.assign(found, { family }),
+    disagreement(error) {
+      throw error;
+    },
+  };
+  const runner = { warnings: new WarningCollector() };
+  const { judged, errors, limits } = await runCheck(selection, settings, runner, observer, watch);
+  if (errors.length > 0) return { diagnostics: errors };
+  const [{ subject, family }, { checks, warnings, failing }] = [found, judged];
+  const again = subject && againOf(subject.job);
+  if (family) {
+    const live = withWarnings(liveFamily(family, subject && liveResult(subject, { again })), warnings, failing);
+    return { value: { live, subject }, diagnostics: [] };
+  }
+  if (!subject) throw new LimitReached([...limits][0] as LimitReached["limit"]);
   const liveOf = (result: JobResult): LiveResult =>
-    withWarnings(liveResult(result, { again, failedScenariosOnly: true }), warningsOfSingleRun(result));
+    withWarnings(liveResult(result, { again, checks, failedScenariosOnly: true }), warnings, failing);
+  return { value: await withCounts(subject, liveOf, jobRequest(settings), watch.environment), diagnostics: [] };
+}
+
+async function withCounts(
+  subject: JobResult,
+  liveOf: (result: JobResult) => LiveResult,
+  request: JobRequest,
+  world: CheckerEnvironment,
+): Promise<CheckedTarget> {
+  const { machine, verdict } = subject;
   async function count() {
     const asked = { ...request, ...counting.limits, deadlock: false, stepsOnly: true };
     const later = new Supervisor(world, asked);
@@ -152,35 +188,5 @@ async function checkConfiguration(
     verdict.findings.every(({ kind }) => kind === "unreached");
   const isSmall = states <= counting.atOnce && !verdict.symmetry?.types.length && !verdict.reduced;
   const live = (isCountable && isSmall && (await count())) || liveOf(subject);
-  return { value: { live, subject, count: isCountable && !isSmall ? count : undefined }, diagnostics };
-}
-
-const isUnexpected = ({ expectation, verdict }: JobResult): boolean =>
-  expectation ? expectation.met === false : verdict.findings.length > 0;
-
-async function checkWholeFamily(
-  family: Family,
-  request: JobRequest & TimeLimit,
-  world: CheckerEnvironment,
-  againOf: (member: Job) => string | undefined,
-): Promise<Phase<CheckedTarget>> {
-  const summary = new FamilySummary(family);
-  const run = new RunWarnings([family]);
-  const watch = new Supervisor(world, request);
-  let subject: JobResult | undefined;
-  try {
-    const members = checkMembers(family, { ...request, compares: true }, watch, !summary.listsEach);
-    for await (const { value: result, diagnostics } of members) {
-      if (!result) return { diagnostics };
-      summary.add(result);
-      run.observe(result);
-      if (isUnexpected(result)) subject ??= result;
-    }
-    summary.end(watch.seconds, watch.limit);
-  } finally {
-    watch.end();
-  }
-  const shown = subject && liveResult(subject, { again: againOf(subject.job) });
-  const warnings = [...summary.warnings, ...run.finish()];
-  return { value: { live: withWarnings(liveFamily(summary, shown), warnings), subject }, diagnostics: [] };
+  return { live, subject, count: isCountable && !isSmall ? count : undefined };
 }

@@ -36,7 +36,14 @@ function diagnostics(language: LanguageClient): Extension {
         const changes = one.edits.map((edit) => ({ from: edit.start, to: edit.end, insert: edit.text }));
         return { name: one.title, apply: () => view.state.doc === doc && view.dispatch({ changes }) };
       });
-      return { from: start, to: end, severity, message, source: rule, actions };
+      return {
+        from: start,
+        to: end,
+        severity: severity === "advice" || severity === "note" ? "info" : severity,
+        message,
+        source: rule,
+        actions,
+      };
     };
     if (problems) view.dispatch(setDiagnostics(view.state, problems.map(shown)));
   }

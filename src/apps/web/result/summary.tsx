@@ -14,11 +14,15 @@ const Section = ({ title, children }: { readonly title: string; readonly childre
   </section>
 );
 
-const Warning = ({ rule, message, hint, place }: DiagnosticData) => (
+export const isWarning = ({ severity = "warning" }: DiagnosticData): boolean => severity === "warning";
+
+const Warning = ({ rule, severity = "warning", message, hint, accept, place }: DiagnosticData) => (
   <div class="entry">
     <div>
-      <p class="by-fault">{message}</p>
-      <p class="soft">{[rule && `warning[${rule}]`, hint].filter(Boolean).join(" · ")}</p>
+      <p class={severity === "warning" ? "by-fault" : undefined}>{message}</p>
+      <p class="soft">
+        {[rule && `${severity}[${rule}]`, hint, accept && `to accept it: ${accept}`].filter(Boolean).join(" · ")}
+      </p>
     </div>
     <LocationLink place={place} />
   </div>
@@ -114,7 +118,9 @@ export function Summary({ reader, result, levels }: Props) {
             ))}
           </Section>
         )}
-        {warnings.length > 0 && <Section title="Warnings">{warnings.map(Warning)}</Section>}
+        {warnings.length > 0 && (
+          <Section title={warnings.some(isWarning) ? "Warnings" : "Advice and notes"}>{warnings.map(Warning)}</Section>
+        )}
         {runs.length > 0 && (
           <Section title="Traces">
             {runs.map(({ tone, title, extent }, index) => (

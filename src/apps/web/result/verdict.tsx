@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { type ResultData, type Tone, toneMarks } from "../../../output/view/run/index.ts";
 import { LocationLink, VerdictSymbol } from "./components.tsx";
 import type { Reader } from "./reader.ts";
-import { Notes } from "./summary.tsx";
+import { isWarning, Notes } from "./summary.tsx";
 
 interface Props {
   readonly reader: Reader;
@@ -18,7 +18,9 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
   const notes = result.notes.filter(({ tone }) => tone || result.tone !== "bad");
   // For a log or code, a line number without a file name would seem to refer to that log or code.
   const isOfModel = result.asked.length > 0;
-  const counts = { warning: result.warnings.length, note: view === "summary" ? 0 : result.notes.length - notes.length };
+  const warning = result.warnings.filter(isWarning).length;
+  const others = result.warnings.length - warning + result.notes.length - notes.length;
+  const counts = { warning, note: view === "summary" ? 0 : others };
   return (
     <>
       <div class="headline" aria-live="polite">

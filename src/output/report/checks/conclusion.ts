@@ -49,14 +49,15 @@ const nothingChecked: Checked = {
 export const allHold = (checks: readonly Checked[]): boolean => conclusionOf(checks).exit === exitCodes.holds;
 
 /** The symbol in front of a verdict line. */
-export function verdictMark(checks: readonly Checked[], paint: Paint): string {
-  const { verdict, exit } = conclusionOf(checks);
-  if (verdict === "holds") return paint.good("✓");
-  return verdict === "violated" && exit !== exitCodes.warning ? paint.bad("✗") : paint.warning("?");
-}
+export const verdictMark = (checks: readonly Checked[], paint: Paint): string =>
+  ({ good: paint.good("✓"), bad: paint.bad("✗"), open: paint.warning("?") })[verdictTone(checks)];
 
 /** The last line of a check that fails only because of its warnings, or of advice in a strict check. */
-export function warningFailureLine({ failing }: Pick<JudgedWarnings, "failing">, paint: Paint): string {
+export const warningFailureLine = ({ failing }: Pick<JudgedWarnings, "failing">, paint: Paint): string =>
+  `${paint.warning("?")} not passed: ${failureCauses(failing)}`;
+
+/** Counts the messages that fail a run: `2 warnings to fix or accept`. */
+export function failureCauses(failing: JudgedWarnings["failing"]): string {
   const count = (severity: Severity): number =>
     distinct(
       failing.filter((one) => severityOf(one) === severity).map(checkOfWarning),
@@ -67,12 +68,14 @@ export function warningFailureLine({ failing }: Pick<JudgedWarnings, "failing">,
     ...(warnings > 0 ? [`${plural(warnings, "warning")} to fix or accept`] : []),
     ...(advice > 0 ? [`${plural(advice, "piece")} of advice in a strict check`] : []),
   ];
-  return `${paint.warning("?")} not passed: ${causes.join(", and ")}`;
+  return causes.join(", and ");
 }
 
 /** The colour of a verdict in the web UI. */
-export const verdictTone = (checks: readonly Checked[]): "good" | "bad" | "open" =>
-  (({ holds: "good", violated: "bad", undecided: "open", error: "open" }) as const)[conclusionOf(checks).verdict];
+export function verdictTone(checks: readonly Checked[]): "good" | "bad" | "open" {
+  const { verdict, exit } = conclusionOf(checks);
+  return verdict === "holds" ? "good" : verdict === "violated" && exit !== exitCodes.warning ? "bad" : "open";
+}
 
 /** The most items of one kind that get their own reason, and the most names in a note. */
 const noteLimits = {

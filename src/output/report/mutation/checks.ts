@@ -1,13 +1,10 @@
 /** What a mutation adds to the verdict of a run. Survivors add nothing. */
 import type { Mutation } from "../../../checker/mutation/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import type { Strictness, Warning } from "../checks/warnings.ts";
+import type { Warning } from "../checks/warnings.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
 
-export function checksOfMutation(
-  { job, limit, undecidedProperties }: Mutation,
-  { strict }: Strictness,
-): readonly Checked[] {
+export function checksOfMutation({ job, limit, undecidedProperties }: Mutation): readonly Checked[] {
   const check = {
     suite: job.name,
     file: job.path,
@@ -16,9 +13,7 @@ export function checksOfMutation(
     verdict: "undecided",
   } as const;
   if (limit) return [{ ...check, reason: limitTexts[limit], cause: limit === "interrupted" ? "interrupt" : undefined }];
-  return strict
-    ? undecidedProperties.map((name) => ({ ...check, reason: `it is undecided whether ${name} is weak` }))
-    : [];
+  return undecidedProperties.map((name) => ({ ...check, reason: `it is undecided whether ${name} is weak` }));
 }
 
 export const warningsOfMutation = ({ weak, staleComments }: Mutation): readonly Warning[] => [

@@ -4,7 +4,13 @@
  * properties, deadlock and model errors.
  */
 
-import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
+import {
+  explainFinding,
+  type Finding,
+  type RunResult,
+  type Verdict,
+  verdictKind,
+} from "../../../checker/counterexample/index.ts";
 import { checksProperty, type Job, type JobResult, sizeSetting, violatedTrial } from "../../../checker/driver/index.ts";
 import { type Checked, type CheckOutcome, type CheckRule, type CheckSubject, notRequested } from "../checks/checked.ts";
 import { conclusionOf } from "../checks/conclusion.ts";
@@ -155,6 +161,18 @@ export function checksAfterSearch(result: JobResult): readonly Checked[] {
   const excluded = (result.unsought ?? []).map((outcome) => `expect ${outcomeText(outcome)}`);
   const unsought = excluded.map((name) => ({ ...subjectOf(result, name), ...notRequested(exclusionReasons.only) }));
   return [...unsought, ...scenarios, ...undecidedTasks];
+}
+
+/** The verdict of a search in one word. It holds only if the rest of `checks` is decided, and has no warning. */
+export function resultVerdict(
+  verdict: Verdict,
+  checks: readonly Checked[],
+): ReturnType<typeof verdictKind> | "warning" {
+  const kind = verdictKind(verdict);
+  if (kind !== "holds") return kind;
+  const { exit } = conclusionOf(checks);
+  if (exit === exitCodes.warning) return "warning";
+  return exit === exitCodes.inconclusive || exit === exitCodes.interrupted ? "inconclusive" : kind;
 }
 
 export function checkOfScenario(

@@ -58,6 +58,10 @@ export interface ResultData {
 
 export interface DiagnosticData {
   readonly rule?: string;
+  /** Absent in a gap of coverage, and in a warning that a report on code or logs has worded. */
+  readonly severity?: "warning" | "advice" | "note";
+  /** The line that accepts a warning. */
+  readonly accept?: string;
   readonly message: string;
   readonly hint?: string;
   readonly place?: LineRange;

@@ -10,6 +10,7 @@ import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
   boundsPhrase,
+  type Checked,
   type CheckListOptions,
   checksOfResult,
   checksOfVerdict,
@@ -34,6 +35,8 @@ import type { CheckData, LiveResult, LiveRun, PageData, ResultData, Tone } from 
 import { diagnosticData, filesIn, lineRange } from "./line-ranges.ts";
 
 interface Options extends NoteOptions, CheckListOptions {
+  /** The checks of the result, with those for its failing warnings. */
+  readonly checks?: readonly Checked[];
   /** The command that reproduces the result. */
   readonly again?: string;
   /**
@@ -49,7 +52,7 @@ const noteData = ({ text, style }: Footnote) => ({ text, tone: tones[style] });
 
 export function liveResult(result: JobResult, options: Options = {}): LiveResult {
   const { job, machine, verdict, profile } = result;
-  const checks = checksOfResult(result, options);
+  const { checks = checksOfResult(result, options) } = options;
   const { text, size } = verdictParts(job.name, job.model, verdict, checks);
   const notes: ResultData["notes"][number][] = footnotesOf(result, options, "full").map(noteData);
   if (verdict.findings.length === 0)

@@ -1,4 +1,5 @@
 /** Converts a saved trace that has been replayed to a result of its own. */
+import { asNote } from "../../../base/source/index.ts";
 import type { ReplayedJob } from "../../../checker/driver/index.ts";
 import { boundsPhrase, plural } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
@@ -14,7 +15,7 @@ export function liveSavedTrace(file: string, replayed: ReplayedJob): LiveResult 
   const run = runOf(replayed);
   const verdict = `${file}, replayed on ${name}${boundsPhrase(model, { cut: 0 })}`;
   const live = withRuns({ ...emptyResult, name, path, tone: run.data.tone, verdict, figures: ["no search"] }, [run]);
-  return withWarnings(live, warnings);
+  return withWarnings(live, warnings.map(asNote));
 }
 
 function runOf({ machine, result, savedSteps: saved }: ReplayedJob): LiveRun {

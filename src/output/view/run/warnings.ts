@@ -1,5 +1,6 @@
 /** Adds the warnings of a run to the web UI data of its results. */
-import { acceptedText, openWarnings, plural, type Warning } from "../../report/index.ts";
+import { severityOf } from "../../../base/source/index.ts";
+import { acceptedText, failureCauses, openWarnings, type Warning } from "../../report/index.ts";
 import type { LiveResult } from "./data.ts";
 import { diagnosticData, filesIn } from "./line-ranges.ts";
 
@@ -12,14 +13,14 @@ export function withWarnings(
   const { data } = live;
   const added = openWarnings(warnings)
     .filter(({ listedIn }) => listedIn !== "report")
-    .map((one) => ({ ...diagnosticData(one), rule: one.rule }));
+    .map((one) => ({ ...diagnosticData(one), rule: one.rule, severity: severityOf(one), accept: one.accept }));
   const accepted = acceptedText(warnings);
-  const failures = data.tone === "good" ? warnings.filter((one) => failing.includes(one)).length : 0;
+  const failures = data.tone === "good" ? warnings.filter((one) => failing.includes(one)) : [];
   return {
     ...live,
     data: {
       ...data,
-      ...(failures > 0 && { tone: "bad", verdict: `${data.verdict}, but has ${plural(failures, "warning")}` }),
+      ...(failures.length > 0 && { tone: "open", verdict: `${data.name} has not passed: ${failureCauses(failures)}` }),
       notes: accepted ? [...data.notes, { text: accepted }] : data.notes,
       warnings: [...added, ...data.warnings],
     },
