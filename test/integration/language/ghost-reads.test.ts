@@ -1,7 +1,8 @@
 /** Tests each kind of check on assertions and conditions that read ghosts, and on the bound of a task's step. */
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { check, lockstep, simulate } from "../../../src/index.ts";
+import { lockstep, simulate } from "../../../src/index.ts";
 import { format, parse } from "../../../src/language/syntax/index.ts";
+import { checkResult as check } from "../../check-result.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 import { logOf, runConform } from "../../unit/traces/logs/command-run.ts";
 import { checkModel, linesOf, outcomes } from "../../unit/traces/logs/keys/order-logs.ts";

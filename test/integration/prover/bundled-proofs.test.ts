@@ -1,7 +1,7 @@
 /** Runs every `proof` in `models/proofs` with the packaged solver, and compares its scope with `models/README.md`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { check } from "../../../src/index.ts";
+import { checkResult as check } from "../../check-result.ts";
 import { slowIf } from "../../tiers.ts";
 import { closeSolverAfterAll, proveModel } from "./support.ts";
 

@@ -1,7 +1,7 @@
 /** Tests a false claim of progress and its true neighbour, each by a search and by the induction alone. */
 import { expect, it } from "vitest";
-import { check } from "../../../src/api/check.ts";
 import { induce } from "../../../src/prover/induction/index.ts";
+import { checkResult as check } from "../../check-result.ts";
 import { proofJob, sideOf, solve } from "./support.ts";
 
 const claimOf = (text: string) => (text.includes("property Live") ? "Live" : "deadlock");

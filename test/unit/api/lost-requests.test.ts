@@ -1,7 +1,8 @@
 /** Tests that a library call does not silently lose a part of what the caller or the definition asks for. */
 import { afterEach, expect, it, vi } from "vitest";
 import { Cancelled, Supervisor } from "../../../src/base/support/index.ts";
-import { check, conform, explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
+import { conform, explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
+import { checkResult as check } from "../../check-result.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -25,8 +25,8 @@ import {
 import { VisitedTable } from "../../../../src/checker/search/compiled/visited-table.ts";
 import { shiftFor } from "../../../../src/checker/search/index.ts";
 import { createLibrary } from "../../../../src/host/files.ts";
-import { check } from "../../../../src/index.ts";
 import { stepClasses, symmetryOf } from "../../../../src/language/ir/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { jobIn } from "../../../fuzz/soundness/examine.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
-import { check } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { createSession, wordsOf } from "../../../e2e/docs/session.ts";
 
 const root = mkdtempSync(join(tmpdir(), "lockstep-disk-"));

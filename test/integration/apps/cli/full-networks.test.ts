@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkSafety } from "../../../../src/checker/driver/safety.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
-import { check } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";

@@ -1,7 +1,7 @@
 /** Tests `check --grow`, on the command line and in the library. */
 import { describe, expect, it } from "vitest";
-import { check } from "../../../../src/api/check.ts";
 import type { GrowthResult } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { stoppingAt } from "../../../supervised.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { observe } from "./jobs/fake-queue.ts";

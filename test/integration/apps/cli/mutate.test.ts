@@ -2,8 +2,8 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
-import { check } from "../../../../src/api/check.ts";
 import type { MutationResult } from "../../../../src/output/report/mutation/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { stoppingAt } from "../../../supervised.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { observe } from "./jobs/fake-queue.ts";

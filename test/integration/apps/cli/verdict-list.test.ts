@@ -5,8 +5,8 @@
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import type { Host } from "../../../../src/host/host.ts";
-import { check } from "../../../../src/index.ts";
 import { type CheckItem, conclusionOf } from "../../../../src/output/report/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { createFakeHost, type FakeSettings } from "../../../unit/apps/cli/fake-host.ts";
 import { readXml } from "../../../unit/output/report/xml.ts";
 

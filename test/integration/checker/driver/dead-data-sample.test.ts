@@ -11,8 +11,9 @@ import { liveDataHasher, withSufficientCapacity } from "../../../../src/checker/
 import { asSearchable, createMachine } from "../../../../src/checker/interpreter/index.ts";
 import type { StartWorker } from "../../../../src/checker/search/index.ts";
 import { createComputer } from "../../../../src/host/host.ts";
-import { type CheckOptions, check } from "../../../../src/index.ts";
+import type { CheckOptions } from "../../../../src/index.ts";
 import { deadDataOf, symmetryOf } from "../../../../src/language/ir/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { bundleWorker } from "../../../unit/checker/search/worker-bundle.ts";

@@ -3,7 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { type CheckOptions, check } from "../../../../src/index.ts";
+import type { CheckOptions } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 
 const pathOf = (name: string) => resolve(`test/fixtures/dead-data/${name}.spec`);
 const checked = (name: string, options: CheckOptions = {}) => check(pathOf(name), { workers: 1, ...options });

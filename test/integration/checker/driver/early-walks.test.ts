@@ -11,7 +11,7 @@ import { main } from "../../../../src/apps/cli/main.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkJob, defaultRequest } from "../../../../src/checker/driver/index.ts";
 import { earlyWalks } from "../../../../src/checker/driver/walks-at-limit.ts";
-import { check } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { bundleWorker } from "../../../unit/checker/search/worker-bundle.ts";

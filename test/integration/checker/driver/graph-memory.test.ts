@@ -1,7 +1,7 @@
 /** The size of a state graph is only estimated before it is built. An estimate that is too high must not refuse it. */
 // @module-tag slow
 import { expect, it } from "vitest";
-import { check } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 
 const mebibytes = (count: number) => ({ workers: 1, maxMemory: count * 2 ** 20 });
 

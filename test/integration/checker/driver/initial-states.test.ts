@@ -1,6 +1,6 @@
 /** Models with more initial states than the interpreter checks. */
 import { expect, it } from "vitest";
-import { check } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { standardSample } from "../../../sample.ts";
 import { initialStateTests, searched } from "./initial-states.suite.ts";
 

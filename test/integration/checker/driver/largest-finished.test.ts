@@ -7,7 +7,7 @@ import { Supervisor } from "../../../../src/base/support/index.ts";
 import type { Verdict } from "../../../../src/checker/counterexample/index.ts";
 import { defaultRequest } from "../../../../src/checker/driver/index.ts";
 import { withLargestFinished } from "../../../../src/checker/driver/largest-finished.ts";
-import { check } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 

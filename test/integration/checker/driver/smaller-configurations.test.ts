@@ -6,7 +6,7 @@ import { jobOf } from "../../../../src/api/model-file.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import { type CheckerEnvironment, checkJob, defaultRequest, type Job } from "../../../../src/checker/driver/index.ts";
 import { SmallerConfigurations } from "../../../../src/checker/driver/smaller-configurations.ts";
-import { check } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { bundleWorker } from "../../../unit/checker/search/worker-bundle.ts";

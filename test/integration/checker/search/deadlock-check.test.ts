@@ -4,7 +4,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { type CheckOptions, check } from "../../../../src/index.ts";
+import type { CheckOptions } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 
 const text = `model Ends
 state x: 0..2 = 0

@@ -1,6 +1,7 @@
 /** Tests shared memory: the code receives it with each input, and returns its writes in `share`. */
 import { expect, it } from "vitest";
-import { check, type Goal, lockstep, type Process } from "../../../../src/index.ts";
+import { type Goal, lockstep, type Process } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { failureOf } from "../../../unit/conformance/compare/failure.ts";
 
 interface Votes {

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { check as checkFile } from "../../../../src/index.ts";
+import { checkResult as checkFile } from "../../../check-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { check, deadlocks, expectOutcome, holds, modelError, notLive, run, violated } from "./check.ts";
 

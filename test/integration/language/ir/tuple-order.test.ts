@@ -3,8 +3,8 @@
  */
 import { describe, expect, it } from "vitest";
 import { explain } from "../../../../src/checker/counterexample/explain.ts";
-import { check } from "../../../../src/index.ts";
 import { allCodeIn } from "../../../../src/language/ir/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { compare, modelOfText } from "../../../unit/checker/engine/differential.ts";
 import { machineOf, verdict } from "../../../unit/checker/interpreter/spec.ts";
 import { diagnose } from "../../../unit/language/ir/program.ts";

@@ -1,8 +1,8 @@
 /** Proves models that use `dropsReplies`, and tries to get false claims about them proved by the induction alone. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { check } from "../../../../src/api/check.ts";
 import { findLemmas } from "../../../../src/lemmas/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { trap } from "../progress-trap.ts";
 import { closeSolverAfterAll, proofJob, proveModel } from "../support.ts";
 import { disciplines } from "./models.ts";

@@ -1,6 +1,7 @@
 /** Tests different kinds of network: queues in which messages wait, and networks that drop messages when full. */
 import { expect, it } from "vitest";
-import { check, lockstep, type Process, type Processes } from "../../../../src/index.ts";
+import { lockstep, type Process, type Processes } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { failureOf } from "./failure.ts";
 
 /** Accepts a task only when idle, and discards the others. */

@@ -3,7 +3,8 @@
  * depend on these faults are offered when the model enables them.
  */
 import { expect, it } from "vitest";
-import { check, lockstep, type Options, type Process } from "../../../../src/index.ts";
+import { lockstep, type Options, type Process } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { failureOf } from "./failure.ts";
 
 const primary: Process = {

@@ -3,7 +3,8 @@
  * send them again.
  */
 import { expect, it } from "vitest";
-import { check, lockstep, type Process } from "../../../../src/index.ts";
+import { lockstep, type Process } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { failureOf } from "./failure.ts";
 
 const finished = { type: "Finished", to: "monitor" };

@@ -1,6 +1,7 @@
 /** Tests synchronous rounds: all nodes step together, and receive the messages of the previous round. */
 import { expect, it } from "vitest";
-import { check, lockstep, type Options, type Process } from "../../../../src/index.ts";
+import { lockstep, type Options, type Process } from "../../../../src/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 import { failureOf } from "./failure.ts";
 
 const model = new URL("flood-set.spec", import.meta.url);

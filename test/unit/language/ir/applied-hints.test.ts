@@ -1,9 +1,9 @@
 /** Tests hints that ask for another construct. Following each must give a valid model. */
 import { expect, it } from "vitest";
-import { check } from "../../../../src/api/check.ts";
 import { spanText } from "../../../../src/base/source/index.ts";
 import { selectJobs } from "../../../../src/checker/driver/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
+import { checkResult as check } from "../../../check-result.ts";
 
 const queue = "process Queue as q[1..1] ordered { shared n: 0..1 = 0  shared timer ttl: 0..1 }";
 
