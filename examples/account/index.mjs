@@ -4,7 +4,6 @@ import { Account } from "./account.mjs";
 /** @type {import("lockstep").SystemDefinition<Account>} */
 export default {
   model: "account.spec",
-  strict: true,
   // The parameters for `simulate`, which can be larger than those for `compare`.
   runs: { Limit: 5 },
   system: {

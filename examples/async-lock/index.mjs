@@ -2,4 +2,4 @@
 import { asyncProcess } from "lockstep";
 
 /** @type {import("lockstep").Protocol} */
-export default { model: "../lock/lock.spec", processes: { Server: asyncProcess("./server.mjs") }, strict: true };
+export default { model: "../lock/lock.spec", processes: { Server: asyncProcess("./server.mjs") } };

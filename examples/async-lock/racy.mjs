@@ -5,5 +5,4 @@ import { asyncProcess } from "lockstep";
 export default {
   model: "../lock/lock.spec",
   processes: { Server: asyncProcess("./server.mjs", { export: "racy" }) },
-  strict: true,
 };

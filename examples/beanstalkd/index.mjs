@@ -11,7 +11,6 @@ function isSuccess({ word }, success, refusal = "NOT_FOUND") {
 
 export default {
   model: new URL("jobs.spec", import.meta.url),
-  strict: true,
   runs: { Jobs: 5, Workers: 3 },
   system: {
     start: async ({ Jobs }) => ({

@@ -3,7 +3,6 @@ import { Service } from "./service.mjs";
 
 export const definitionOf = (service) => ({
   model: new URL("bookings.spec", import.meta.url),
-  strict: true,
   runs: { Guests: 6, Seats: 2 },
   system: {
     // PostgreSQL is slow to start, so the runs share it, and each empties the tables.

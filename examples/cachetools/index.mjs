@@ -10,7 +10,6 @@ const driver = program(`env "PYTHONPATH=${adapters}" /usr/bin/python3 -B driver.
 /** @type {import("lockstep").ProgramSystemDefinition} */
 export default {
   model: "ttl.spec",
-  strict: true,
   runs: { Capacity: 4, Keys: 6, Values: 3, Life: 5 },
   system: { ...driver, answers: ["found"], events: "evicted", uncompared: ["entries"] },
 };

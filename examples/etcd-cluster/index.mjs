@@ -4,7 +4,6 @@ import { Cluster, Unavailable } from "./cluster.mjs";
 
 export const definitionOf = (cluster, { serializable }) => ({
   model: new URL("register.spec", import.meta.url),
-  strict: true,
   // Only `simulate` has faults, because the tours of `compare` would wait for hundreds of elections.
   runs: { Values: 9, Faults: 1 },
   system: {

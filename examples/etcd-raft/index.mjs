@@ -24,7 +24,6 @@ export default {
   processes: { Server: { ...program("./etcd-node"), inputs, uncompared: ["votesGranted"] } },
   grow: mapping.grow,
   sequences: mapping.sequences,
-  strict: true,
   partialDesign: true,
   values: { Value: command },
   // A server sends to both of its peers in one step.

@@ -29,7 +29,6 @@ export default {
   /** The parameters that only keep the model small, and may grow to fit a run. Every other number is a rule. */
   grow: [],
   /** A warning fails the check. */
-  strict: true,
 
   // The remaining fields are optional. Uncomment an example to use it, along with any that its comment names.
 

@@ -4,7 +4,6 @@ import PQueue from "p-queue";
 
 export default {
   model: new URL("queue.spec", import.meta.url),
-  strict: true,
   runs: { Jobs: 8, Concurrency: 3, MaxPriority: 3 },
   system: {
     start: ({ Concurrency }) => ({

@@ -35,7 +35,6 @@ export default {
     ["timeout:", "timeout", "requestVote+"],
     ["heartbeat:", "appendEntries+"],
   ],
-  strict: true,
   partialDesign: true,
   values: { Value: command },
   set: { InFlight: 2, Heartbeats: false, MaxElections: 1, "restart.total": 0 },

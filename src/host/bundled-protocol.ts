@@ -4,10 +4,5 @@ import type { Protocol } from "../conformance/protocol/definition/index.ts";
 /** The key under which a bundled protocol has its original definition. Spreading a protocol keeps it. */
 export const bundledMark = Symbol.for("lockstep.bundledProtocol");
 
-/** Returns a copy whose `strict` is not inherited by spreading: see `isStrict`. */
-export const withBundledStrictness = (protocol: Protocol): Protocol =>
-  Object.defineProperty({ ...protocol }, "strict", { value: protocol.strict, enumerable: false });
-
 /** Returns the default export of `lockstep/protocols/NAME`. The entry points in `build.js` call it. */
-export const asBundled = (original: Protocol): Protocol =>
-  Object.assign(withBundledStrictness(original), { [bundledMark]: original });
+export const asBundled = (original: Protocol): Protocol => Object.assign({ ...original }, { [bundledMark]: original });

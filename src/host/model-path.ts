@@ -33,14 +33,14 @@ export function pathOfModel(
 }
 
 /** The bundled protocol that a definition is, or spreads. */
-export const bundledOriginalOf = (protocol: Protocol): Protocol | undefined =>
+export const bundledOriginalOf = (protocol: object): Protocol | undefined =>
   (protocol as { readonly [bundledMark]?: Protocol })[bundledMark];
 
 /**
  * Whether a definition spreads a bundled protocol and has its own model or bounds, but not its own `searches`. The
  * inherited searches were not written for those, and may name parameters that the model lacks.
  */
-export function isAdaptedFromBundled(protocol: Protocol): boolean {
+export function isAdaptedFromBundled(protocol: Omit<Protocol, "processes">): boolean {
   const original = bundledOriginalOf(protocol);
   const settings = ["model", "config", "set", "within", "maxStates", "partial"] as const;
   return (
@@ -55,7 +55,7 @@ export function isAdaptedFromBundled(protocol: Protocol): boolean {
  * model must not stand in for a user's missing file.
  */
 export function pathOfProtocolModel(
-  protocol: Protocol,
+  protocol: Pick<Protocol, "model">,
   program: string | undefined,
   files: Pick<Host, "kind" | "packageFolder">,
 ): string | undefined {

@@ -5,26 +5,23 @@ import type { Stop } from "../base/row-search/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
 import type { CheckerSupervisor, Job } from "../checker/driver/index.ts";
 import type { ComparisonInput, DivergenceContext } from "../conformance/compare/index.ts";
-import type { Options, Protocol, Search } from "../conformance/protocol/definition/index.ts";
+import type { Options, Search } from "../conformance/protocol/definition/index.ts";
 import type { Files } from "../host/files.ts";
 import type { ComparisonResult, NamedSearch } from "../output/report/conformance/index.ts";
+import type { Definition } from "./definition.ts";
 import type { ModelChoice } from "./jobs.ts";
 
-export interface ComparisonRequest extends Pick<ComparisonInput, "onCalls"> {
+export interface ComparisonRequest<Loaded extends Definition = Definition> extends Pick<ComparisonInput, "onCalls"> {
   readonly runner: CheckerSupervisor;
-  readonly protocol: Protocol;
+  readonly definition: Loaded;
   /** The named search to run, instead of one with the definition's own settings. */
   readonly search?: NamedSearch | undefined;
   /** Settings that override those of the definition and of the named search. */
   readonly overrides?: Search;
   readonly engine?: Options["engine"];
-  /** The path of the model. */
-  readonly path: string;
   /** Model settings that override the protocol's own. */
   readonly choice?: ModelChoice;
   readonly files: Files;
-  /** The name of the implementation in reports. */
-  readonly name?: string;
   /** A saved trace to replay instead of searching. */
   readonly replay?: readonly string[] | undefined;
   /** For a definition with `system`: the first seed, and the number of random walks to make instead of tours. */

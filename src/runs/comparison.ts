@@ -1,4 +1,4 @@
-/** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
+/** Prepares and runs one search, which checks the code of a definition against its model. */
 
 import type { Diagnostic } from "../base/source/index.ts";
 import { type Job, settingTexts } from "../checker/driver/index.ts";
@@ -9,13 +9,14 @@ import {
   validateMatching,
   validateMessages,
 } from "../conformance/compare/index.ts";
-import { realSystemOf, withSearch } from "../conformance/protocol/definition/index.ts";
+import { type SharedSettings, withSearch } from "../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../conformance/protocol/runtime/index.ts";
 import { configOf } from "../host/model-path.ts";
 import { secretMask } from "../host/secrets.ts";
 import { comparisonResult } from "../output/report/conformance/index.ts";
 import { growProblem } from "../traces/logs/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
+import { type LoadedProtocol, settingsOf } from "./definition.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { hasAdaptedDesign, suitedGrow, validateSequences } from "./inherited-settings.ts";
@@ -38,22 +39,27 @@ export async function compareFile(request: ComparisonRequest): Promise<NotCompar
 }
 
 export function prepareComparison(request: ComparisonRequest): NotCompared | PreparedComparison {
-  const { path, choice, files, runner, search, overrides = {} } = request;
-  const named = search && request.protocol.searches?.[search.name];
-  const protocol = withSearch(withSearch(request.protocol, named ?? {}), overrides);
-  const { set, processes, goal } = protocol;
-  const selection = { config: configOf(protocol), set, ...choice, needsClaims: true };
+  const { definition, choice, files, runner, search, overrides = {} } = request;
+  const { model: path } = definition;
+  const named = search && settingsOf(definition).searches?.[search.name];
+  const ofSearch = <Settings extends SharedSettings>(own: Settings): Settings =>
+    withSearch(withSearch(own, named ?? {}), overrides);
+  const settings = ofSearch(settingsOf(definition));
+  const selection = { config: configOf(settings), set: settings.set, ...choice, needsClaims: true };
   const selected = runner.runBriefly(() => jobsOf(path, selection, files));
   if ("stop" in selected) return selected.stop;
   if ("diagnostics" in selected.value) return selected.value;
-  const job = jobForCode(selected.value.jobs, Object.keys(processes));
+  const kinds = definition.kind === "system" ? [] : Object.keys(definition.protocol.processes);
+  const job = jobForCode(selected.value.jobs, kinds);
   const { model } = job;
-  if (realSystemOf(protocol)) {
-    const problem = validateUnchecked(job, protocol);
+  const warnings = [...model.warnings, ...configurationWarnings(job, request)];
+  if (definition.kind === "system") {
+    const problem = validateUnchecked(job, settings);
     if (problem !== undefined) return { problem };
-    const warnings = [...model.warnings, ...configurationWarnings(job, request)];
-    return prepareSystemComparison({ ...request, protocol }, { ...job, model: { ...model, warnings } });
+    return prepareSystemComparison({ ...request, definition: { ...definition, settings } }, job, warnings);
   }
+  const protocol = ofSearch(definition.protocol);
+  const { processes, goal } = protocol;
   const problem =
     validateComparison(model, processes, goal) ??
     validateMessages(model, protocol) ??
@@ -65,33 +71,32 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   return {
     job,
     async run() {
-      const compared = await compare({ ...request, protocol }, job, selection);
+      const compared = await compare({ ...request, definition: { ...definition, protocol } }, job, selection, warnings);
       if (!("result" in compared) || compared.result.kind !== "holds") return compared;
       const isAdapted = hasAdaptedDesign(protocol, path, selection, files);
-      const result = await withDesignCheck(compared.result, job, protocol, runner, isAdapted);
-      return { ...compared, result, warnings: [...compared.warnings, ...configurationWarnings(job, request)] };
+      return { ...compared, result: await withDesignCheck(compared.result, job, protocol, runner, isAdapted) };
     },
   };
 }
 
 /** Applies `overriddenSettings` if the caller or a named search selects another configuration than the definition's. */
-function configurationWarnings(
-  job: Job,
-  { protocol, search, overrides, choice }: ComparisonRequest,
-): readonly Diagnostic[] {
-  const named = search && protocol.searches?.[search.name];
-  const config = choice?.config ?? overrides?.config ?? named?.config;
-  if (config === undefined || config === configOf(protocol)) return [];
-  return overriddenSettings(job, { ...choice, set: { ...named?.set, ...overrides?.set } });
+function configurationWarnings(job: Job, { definition, search, choice }: ComparisonRequest): readonly Diagnostic[] {
+  const settings = settingsOf(definition);
+  const named = search && settings.searches?.[search.name];
+  const config = choice?.config ?? named?.config;
+  if (config === undefined || config === configOf(settings)) return [];
+  return overriddenSettings(job, { ...choice, set: named?.set });
 }
 
 async function compare(
-  request: ComparisonRequest,
+  request: ComparisonRequest<LoadedProtocol>,
   job: Job,
   selection: ModelChoice,
+  warnings: readonly Diagnostic[],
 ): ReturnType<PreparedComparison["run"]> {
-  const { protocol, path, name, search, replay, runner } = request;
-  const { processes, contract = {}, goal, partial } = protocol;
+  const { definition, search, replay, runner } = request;
+  const { protocol, model: path } = definition;
+  const { contract = {}, goal, partial } = protocol;
   const { model } = job;
   const outcome = await compareWithModel({
     protocol,
@@ -116,7 +121,7 @@ async function compare(
   const empty = replay ? undefined : emptySearchOf(outcome, model, modelWith, runner);
   const result = comparisonResult(
     maskedComparison({
-      code: name ?? Object.keys(processes).join(", "),
+      code: definition.name,
       model,
       name: job.name,
       file: path,
@@ -135,5 +140,5 @@ async function compare(
       },
     }),
   );
-  return { result, isComplete, replaySteps, divergenceContext, warnings: model.warnings };
+  return { result, isComplete, replaySteps, divergenceContext, warnings };
 }

@@ -1,29 +1,68 @@
 /**
- * Loads the protocol that a command names: a user's folder or file whose default export is a `Protocol`, or a bundled
- * protocol.
+ * Loads the definition that a command names: a user's folder or file, or a bundled protocol. It has either `processes` or
+ * a `system`.
  */
 
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { closest, closestPath, type Diagnostic } from "../base/source/index.ts";
 import { isProgram } from "../conformance/compare/index.ts";
-import { asProtocol, type Protocol, validateDefinition } from "../conformance/protocol/definition/index.ts";
-import { withBundledStrictness } from "../host/bundled-protocol.ts";
+import {
+  type ProgramSystem,
+  type ProgramSystemDefinition,
+  type Protocol,
+  type SharedSettings,
+  type System,
+  type SystemDefinition,
+  validateDefinition,
+} from "../conformance/protocol/definition/index.ts";
 import { displayPath } from "../host/display-paths.ts";
 import type { Host } from "../host/host.ts";
 import { fileOfModel, pathOfProtocolModel } from "../host/model-path.ts";
 import { importOwn, ownProtocol, ownProtocols } from "../host/own-modules.ts";
 import { loadModule } from "../host/user-module.ts";
 
-export interface Definition {
+interface Origin {
   /** The name of its folder or file, such as `my-lock`. */
   readonly name: string;
   /** The file that defines it. */
   readonly file: string;
   /** The path of its model. */
   readonly model: string;
+}
+
+export interface LoadedProtocol extends Origin {
+  readonly kind: "protocol";
   readonly protocol: Protocol;
   /** The path of its `object`, if that was resolved on another machine. */
   readonly objectFile?: string | undefined;
+}
+
+export interface LoadedSystem extends Origin {
+  readonly kind: "system";
+  readonly system: System | ProgramSystem;
+  readonly settings: SharedSettings;
+}
+
+export type Definition = LoadedProtocol | LoadedSystem;
+
+/** A definition as a user writes it. */
+export type WrittenDefinition = Protocol | SystemDefinition | ProgramSystemDefinition;
+
+/** Decides the kind of a definition, which must be valid. */
+export function definitionOf(written: WrittenDefinition, origin: Origin): Definition {
+  if (!("system" in written)) return { ...origin, kind: "protocol", protocol: written };
+  const { system, ...settings } = written;
+  return { ...origin, kind: "system", system, settings };
+}
+
+export const settingsOf = (definition: Definition): SharedSettings =>
+  definition.kind === "system" ? definition.settings : definition.protocol;
+
+/** Returns the definition with those of `changes` that are not undefined. */
+export function withSettings<Loaded extends Definition>(definition: Loaded, changes: Partial<Protocol>): Loaded {
+  const given = Object.fromEntries(Object.entries(changes).filter(([, value]) => value !== undefined));
+  const field = definition.kind === "system" ? "settings" : "protocol";
+  return { ...definition, [field]: { ...settingsOf(definition), ...given } };
 }
 
 export const usesPrograms = (protocol: Protocol): boolean =>
@@ -40,13 +79,13 @@ export async function loadDefinition(
   const { file, isBundled } = found;
   const imported = await importProtocol(host, file, isBundled);
   if ("diagnostic" in imported) return imported;
-  const { protocol } = imported;
-  const model = pathOfProtocolModel(protocol, file, host);
+  const { written } = imported;
+  const model = pathOfProtocolModel(written, file, host);
   if (model === undefined) {
-    const message = `cannot find the model \`${fileOfModel(protocol.model)}\` next to \`${file}\` or in the folders above it`;
+    const message = `cannot find the model \`${fileOfModel(written.model)}\` next to \`${file}\` or in the folders above it`;
     return { diagnostic: { rule: "missing-file", message } };
   }
-  return { name: protocolName(file), file, model, protocol };
+  return definitionOf(written, { name: protocolName(file), file, model });
 }
 
 /** The name of the protocol that a file defines: that of the file, or of its folder if it is an index. */
@@ -61,7 +100,7 @@ export async function importProtocol(
   host: Host,
   file: string,
   isBundled: boolean,
-): Promise<{ readonly protocol: Protocol } | { readonly diagnostic: Diagnostic }> {
+): Promise<{ readonly written: WrittenDefinition } | { readonly diagnostic: Diagnostic }> {
   const loaded = isBundled ? { exports: await importOwn(file) } : await loadModule(host, file, "protocol");
   if ("diagnostic" in loaded) return loaded;
   const value = defaultExportOf(loaded.exports);
@@ -79,7 +118,7 @@ export async function importProtocol(
       diagnostic: { rule: "protocol", message: `\`${file}\` does not define a valid protocol: ${problem}`, hint },
     };
   }
-  return { protocol: isBundled ? withBundledStrictness(value as Protocol) : asProtocol(value as Protocol) };
+  return { written: value as WrittenDefinition };
 }
 
 type Found = { readonly file: string; readonly isBundled: boolean } | { readonly diagnostic: Diagnostic };

@@ -12,7 +12,7 @@ import {
 } from "../checker/driver/index.ts";
 import { createMachine, isEvaluatorLimit } from "../checker/interpreter/index.ts";
 import { isCutStep } from "../conformance/compare/index.ts";
-import type { Protocol } from "../conformance/protocol/definition/index.ts";
+import type { Protocol, SharedSettings } from "../conformance/protocol/definition/index.ts";
 import { bundledOriginalOf } from "../host/model-path.ts";
 import { expectedViolations, type Model } from "../language/ir/index.ts";
 import {
@@ -20,8 +20,10 @@ import {
   comparisonResult,
   type DesignResult,
   declaredProperties,
+  designViolation,
   designWarnings,
   hasAssertions,
+  withCodeWarnings,
 } from "../output/report/conformance/index.ts";
 import { splitTemporalProperty } from "../traces/logs/index.ts";
 import { choicesOf, isLarge } from "../traces/matching/index.ts";
@@ -33,7 +35,7 @@ const statesPerProductState = 4;
 const maxTinyProduct = 500;
 
 /** Returns an error message if `unchecked` names no property. A list inherited from a bundled protocol may do so. */
-export function validateUnchecked({ model }: Job, protocol: Protocol): string | undefined {
+export function validateUnchecked({ model }: Job, protocol: SharedSettings): string | undefined {
   const { unchecked = [] } = protocol;
   if (unchecked === "all" || bundledOriginalOf(protocol)) return undefined;
   if (!Array.isArray(unchecked)) return '`unchecked` must be a list of names of properties, or "all"';
@@ -47,13 +49,14 @@ export function validateUnchecked({ model }: Job, protocol: Protocol): string | 
 export async function withDesignCheck(
   result: ComparisonResult,
   job: Job,
-  { maxStates = 0, unchecked = [], partialDesign = false }: Protocol,
+  { maxStates = 0, unchecked = [], partialDesign = false }: Omit<Protocol, "processes">,
   runner: CheckerSupervisor,
   isAdapted: boolean,
 ): Promise<ComparisonResult> {
-  const { statistics, asked } = result;
+  const { statistics } = result;
+  const isNarrowedByUser = result.asked.isReplay || (!result.system && result.asked.isPartial);
   const { model, ...names } = selectProperties(job, unchecked);
-  const isPartial = partialDesign && (statistics.isNarrowed || asked.isPartial || asked.isReplay);
+  const isPartial = partialDesign && (isNarrowedByUser || (!result.system && result.statistics.isNarrowed));
   const scope: DesignResult = { ...names, mayBeUnfinished: isPartial && !isAdapted };
   if (scope.properties.length === 0 && !scope.hasAssertions) return comparisonResult({ ...result, design: scope });
 
@@ -73,15 +76,15 @@ export async function withDesignCheck(
   const violation = finding && explainFinding(finding, machine);
   const design: DesignResult = {
     ...scope,
-    violation: violation?.title ?? found?.[0],
+    violation: violation
+      ? designViolation(violation, result.file)
+      : found?.[0] === undefined
+        ? undefined
+        : { title: found[0] },
     limit: limit === undefined && (finding || findings.length === 0) ? undefined : reached,
   };
-  const warnings = designWarnings(result, design, violation);
-  return comparisonResult({
-    ...result,
-    design,
-    statistics: { ...statistics, warnings: [...(statistics.warnings ?? []), ...warnings] },
-  });
+  const warnings = designWarnings(result, design, isNarrowedByUser || isPartial ? "note" : "warning");
+  return comparisonResult(withCodeWarnings({ ...result, design }, [...(statistics.warnings ?? []), ...warnings]));
 }
 
 const noBehaviours: Model["behaviours"] = { properties: [], atoms: [], events: [], goals: [], fairness: [] };

@@ -60,7 +60,7 @@ export function jobForCode([job, ...others]: readonly [Job, ...Job[]], kinds: re
     .filter((other) => !model.properties.some(({ abstraction }) => abstraction?.model.name === other.model.name))
     .map(
       (other): Diagnostic => ({
-        rule: "usage",
+        rule: "first-model",
         span: other.configuration.span,
         message: `the code is checked against ${model.name}, the file's first model, and not against ${other.model.name}`,
         hint: "give the model that the code implements a file of its own",
@@ -83,7 +83,7 @@ export function overriddenSettings({ configuration, settings }: Job, deliberate:
     const used = settings.findLast((one) => settingName(one) === name);
     if (!used || exempt.includes(name) || spanText(used.value.span) === spanText(value.span)) return [];
     const message = `\`${name}\` is ${spanText(used.value.span)}, because the definition's \`set\` overrides this value of the configuration \`${configuration.name}\``;
-    return [{ rule: "usage", span, message, hint: `set \`${name}\` together with the configuration` }];
+    return [{ rule: "overridden-setting", span, message, hint: `set \`${name}\` together with the configuration` }];
   });
 }
 

@@ -6,7 +6,7 @@ import { cached, type SecretMask } from "../base/support/index.ts";
 import type { CampaignResult } from "../conformance/simulation/index.ts";
 import { maskedDiagnostic, secretMask } from "../host/secrets.ts";
 import type { Model } from "../language/ir/index.ts";
-import type { ComparisonResult } from "../output/report/conformance/index.ts";
+import type { ComparisonReportInput, ComparisonResult } from "../output/report/conformance/index.ts";
 import type { HistoryReport, LogReport, LogSummary } from "../output/report/traces/index.ts";
 
 /** The fields of results that hold places in files, commands and format markers. */
@@ -28,15 +28,17 @@ function withMasked<T extends object>(whole: T, fields: readonly (keyof T)[], ma
   return { ...whole, ...Object.fromEntries(present.map((name) => [name, mask.data(whole[name], ownFields)])) };
 }
 
-type ComparisonFacts = Pick<ComparisonResult, "code" | "model" | "statistics" | "explanation" | "system">;
+type ComparisonFacts = ComparisonReportInput & Pick<ComparisonResult, "model">;
 
 export function maskedComparison<T extends ComparisonFacts>(facts: T): T {
   const mask = maskFor(facts.model, facts.code);
-  const { statistics, system } = facts;
+  const { statistics, system }: ComparisonFacts = facts;
   const failure = system?.failure && withMasked(system.failure, ["explanation"], mask);
   return {
     ...withMasked(facts, ["explanation"], mask),
-    statistics: withMasked(statistics, ["warnings", "readings", "undecidedStep", "undecidedGoalExplanation"], mask),
+    statistics: system
+      ? statistics
+      : withMasked(statistics, ["warnings", "readings", "undecidedStep", "undecidedGoalExplanation"], mask),
     ...(system && { system: { ...withMasked(system, ["unfinished", "leftovers"], mask), failure } }),
   };
 }

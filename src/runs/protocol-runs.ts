@@ -24,7 +24,7 @@ import { configOf } from "../host/model-path.ts";
 import { link, type Model } from "../language/ir/index.ts";
 import { boundingParameters, growProblem } from "../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
-import type { Definition } from "./definition.ts";
+import type { LoadedProtocol } from "./definition.ts";
 import { suitedGrow, validateSequences } from "./inherited-settings.ts";
 import { jobForCode, jobsOf, overriddenSettings, sourceOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
@@ -55,7 +55,7 @@ export interface ProtocolModels extends Models {
 
 /** Returns a simulator for the protocol, or diagnostics that explain why it cannot be simulated. */
 export function prepareRuns(
-  definition: Pick<Definition, "model" | "protocol"> & { readonly file?: string },
+  definition: Pick<LoadedProtocol, "model" | "protocol"> & { readonly file?: string },
   options: RunOptions,
   files: Files,
 ):
@@ -100,7 +100,7 @@ export function prepareRuns(
 }
 
 export function protocolModels(
-  { model: path, protocol }: Pick<Definition, "model" | "protocol">,
+  { model: path, protocol }: Pick<LoadedProtocol, "model" | "protocol">,
   { config = configOf(protocol), set, grow: named, fault, nodes, nodesInAll, validation }: RunOptions,
   files: Files,
 ): ProtocolModels | { readonly diagnostics: readonly Diagnostic[] } {

@@ -1,7 +1,8 @@
-/** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
+/** Runs lock-step searches one after another. */
 
 import type { Stop } from "../base/row-search/index.ts";
 import type { CheckerSupervisor } from "../checker/driver/index.ts";
+import type { Options } from "../conformance/protocol/definition/index.ts";
 import { MemoryGuard } from "../host/memory-guard.ts";
 import type { SkippedSearch } from "../output/report/conformance/index.ts";
 import {
@@ -11,7 +12,7 @@ import {
   type PreparedComparison,
   prepareComparison,
 } from "./comparison.ts";
-import type { Definition } from "./definition.ts";
+import { type Definition, withSettings } from "./definition.ts";
 
 export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "runner"> {
   /** The names of the definition's searches to run. If empty, there is one search, with the definition's own settings. */
@@ -31,21 +32,33 @@ export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "run
   ) => ReturnType<PreparedComparison["run"]>;
 }
 
-/** The options of `compare` that shape its searches. */
-export interface CommandOptions extends Pick<ComparisonRequest, "engine" | "seed"> {
-  readonly config?: string;
+/** The options that shape the searches. `set` and `fault` are texts such as `Clients=3`. */
+export interface SearchOptions
+  extends Pick<
+    Options,
+    | "config"
+    | "grow"
+    | "values"
+    | "sequences"
+    | "maxStates"
+    | "maxMatchStates"
+    | "partial"
+    | "engine"
+    | "seed"
+    | "replay"
+  > {
   readonly set: readonly string[];
-  readonly grow?: readonly string[] | undefined;
   readonly fault: readonly string[];
-  readonly maxStates?: number;
 }
 
-/** The part of a request that follows from the protocol and the options of `compare`. */
-export const commandComparison = ({ name, protocol, model }: Definition, options: CommandOptions) => ({
-  name,
-  protocol: { ...protocol, grow: options.grow ?? protocol.grow },
-  overrides: { maxStates: options.maxStates },
-  path: model,
+/** The part of a request that follows from the definition and the options. */
+export const comparisonOf = <Loaded extends Definition>(
+  definition: Loaded,
+  { grow, values, sequences, maxMatchStates, ...options }: SearchOptions,
+) => ({
+  definition: withSettings(definition, { grow, values, sequences, maxMatchStates }),
+  overrides: { maxStates: options.maxStates, partial: options.partial },
+  replay: options.replay,
   choice: {
     ...(options.config === undefined ? {} : { config: options.config }),
     settings: options.set,
@@ -100,7 +113,10 @@ export async function compareSearches(request: SearchesRequest): Promise<NotComp
     }
     compared.push(one);
     onResult?.(one, questions[at]!);
-    cause = one.result.explanation ? "violation" : commandLimit(one.result.statistics.stop);
+    cause =
+      one.result.kind === "violated" || one.result.kind === "error"
+        ? "violation"
+        : commandLimit(one.result.statistics.stop);
     if (cause) break;
   }
   const skipped = cause ? names.slice(compared.length).map((name) => ({ name, cause })) : [];

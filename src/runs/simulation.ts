@@ -1,4 +1,4 @@
-/** Sets up the campaign of `check simulate` and of the `simulate` function: its simulators, sizes and validation. */
+/** Sets up a campaign of simulated runs: its simulators, sizes and validation. */
 import type { Diagnostic } from "../base/source/index.ts";
 import type { Supervisor } from "../base/support/index.ts";
 import { parseSettings, settingTexts } from "../checker/driver/index.ts";
@@ -7,15 +7,13 @@ import type { Campaign, ClusterSize, Simulator, ValidationMode } from "../confor
 import type { Files } from "../host/files.ts";
 import { type Model, settingName } from "../language/ir/index.ts";
 import { type OtherSize, otherSizesOf } from "./cluster-sizes.ts";
-import type { Definition } from "./definition.ts";
+import type { LoadedProtocol } from "./definition.ts";
 import { prepareRuns, type RunOptions } from "./protocol-runs.ts";
 
 export interface CampaignOptions extends RunOptions {
   /** Whether one particular run was asked for. It runs at one size, and by default is validated in full. */
   readonly isOneRun: boolean;
   readonly validate?: ValidationMode | undefined;
-  /** Names of settings in the definition's `runs` that the user gave, like those in `set` and `fault`. */
-  readonly pinned?: readonly string[];
   /** Stops the validation of a run. */
   readonly watch?: Supervisor;
 }
@@ -26,7 +24,7 @@ export interface PreparedCampaign extends Required<Pick<Campaign, "sizes" | "val
 }
 
 export function prepareCampaign(
-  definition: Pick<Definition, "model" | "protocol"> & { readonly file?: string },
+  definition: Pick<LoadedProtocol, "model" | "protocol"> & { readonly file?: string },
   options: CampaignOptions,
   files: Files,
 ): PreparedCampaign | { readonly diagnostics: readonly Diagnostic[] } {
@@ -45,7 +43,7 @@ export function prepareCampaign(
     protocol: definition.protocol,
     model,
     sizes: models.sizes,
-    pinned: [...given, ...(options.pinned ?? [])],
+    pinned: given,
     lowered: models.withOverrides,
   });
   if ("diagnostics" in found) return found;
@@ -61,7 +59,7 @@ export function prepareCampaign(
 }
 
 /** Returns the options that select this size as the definition's own. */
-export function atSize<Options extends RunOptions>(options: Options, size: ClusterSize | undefined): Options {
+function atSize<Options extends RunOptions>(options: Options, size: ClusterSize | undefined): Options {
   const { set, fault } = settingTexts(size?.set ?? {});
   return { ...options, set: [...options.set, ...set], fault: [...options.fault, ...fault] };
 }

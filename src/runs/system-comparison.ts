@@ -1,9 +1,10 @@
 /** Checks a definition with `system` against a loaded model, for `compare`, `simulate` and their library functions. */
 
+import type { Diagnostic } from "../base/source/index.ts";
 import type { Job } from "../checker/driver/index.ts";
 import { createMachine } from "../checker/interpreter/index.ts";
 import { Values } from "../conformance/compare/index.ts";
-import { isProgramSystem, realSystemOf, type System } from "../conformance/protocol/definition/index.ts";
+import { isProgramSystem, type System } from "../conformance/protocol/definition/index.ts";
 import {
   bindSystem,
   checkSystem,
@@ -21,24 +22,30 @@ import { secretMask } from "../host/secrets.ts";
 import { link } from "../language/ir/index.ts";
 import { comparisonResult } from "../output/report/conformance/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
+import type { LoadedSystem } from "./definition.ts";
 import { selectProperties, withDesignCheck } from "./design-check.ts";
 import { maskedComparison } from "./masking.ts";
 
 const defaultMaxCandidates = 10_000;
 
-/** The request's `protocol` must have the settings of its search already. */
-export function prepareSystemComparison(request: ComparisonRequest, job: Job): NotCompared | PreparedComparison {
-  const { protocol, files, runner } = request;
+/** The request's definition must have the settings of its search already. `warnings` are those about the model. */
+export function prepareSystemComparison(
+  request: ComparisonRequest<LoadedSystem>,
+  job: Job,
+  warnings: readonly Diagnostic[],
+): NotCompared | PreparedComparison {
+  const { definition, files, runner } = request;
+  const { system: given, settings } = definition;
   try {
-    const given = realSystemOf(protocol)!;
     const program = isProgramSystem(given) ? new ProgramRunner(given, job.model, runner.cancellable) : undefined;
     const system = program?.system ?? (given as System);
     const binding = bindSystem(job.model, system, declaredFaults(job, files));
-    const limit = protocol.maxMatchStates ?? defaultMaxCandidates;
+    const limit = settings.maxMatchStates ?? defaultMaxCandidates;
     const positions = runner.runBriefly(() => new Positions(createMachine(job.model), binding, limit));
     if ("stop" in positions) return positions.stop;
     const run = () =>
       compare(request, job, positions.value, system)
+        .then((compared) => ({ ...compared, warnings }))
         .catch((error) => describeSetupError(error, program))
         .finally(() => program?.end());
     return { job, run };
@@ -58,49 +65,46 @@ function declaredFaults({ path, model }: Job, files: Files): readonly string[] {
   return unit?.declarations.flatMap((one) => (one.kind === "fault" ? one.fault.text : [])) ?? [];
 }
 
-function methodOf({ replay, walks, seed = 1, protocol }: ComparisonRequest): Method {
+function methodOf({ replay, walks, seed = 1, definition }: ComparisonRequest<LoadedSystem>): Method {
   if (replay) return { kind: "replay", calls: replay.map(secretMask().restored) };
   return walks
     ? { kind: "walks", seed, seeds: walks.seeds }
-    : { kind: "tours", seed, maxPositions: protocol.maxStates };
+    : { kind: "tours", seed, maxPositions: definition.settings.maxStates };
 }
 
 /** Tours are followed by a search of the design. The model of a walk is too large for that, so each step is checked instead. */
 async function compare(
-  request: ComparisonRequest,
+  request: ComparisonRequest<LoadedSystem>,
   job: Job,
   positions: Positions,
   system: System,
-): Promise<ComparedFile> {
-  const { protocol, runner, path, search } = request;
+): Promise<Omit<ComparedFile, "warnings">> {
+  const { definition, runner, search } = request;
+  const { settings, model: path } = definition;
   const method = methodOf(request);
-  const { model: checked, ...scope } = selectProperties(job, protocol.unchecked ?? []);
+  const { model: checked, ...scope } = selectProperties(job, settings.unchecked ?? []);
   const guard = new NodeCallGuard(system.timeout ?? defaultTimeout, runner);
   const outcome = await checkSystem({
     ...{ system, positions, method, guard, supervisor: runner },
-    values: new Values(protocol.values),
+    values: new Values(settings.values),
     properties: method.kind === "tours" ? [] : checked.properties,
   }).finally(() => guard.close());
   const statistics = statisticsOf(outcome, positions);
   let result = comparisonResult(
     maskedComparison({
-      ...{ code: request.name ?? "the system", model: job.model, name: job.name, file: path, search },
+      ...{ code: definition.name, model: job.model, name: job.name, file: path, search },
       configuration: job.configuration.name,
       statistics,
       system: outcome,
       explanation: outcome.failure?.explanation,
-      asked: {
-        ...{ contractRules: 0, hasGoal: false, outputChecks: [], isPartial: false },
-        isReplay: method.kind === "replay",
-        syntax: request.syntax ?? "flags",
-      },
+      asked: { isReplay: method.kind === "replay", syntax: request.syntax ?? "flags" },
     }),
   );
   if (result.kind === "holds")
     result =
       method.kind === "tours"
-        ? await withDesignCheck(result, job, protocol, runner, false)
+        ? await withDesignCheck(result, job, settings, runner, false)
         : comparisonResult({ ...result, design: { ...scope, mayBeUnfinished: false, isSampled: true } });
   const { isComplete } = statistics;
-  return { result, isComplete, replaySteps: outcome.savedCalls, warnings: job.model.warnings };
+  return { result, isComplete, replaySteps: outcome.savedCalls };
 }

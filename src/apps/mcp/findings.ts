@@ -9,6 +9,7 @@ import {
   extentOf,
   failureTitle,
   firstUndecidedReason,
+  reportedKind,
   runName,
   simulatedChecks,
   sizeText,
@@ -209,7 +210,8 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     }
     case "code": {
       if (event.result.system) return systemPart(event.result, event.result.system);
-      const { code, name, kind, model, statistics, limit, explanation, search } = event.result;
+      const { code, name, model, statistics, limit, explanation, search, design } = event.result;
+      const kind = reportedKind(event.result);
       const bounds = compactBoundsText(model, statistics) || "the sizes in the model";
       const { repairs } = explanation ?? {};
       const { cutBy, fullNetworks, reachable } = extentOf([statistics]);
@@ -219,7 +221,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             name: `${code} against ${name}`,
             search: search?.name,
             verdict: kind === "error" ? "rejected" : kind,
-            why: explanation?.title,
+            why: (explanation ?? design?.violation)?.title,
             within: bounds,
             pairs: statistics.pairs,
             neverTaken: search?.isOneOfSeveral ? undefined : explanation ? [] : statistics.never,
@@ -241,7 +243,8 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       };
     }
     case "searches": {
-      const { decisive, kind, totals, extent, skipped, limit } = event.total;
+      const { decisive, totals, extent, skipped, limit } = event.total;
+      const kind = reportedKind(event.total);
       const result = {
         name: `${decisive.code} against ${decisive.model.name}, all searches`,
         verdict: kind === "error" ? "rejected" : kind,
@@ -375,11 +378,12 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
 const fixProblem = "Fix the problem shown in `report` and call again.";
 
 function systemPart(result: ComparisonResult, { coverage, failure }: SystemOutcome): AnswerPart {
-  const { code, name, kind, model, statistics, limit, search } = result;
+  const { code, name, model, statistics, limit, search, design } = result;
+  const kind = reportedKind(result);
   const isSample = kind === "holds" && coverage.method === "walks";
   const verdict = isSample ? "inconclusive" : kind;
   const within = compactBoundsText(model, statistics) || "the sizes in the model";
-  const why = failure?.explanation.title;
+  const why = (failure?.explanation ?? design?.violation)?.title;
   const results = [{ name: `${code} against ${name}`, search: search?.name, verdict, why, within, coverage, limit }];
   if (!failure) return isSample ? { verdict, results, next: nothingFound } : { results };
   return {

@@ -12,6 +12,7 @@ import { isOwn } from "../../host/own-modules.ts";
 import { createLoader } from "../../host/user-module.ts";
 import { compactBoundsText, plural } from "../../output/report/index.ts";
 import { compareFile } from "../../runs/comparison.ts";
+import type { LoadedProtocol } from "../../runs/definition.ts";
 import type { CodeResultEvent } from "../../runs/listener.ts";
 import { InstrumentedCopies } from "./instrumented-copies.ts";
 import {
@@ -38,7 +39,9 @@ export async function examineImplementation(
   host: Host,
 ): Promise<ExaminedImplementation | undefined> {
   const { file, divergenceContext, result } = failure;
-  if (!divergenceContext || file === undefined || isOwn(resolve(file))) return undefined;
+  const { definition } = failure.question;
+  if (!divergenceContext || definition.kind === "system" || file === undefined || isOwn(resolve(file)))
+    return undefined;
   const copies = new InstrumentedCopies(file, await createLoader(resolve(file)), host);
   const copy = copies.load([]);
   if (!copy) return undefined;
@@ -66,7 +69,8 @@ export async function examineImplementation(
   const candidates = () => editsOfScripts({ model: result.model, words, branches });
   return {
     places,
-    repair: (watch) => searchFixes(candidates(), createValidator(failure, divergenceContext, copies, watch), watch),
+    repair: (watch) =>
+      searchFixes(candidates(), createValidator(failure, definition, divergenceContext, copies, watch), watch),
   };
 }
 
@@ -101,13 +105,14 @@ function branchesOf(call: CodeCall, copy: Protocol, copies: InstrumentedCopies, 
 
 function createValidator(
   { question, result: failure, replaySteps }: CodeResultEvent,
+  definition: LoadedProtocol,
   divergenceContext: DivergenceContext,
   copies: InstrumentedCopies,
   watch: RepairWatch,
 ) {
   const traces = replaySteps ? [replaySteps] : [];
   const resultsOf = (protocol: Protocol) => divergenceContext.calls.map((call) => resultOf(call, protocol));
-  const before = resultsOf(question.protocol);
+  const before = resultsOf(definition.protocol);
   const { supervisor } = watch;
   // The copies end their own infinite loops, by counting the branches between two yields. Each yield reads the clock.
   const now = (): number => {
@@ -117,7 +122,9 @@ function createValidator(
   const runner = supervisor.child({}, { ...supervisor.environment, cancellable: idleEnvironment.cancellable, now });
   const compare = async (protocol: Protocol, replay?: readonly string[]) => {
     // An edit can break the code in arbitrary ways, so treat any exception as a rejection.
-    const compared = await compareFile({ ...question, protocol, replay, runner }).catch(() => undefined);
+    const compared = await compareFile({ ...question, definition: { ...definition, protocol }, replay, runner }).catch(
+      () => undefined,
+    );
     return compared && "result" in compared ? compared : undefined;
   };
   return async ({ edits }: CandidateFix): Promise<Validation> => {
@@ -128,7 +135,7 @@ function createValidator(
     if (failure.explanation?.kind === "model" && after.join() === before.join()) return undefined;
     if (after.some((result, at) => result === undefined && before[at] !== undefined)) return undefined;
     // Keep the original contract, goal and bounds, even if they share an edited function with the code.
-    const protocol = { ...question.protocol, processes: copy.processes };
+    const protocol = { ...definition.protocol, processes: copy.processes };
     for (const known of traces) {
       const again = await compare(protocol, known);
       if (!again || (again.divergenceContext && !again.divergenceContext.isLost)) return undefined;

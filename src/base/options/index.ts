@@ -9,7 +9,7 @@ export {
   optionNamer,
   valueText,
 } from "./format.ts";
-export { type GivenOptions, optionErrors } from "./modes.ts";
+export { type GivenOptions, type InputMode, optionErrors } from "./modes.ts";
 export { type FileKind, type OptionSpec, optionGroups } from "./option.ts";
 export { localShell, type ShellKind, shellQuote } from "./shell-quote.ts";
 export {

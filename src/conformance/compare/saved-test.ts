@@ -17,7 +17,7 @@ export interface SavedTest {
   readonly uncompared?: { readonly [kind: string]: readonly string[] };
   /** Set for a definition with `system`, with all its uncompared variables if the command has added any. */
   readonly system?: { readonly uncompared: readonly string[] | undefined } | undefined;
-  readonly options: Pick<Options, "search" | "config" | "set" | "grow" | "strict" | "sequences">;
+  readonly options: Pick<Options, "search" | "config" | "set" | "grow" | "strict" | "accept" | "sequences">;
   readonly replaySteps: readonly string[];
 }
 

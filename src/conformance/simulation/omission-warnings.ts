@@ -42,19 +42,26 @@ export function omissionWarnings(
       "no operation that reads the `object` got a result, so the histories show nothing about its state",
       "make the code answer these operations, and the `workload` return the answer; `undefined` is an unknown outcome",
     );
-  const moreTime = "raise the time limit, or give a number of seeds instead";
+  // The user has asked for this amount of work, and no code can make sure that a slow machine gets further.
+  const noteTimeUp = (call: string, what: string) =>
+    warnings.push({
+      ...{ rule: "incomplete-simulation", severity: "note", call },
+      message: `the time limit left no time ${what}`,
+      hint: "raise the time limit, or give a number of seeds instead",
+    });
   for (const { set, isDerived, isUnsuited, skipped, runs } of result.sizes) {
     if (isDerived || isUnsuited) continue;
     const size = `the size ${JSON.stringify(set)}`;
-    if (skipped !== undefined) warn(size, `${size} was skipped: ${skipped}`, "correct or remove that entry of `sizes`");
-    else if (isTimeUp && runs === 0) warn(size, `the time limit left no time for ${size}`, moreTime);
+    if (skipped !== undefined)
+      warn("sizes", `${size} was skipped: ${skipped}`, "correct or remove that entry of `sizes`");
+    else if (isTimeUp && runs === 0) noteTimeUp("sizes", `for ${size}`);
   }
   const validations = [result, ...result.sizes].map(({ validated }) => validated);
   const hasEvents = validations.some(({ events }) => events > 0);
   const [dropped] = validations.flatMap(({ inapplicable }) => inapplicable);
   const hasAccepted = validations.some(({ seeds }) => seeds.length > 0);
   if (isTimeUp && !hasAccepted && !dropped && result.validation === "sample")
-    warn("validate", "the time limit left no time to validate a run", moreTime);
+    noteTimeUp("validate", "to validate a run");
   // Under `all`, a dropped run leaves the validation undecided.
   if (dropped && result.validation === "sample")
     warn(

@@ -1,7 +1,7 @@
-/** Expresses the outcome of a system's check in the terms of a lock-step search, whose reports and totals it shares. */
+/** The statistics of a system's check that a search of `processes` has too. They are summed and reported alike. */
 import type { Action, Property } from "../../language/ir/index.ts";
 import { variablesOf } from "../../traces/matching/index.ts";
-import { type ComparisonOutcome, sampledParameters } from "../compare/index.ts";
+import { type SearchStatistics, sampledParameters } from "../compare/index.ts";
 import type { SystemOutcome } from "./check.ts";
 import { qualifiedName } from "./model-interface.ts";
 import type { Positions } from "./positions.ts";
@@ -9,7 +9,7 @@ import type { Positions } from "./positions.ts";
 export function statisticsOf(
   { coverage, tally, unfinished, failure }: SystemOutcome,
   { machine: { model }, binding }: Positions,
-): ComparisonOutcome {
+): SearchStatistics {
   const isComplete = !unfinished && !failure;
   const isSearch = coverage.method !== "replay";
   const cutBy = [...tally.cuts.values()].sort((one, other) => other.steps - one.steps);
@@ -38,11 +38,9 @@ export function statisticsOf(
     sampled: actionsWhere(false).flatMap((action) =>
       action.kind === "action" ? sampledParameters(action).map((name) => `${qualifiedName(action)}(${name})`) : [],
     ),
-    ...{ isComplete, isSearched: isComplete, isActive: tally.hasSeenEffect },
+    ...{ isComplete, isSearched: isComplete, unsent: 0 },
     ...(isComplete && isSearch && { claims }),
     ...(unfinished?.kind === "stop" && { stop: unfinished.stop }),
-    ...{ unsent: 0, isNarrowed: false, sequences: [], readings: [], declined: [] },
-    goal: { reached: 0, longest: 0, isFinished: true },
     counts: { stutters: 0, interrupted: 0, depth: 0, actions },
   };
 }

@@ -26,6 +26,10 @@ export interface CodeWarning {
   readonly rule?: string;
   /** How to resolve it. */
   readonly hint?: string;
+  /** A `warning` fails the check, `advice` fails only a strict one, and a `note` never does. */
+  readonly severity?: "warning" | "advice" | "note";
+  /** For a warning: the line that accepts it. */
+  readonly accept?: string;
 }
 
 /** The interception settings and findings for one definition. */

@@ -71,7 +71,6 @@ const army = (Generals: number, traitors: string) => ({
 const byzantineGenerals: Protocol = {
   model: OralMessages,
   grow: [],
-  strict: true,
   partialDesign: true,
   /** Three generals are too few for agreement, but enough to exercise every step. */
   set: { Generals: 3 },

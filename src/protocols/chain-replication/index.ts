@@ -30,7 +30,6 @@ const inputs = ({ name, parameters }: NodeContext) => [
 const chainReplication: Protocol = {
   model: { ...ChainReplication, config: "small" },
   grow: ["Updates", "Epochs", "Incarnations"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   searches: {

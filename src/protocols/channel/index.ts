@@ -74,7 +74,6 @@ function twoAtOnce(states: States): boolean {
 const channel: Protocol = {
   model: "models/channel.spec",
   grow: ["Values", "InFlight", "MaxPosts", "MaxNonce"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   set: { MaxPosts: 1, Values: 1, MaxNonce: 2, "attacker.active": false, "disconnect.total": 0 },

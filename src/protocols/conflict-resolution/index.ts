@@ -30,7 +30,6 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 const conflictResolution: Protocol = {
   model: { ...ConflictResolution, config: "small" },
   grow: ["Writes", "InFlight"],
-  strict: true,
   partialDesign: true,
   set: { Endless: true, policy: "Merge", Replicas: 2, Writes: 2, "restart.total": 1 },
   searches: {

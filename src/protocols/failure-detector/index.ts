@@ -37,7 +37,6 @@ const onlyFirstDistinguishes = (states: ReadonlyMap<string, State>): boolean =>
 const failureDetector: Protocol = {
   model: { ...FailureDetector, config: "small" },
   grow: ["Crashes", "InFlight"],
-  strict: true,
   partialDesign: true,
   searches: {
     small: {},

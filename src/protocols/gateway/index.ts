@@ -93,7 +93,6 @@ const balancing = (Policy: string, set: object) => ({
 const protocol: Protocol = {
   model: { ...Gateway, config: "small" },
   grow: ["Users", "Sessions", "MaxSequence", "InFlight", "MaxId"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   set: { Sessions: 1, "crash.total": 0 },

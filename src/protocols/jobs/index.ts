@@ -24,7 +24,6 @@ const inStep: Protocol["within"] = (states, { Submissions }) => {
 const jobs: Protocol = {
   model: { ...Jobs, config: "small" },
   grow: ["Submissions", "Stages", "Timeouts", "Errors", "InFlight"],
-  strict: true,
   partialDesign: true,
   sequences: [["upload:", "submit", "assign+"]],
   dataVersion: 2,

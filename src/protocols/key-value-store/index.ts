@@ -53,7 +53,6 @@ const strongerGuarantees = [
 const keyValueStore: Protocol = {
   model: { ...KeyValueStore, config: "small" },
   grow: ["Keys", "Values", "Operations", "InFlight"],
-  strict: true,
   partialDesign: true,
   set: { Guarantees: true },
   searches: {

@@ -56,7 +56,6 @@ function timing() {
 const leaseLock: Protocol = {
   model: LeaseLock,
   grow: ["Pauses", "InFlight", "MaxAsks"],
-  strict: true,
   partialDesign: true,
   set: { Lease: 2, Margin: 1, InFlight: 1, "drift.total": 0, "crash.total": 0 },
   // A client releases a lock that its application does not use.

@@ -37,7 +37,6 @@ const goal: Goal = {
 const multiPaxos: Protocol = {
   model: MultiPaxosService,
   grow: ["Slots", "Rounds", "Commands", "News"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   /** A node implements two processes of the model, so one node failure counts as two. */

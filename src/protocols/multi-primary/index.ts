@@ -36,7 +36,6 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 const multiPrimary: Protocol = {
   model: { ...MultiPrimary, config: "small" },
   grow: ["Writes", "InFlight"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   set: { "partition.total": 0, "restart.total": 0 },

@@ -69,7 +69,6 @@ const oneTransactionOnly = ["SerialExecution"];
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
   grow: ["Attempts", "Conditions"],
-  strict: true,
   partialDesign: true,
   sequences: [["transact:", "begin", "read"]],
   dataVersion: 3,

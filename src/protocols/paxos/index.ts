@@ -55,7 +55,6 @@ const properties = () => {
 const paxos: Protocol = {
   model: Paxos,
   grow: ["Values", "Rounds"],
-  strict: true,
   partialDesign: true,
   /**
    * One learner is enough to observe the chosen value. A node implements three processes of the model, so one node

@@ -29,7 +29,6 @@ const workload: Workload = function* (operation, { name, operation: timestamp })
 const pbft: Protocol = {
   model: "models/pbft.spec",
   grow: ["MaxView", "Requests", "Sequences"],
-  strict: true,
   partialDesign: true,
   // Like every timer, `suspect` takes the actions that an earlier step has deferred, even if it starts no view change.
   sequences: "prepare commit execute stabilize suspect startView prePrepare"

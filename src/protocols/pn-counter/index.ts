@@ -34,7 +34,6 @@ const hasFixedRoles = (states: ReadonlyMap<string, Counter>): boolean =>
 const pnCounter: Protocol = {
   model: { ...PnCounter, config: "small" },
   grow: ["MaxAmount", "MaxCount", "InFlight"],
-  strict: true,
   partialDesign: true,
   set: { MaxCount: 2, InFlight: 1 },
   searches: {

@@ -42,7 +42,6 @@ const failoverAfter =
 const primaryBackup: Protocol = {
   model: { ...PrimaryBackup, config: "small" },
   grow: ["Requests", "Versions"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   searches: {

@@ -63,7 +63,6 @@ function confirmationsAreCurrent(states: ReadonlyMap<string, Partial<State>>): s
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
   grow: ["Values", "Operations", "InFlight", "Changes"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   set: { Coordinators: 1, Operations: 2, MinReplicas: 1 },

@@ -23,7 +23,6 @@ const raftCompaction: Protocol = {
   ...raft,
   model: "models/raft-compaction.spec",
   grow: ["MaxTerm", "MaxLog", "MaxElections", "InFlight"],
-  strict: true,
   partialDesign: true,
   /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */
   set: { Heartbeats: true, MaxLog: 1 },

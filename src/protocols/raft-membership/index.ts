@@ -39,7 +39,6 @@ const raftMembership: Protocol = {
   ...raft,
   model: "models/raft-membership.spec",
   grow: ["MaxTerm", "MaxLog", "Values", "MaxElections", "InFlight", "MaxChanges"],
-  strict: true,
   partialDesign: true,
   set: { Heartbeats: true, Loyal: true, Servers: 2, Founders: 2, MaxElections: 1 },
   searches,

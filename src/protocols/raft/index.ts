@@ -18,7 +18,6 @@ import { workload } from "./workload.ts";
 const raft: Protocol = {
   model: { ...Raft, config: "small" },
   grow: ["MaxTerm", "MaxLog", "Values", "MaxElections", "InFlight"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   /** With `Heartbeats`, a leader sends AppendEntries even if it has no new entries. */

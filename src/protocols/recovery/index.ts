@@ -30,7 +30,6 @@ const inputs = ({ name, parameters }: NodeContext) => [
 const recovery: Protocol = {
   model: { ...Recovery, config: "small" },
   grow: ["ChunkSize", "Requests", "Epochs", "Disks"],
-  strict: true,
   partialDesign: true,
   dataVersion: 3,
   set: { Disks: 6 },

@@ -37,7 +37,6 @@ const registry: Protocol = {
     "MaxLog",
     "MaxSequence",
   ],
-  strict: true,
   sequences: [["appendEntries:", "installSnapshot"]],
   partialDesign: true,
   dataVersion: 3,

@@ -19,7 +19,6 @@ const saga: Protocol = {
     ["deadline:", "abortSaga", "endCompensation"],
   ],
   grow: ["InFlight"],
-  strict: true,
   partialDesign: true,
   searches: {
     small: {},

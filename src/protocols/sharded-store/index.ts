@@ -28,7 +28,6 @@ const controllerInputs = ({ nodes }: NodeContext) => [
 const shardedStore: Protocol = {
   model: { ...ShardedStore, config: "small" },
   grow: ["Epochs", "Clients", "Sequences"],
-  strict: true,
   partialDesign: true,
   dataVersion: 3,
   searches,

@@ -69,7 +69,6 @@ const whileOpen =
 const stream: Protocol = {
   model: Stream,
   grow: ["Events", "Windows", "WindowSize", "MaxValue", "MaxAttempt", "InFlight", "Merges", "Timeouts"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   set: { Sources: 1, Events: 1, Windows: 1, Buffer: 100, DetectsIdle: false, Restarts: 0, Resets: 0 },

@@ -28,7 +28,6 @@ const threePhaseCommit: Protocol = {
   // A site may abort because of a failure before it records that failure.
   sequences: [["notice:", "abort", "notice"]],
   grow: [],
-  strict: true,
   partialDesign: true,
   searches: {
     small: {},

@@ -11,7 +11,6 @@ import { timing, waits } from "./timing.ts";
 const twoPhaseCommit: Protocol = {
   model: TwoPhase,
   grow: [],
-  strict: true,
   partialDesign: true,
   config: "recovers",
   searches: {

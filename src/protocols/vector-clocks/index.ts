@@ -47,7 +47,6 @@ const shows = { version: ({ file }: State) => file.version, rival: ({ rival }: S
 const vectorClocks: Protocol = {
   model: VectorClocks,
   grow: ["Events", "InFlight"],
-  strict: true,
   partialDesign: true,
   set: { Sites: 2, Events: 5, InFlight: 1 },
   searches: {

@@ -26,7 +26,6 @@ const command = (n: number): Command => ({
 const zab: Protocol = {
   model: Zab,
   grow: ["MaxLog", "Values", "InFlight", "MaxElections", "MaxGivingUp"],
-  strict: true,
   partialDesign: true,
   dataVersion: 2,
   config: "losses",

@@ -151,7 +151,6 @@ describe.each(languages)("the $name library", ({ example, probe, failure }) => {
       `Node=${example(hasBug).join(" ")}`,
       "--uncompared",
       "votes",
-      "--strict",
     ];
     const nodes = "3";
     for (const args of [

@@ -22,7 +22,7 @@ it.each([{ config: "small" }, { set: { Max: 1 } }])("an undefined option keeps t
 
 it("warns if the option `set` drops an entry of the definition's", async () => {
   const warn = emitted();
-  const protocol = { model: file, processes, set: { Max: 3 }, strict: true };
+  const protocol = { model: file, processes, set: { Max: 3 } };
   await lockstep(protocol, {}, { set: { Max: 2, Step: 1 } });
   expect(warn).not.toHaveBeenCalled();
   await expect(lockstep(protocol, {}, { set: { Step: 1 } })).rejects.toThrow("runs without its `Max`");
@@ -33,7 +33,7 @@ it.each([Promise.resolve(processes), new Map(Object.entries(processes)), () => p
   "warns if the processes are %o",
   async (given) => {
     emitted();
-    await expect(lockstep({ model: file, processes, strict: true }, given)).rejects.toThrow("`processes` is ignored");
+    await expect(lockstep({ model: file, processes }, given)).rejects.toThrow("`processes` is ignored");
   },
 );
 
@@ -47,8 +47,8 @@ it("every function uses the configuration that comes with a model", async () => 
   await expect(explore({ nodes: { a: () => {} }, model: missing, as: () => ({}) })).rejects.toThrow("`absent`");
 });
 
-it("a strict check of code fails if a later model of the file is left out", async () => {
-  const protocol = { model: new URL("two-tallies.spec", import.meta.url), processes, strict: true };
+it("a check of code fails if a later model of the file is left out", async () => {
+  const protocol = { model: new URL("two-tallies.spec", import.meta.url), processes };
   await expect(lockstep(protocol)).rejects.toThrow("not against Tight");
   await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow("not against Tight");
 });
@@ -71,13 +71,13 @@ it("simulates sizes that differ only in the target of a fault", async () => {
 it("warns if the definition's `set` overrides the configuration that the caller selects", async () => {
   const warn = emitted();
   const protocol = { model: file, processes, set: { Max: 2 } };
-  await lockstep({ ...protocol, config: "small" }, {}, { config: "small", strict: true });
-  await lockstep(protocol, {}, { config: "small", set: { Max: 2 }, strict: true });
-  await lockstep({ ...protocol, set: { Max: 1 } }, { Server: counterUpTo(1) }, { config: "small", strict: true });
+  await lockstep({ ...protocol, config: "small" }, {}, { config: "small" });
+  await lockstep(protocol, {}, { config: "small", set: { Max: 2 } });
+  await lockstep({ ...protocol, set: { Max: 1 } }, { Server: counterUpTo(1) }, { config: "small" });
   expect(warn).not.toHaveBeenCalled();
-  await expect(lockstep(protocol, {}, { config: "small", strict: true })).rejects.toThrow("`Max` is 2, because");
+  await expect(lockstep(protocol, {}, { config: "small" })).rejects.toThrow("`Max` is 2, because");
   const searched = { ...protocol, searches: { small: { config: "small" } } };
-  await expect(lockstep(searched, {}, { search: "all", strict: true })).rejects.toThrow("`Max` is 2, because");
+  await expect(lockstep(searched, {}, { search: "all" })).rejects.toThrow("`Max` is 2, because");
   await lockstep(protocol, {}, { config: "small" });
   expect(warn.mock.calls).toEqual([[expect.stringContaining("`Max` is 2, because"), "LockstepWarning"]]);
 });
@@ -95,7 +95,7 @@ it("warns of the properties of a model that a call ignores", async () => {
 
 it("warns if `simulate` gets its options where `lockstep` takes them", async () => {
   emitted();
-  const simulated = simulate({ model: file, processes, strict: true }, { seeds: 1 }, { config: "small" });
+  const simulated = simulate({ model: file, processes }, { seeds: 1 }, { config: "small" });
   await expect(simulated).rejects.toThrow("the third argument is ignored");
 });
 
@@ -112,7 +112,7 @@ it("a strict `check` is undecided if a limit ends the search for warnings", asyn
 it("`simulate` warns if the definition's `set` overrides the configuration that the caller selects", async () => {
   const warn = emitted();
   const protocol = { model: file, processes, set: { Max: 2 } };
-  const options = { config: "small", seeds: 1, strict: true };
+  const options = { config: "small", seeds: 1 };
   await simulate({ ...protocol, config: "small" }, options);
   await simulate({ ...protocol, runs: { Max: 2 } }, options);
   await simulate(protocol, { ...options, set: { Max: 2 } });

@@ -1,5 +1,5 @@
 /** Lists the lock-step searches that the tests run for a protocol. */
-import type { Protocol } from "lockstep";
+import type { Protocol, Search } from "lockstep";
 import { withSearch } from "../../../src/conformance/protocol/definition/index.ts";
 import type { Subject } from "./subject.ts";
 
@@ -14,6 +14,11 @@ export interface TestSearch {
   applyTo(protocol: Protocol): Protocol;
 }
 
+const withOnly = (protocol: Protocol, search: Search): Protocol => ({
+  ...withSearch(protocol, search),
+  searches: undefined,
+});
+
 /** The entries of `searches` in their order, followed by the other named searches. */
 export function testSearchesOf({ searches, named, bugs }: Subject): readonly TestSearch[] {
   return [...new Set([...searches, ...Object.keys(named)])].map((entry) => {
@@ -25,7 +30,7 @@ export function testSearchesOf({ searches, named, bugs }: Subject): readonly Tes
         title,
         pairs,
         isForBugs: true,
-        applyTo: (protocol) => withSearch(protocol, { set, within, unchecked: "all" }),
+        applyTo: (protocol) => withOnly(protocol, { set, within, unchecked: "all" }),
       };
     }
     const pairs = named[entry];
@@ -34,7 +39,7 @@ export function testSearchesOf({ searches, named, bugs }: Subject): readonly Tes
       title: entry,
       pairs,
       isForBugs: searches.includes(entry) || Object.values(bugs).some(({ search }) => search === entry),
-      applyTo: (protocol) => withSearch(protocol, protocol.searches![entry]!),
+      applyTo: (protocol) => withOnly(protocol, protocol.searches![entry]!),
     };
   });
 }

@@ -17,12 +17,12 @@ import {
   systemOf,
 } from "../../../conformance/cluster/index.ts";
 import { byzantineSetsOf, endProgram, nodesOf, validateCode } from "../../../conformance/compare/index.ts";
-import { type Protocol, realSystemOf } from "../../../conformance/protocol/definition/index.ts";
+import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
 import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { bundledOriginalOf } from "../../../host/model-path.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { type Definition, loadDefinition } from "../../../runs/definition.ts";
+import { type LoadedProtocol, loadDefinition } from "../../../runs/definition.ts";
 import { objectOfProtocol } from "../../../runs/objects.ts";
 import { protocolModels } from "../../../runs/protocol-runs.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -79,7 +79,7 @@ export async function loadSystem(
 ): Promise<RunnableSystem | SystemErrors> {
   const loaded = await loadDefinition(context.host, wanted);
   if ("diagnostic" in loaded) return { diagnostics: [loaded.diagnostic] };
-  if (realSystemOf(loaded.protocol)) {
+  if (loaded.kind === "system") {
     const message = `\`${wanted}\` has a \`system\`, and only \`processes\` can run as nodes`;
     return { diagnostics: [{ rule: "usage", message, hint: "check it with `compare` or `simulate`" }] };
   }
@@ -188,7 +188,7 @@ function validateByzantineNodes(wanted: readonly string[], model: Model, protoco
   return { rule: "usage", message: `${wanted.join(" and ")} cannot be Byzantine`, hint };
 }
 
-function modelOf(definition: Definition, { config, set, nodes, addresses }: SystemRequest, host: Host) {
+function modelOf(definition: LoadedProtocol, { config, set, nodes, addresses }: SystemRequest, host: Host) {
   const { processes } = definition.protocol;
   const overrides = { ...(config === undefined ? {} : { config }), set, fault: [] };
   const asSet = protocolModels(definition, overrides, host);

@@ -6,10 +6,10 @@ import { dirname, extname, join, resolve } from "node:path";
 import { isFailure, type ProtocolMigration, storedIdentity } from "../../../conformance/cluster/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { importOwn, isOwn } from "../../../host/own-modules.ts";
-import type { Definition } from "../../../runs/definition.ts";
+import type { LoadedProtocol } from "../../../runs/definition.ts";
 
 /** Loads a protocol's `migration.ts`. Only bundled protocols have one. */
-export async function loadMigration({ file }: Definition, host: Host): Promise<ProtocolMigration | undefined> {
+export async function loadMigration({ file }: LoadedProtocol, host: Host): Promise<ProtocolMigration | undefined> {
   const path = resolve(dirname(file), `migration${extname(file)}`);
   return isOwn(path) && host.kind(path) === "file" ? ((await importOwn(path)).default as ProtocolMigration) : undefined;
 }
@@ -17,7 +17,7 @@ export async function loadMigration({ file }: Definition, host: Host): Promise<P
 /**
  * Returns the definition for a single-node cluster, and a host that removes the model's assumption that excludes one.
  */
-export function asSingleNode(definition: Definition, host: Host, migration: ProtocolMigration | undefined) {
+export function asSingleNode(definition: LoadedProtocol, host: Host, migration: ProtocolMigration | undefined) {
   if (!migration?.singleNode) return { definition, host };
   const { assumption, processes } = migration.singleNode;
   const read: Host["read"] = (path) => {

@@ -11,7 +11,7 @@ import {
   codeCoverageText,
   type SearchesResult,
 } from "../../../output/report/conformance/index.ts";
-import type { Definition } from "../../../runs/definition.ts";
+import type { LoadedProtocol } from "../../../runs/definition.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { LockstepRequest } from "./compare-request.ts";
 
@@ -24,7 +24,7 @@ export async function startCoverage(): Promise<CoverageRecorder | { readonly dia
 }
 
 /** Returns an error if there is no code that V8 could measure. */
-export function validateCoverage({ protocol }: Definition): Diagnostic | undefined {
+export function validateCoverage({ protocol }: LoadedProtocol): Diagnostic | undefined {
   if (!Object.values(protocol.processes).every(isProgram)) return undefined;
   return {
     rule: "usage",
@@ -33,7 +33,7 @@ export function validateCoverage({ protocol }: Definition): Diagnostic | undefin
   };
 }
 
-export const measureCoverage = (recorder: CoverageRecorder, { file, protocol }: Definition) =>
+export const measureCoverage = (recorder: CoverageRecorder, { file, protocol }: LoadedProtocol) =>
   recorder.measure(
     Object.values(protocol.processes).filter((process) => !isProgram(process)),
     file,
@@ -42,7 +42,7 @@ export const measureCoverage = (recorder: CoverageRecorder, { file, protocol }: 
 /** Prints and saves the coverage of all searches. `errors` has the error if the file could not be written. */
 export function reportCoverage(
   files: CodeCoverage["files"],
-  { name, protocol }: Definition,
+  { name, protocol }: LoadedProtocol,
   { results, skipped, kind }: SearchesResult,
   request: LockstepRequest,
   context: CommandContext,

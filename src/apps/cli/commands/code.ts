@@ -4,7 +4,7 @@
  */
 
 import { optionNamer } from "../../../base/options/index.ts";
-import type { Diagnostic } from "../../../base/source/index.ts";
+import { type Diagnostic, warningsForConformance } from "../../../base/source/index.ts";
 import { parseSettings, selectJobs } from "../../../checker/driver/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import type { CodeFile } from "../../../conformance/static/code.ts";
@@ -20,6 +20,7 @@ import {
   type JsonResult,
   jsonDiagnostic,
   jsonDocument,
+  judgeWarnings,
   plural,
   undecidedCheckLines,
   verdictMark,
@@ -74,8 +75,9 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   if (unknown.length > 0) return concludeWithErrors(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
   if (diagnostics.length > 0) return concludeWithErrors(request, context, diagnostics, exitCodes.usage);
-  context.warn(model.warnings, !request.json && !request.quiet);
-  context.warn(absentFunctions(request, files));
+  const absent = absentFunctions(request, files);
+  if (absent.length > 0) return concludeWithErrors(request, context, absent, exitCodes.usage);
+  context.warn(warningsForConformance(model.warnings), !request.json && !request.quiet);
 
   const started = host.now();
   const reader = await loadCodeReader(host);
@@ -93,7 +95,9 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   if (report.errors.length > 0) return concludeWithErrors(request, context, report.errors, exitCodes.input);
   const seconds = (host.now() - started) / 1000;
   const checks = checksOfCode(report, model, request.paths[0] ?? "", request.unchecked);
-  const { verdict } = conclusionOf(checks);
+  const judged = judgeWarnings(checks, context.warnings.all, request);
+  const found = conclusionOf(checks).verdict;
+  const verdict = found === "holds" && judged.failing.length > 0 ? "undecided" : found;
   if (!request.json) {
     for (const finding of report.findings) print(`${diagnosticText(finding, paint, width)}\n`);
     if (verdict !== "holds" || !request.quiet) {
@@ -103,7 +107,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
           : verdict === "holds"
             ? `conforms to ${name}, as far as static analysis can tell`
             : `was only partly checked against ${name}`;
-      printLine(`${verdictMark(checks, paint)} ${request.paths.join(", ")} ${summary}`);
+      printLine(`${verdictMark(judged.checks, paint)} ${request.paths.join(", ")} ${summary}`);
       for (const line of notes(report, files.filter((file) => file.isChecked).length))
         printLine(`  ${paint.faint(line)}`);
       for (const line of suppressionLines(report)) printLine(`  ${paint.warning(line)}`);
@@ -118,7 +122,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   });
 }
 
-/** Returns a warning for each function that an option names, and that the code does not mention. */
+/** Returns an error for each function that an option names, and that the code does not mention. */
 function absentFunctions(request: CodeRequest, files: readonly CodeFile[]): readonly Diagnostic[] {
   const words = new Set(files.flatMap(({ source }) => source.text.match(/[\p{L}\p{N}_$]+/gu) ?? []));
   return (["tracePoint", "update", "persist", "restore", "send"] as const).flatMap((option) =>

@@ -6,14 +6,13 @@
 import { dirname, relative } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { savedTestText } from "../../../conformance/compare/index.ts";
-import { realSystemOf } from "../../../conformance/protocol/definition/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { pathOfProtocolModel } from "../../../host/model-path.ts";
 import { saveOutput } from "../../../host/outputs.ts";
 import { ownProtocols } from "../../../host/own-modules.ts";
 import { type ComparisonResult, comparisonText } from "../../../output/report/conformance/index.ts";
 import { createPaint } from "../../../output/report/index.ts";
-import type { Definition } from "../../../runs/definition.ts";
+import { type Definition, settingsOf } from "../../../runs/definition.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { LockstepRequest } from "./compare-request.ts";
 
@@ -50,7 +49,7 @@ export function saveTest(
 function testText(
   path: string,
   { wanted, definition, result, replaySteps }: Saved,
-  { run, sequence, uncompared, set, grow, fault, model, config, strict }: LockstepRequest,
+  { run, sequence, uncompared, set, grow, fault, model, config, strict, accept }: LockstepRequest,
   host: Host,
 ): string {
   const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
@@ -60,10 +59,10 @@ function testText(
       .replace(/^(?!\.)/, "./");
   const isBundled = host.kind(wanted) === undefined && ownProtocols().includes(wanted);
   // A test in another folder would not find a model that the definition resolves relative to itself.
-  const isFound = isBundled || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
+  const isFound = isBundled || pathOfProtocolModel(settingsOf(definition), path, host) === definition.model;
   const other = model === undefined && isFound ? {} : { model: relativeToTest(model ?? definition.model) };
   const settings = [...set, ...fault].map(splitSetting);
-  const system = realSystemOf(definition.protocol);
+  const protocol = definition.kind === "protocol" ? definition.protocol : undefined;
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",
     title: result.explanation?.title ?? "the code conforms to the model",
@@ -73,22 +72,19 @@ function testText(
       : { definition: isBundled ? `lockstep/protocols/${wanted}` : relativeToTest(definition.file), ...other },
     programs: Object.fromEntries(run.map(splitSetting)),
     uncompared: Object.fromEntries(
-      Object.entries(uncompared ? definition.protocol.processes : {}).flatMap(([kind, process]) =>
+      Object.entries(uncompared && protocol ? protocol.processes : {}).flatMap(([kind, process]) =>
         process.uncompared ? [[kind, process.uncompared]] : [],
       ),
     ),
-    system: system && { uncompared: uncompared && system.uncompared },
+    system: definition.kind === "system" ? { uncompared: uncompared && definition.system.uncompared } : undefined,
     options: {
       search: result.search?.name,
       grow,
       config,
       strict,
-      sequences: sequence && definition.protocol.sequences,
-      // Without `search`, the library's `set` replaces the definition's, whereas `--set` adds to it.
-      set:
-        settings.length === 0
-          ? undefined
-          : { ...(!result.search && definition.protocol.set), ...Object.fromEntries(settings) },
+      accept: accept?.length ? accept : undefined,
+      sequences: sequence && protocol?.sequences,
+      set: settings.length === 0 ? undefined : Object.fromEntries(settings),
     },
     replaySteps,
   });

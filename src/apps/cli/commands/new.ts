@@ -61,7 +61,7 @@ function createModel(wanted: string, context: CommandContext): ExitCode {
   if (host.kind(path) !== undefined) return failWith(context, alreadyExists(path));
   const failure = writeTexts(new Map([[path, template(name)]]), "new", host);
   if (failure) return failWith(context, failure);
-  printLine(`Created ${path}. Next: ${host.command} ${shellQuote(path)} --strict`);
+  printLine(`Created ${path}. Next: ${host.command} ${shellQuote(path)}`);
   return exitCodes.holds;
 }
 
@@ -252,7 +252,7 @@ run handover {
   deliver Request from c2 to server
 }
 
-// \`check FILE --strict\` explores the configuration \`default\`. Add \`--all\` to check each one against its \`expect\` clause.
+// \`check FILE\` explores the configuration \`default\`. Add \`--all\` to check each one against its \`expect\` clause.
 check default { } expect holds
 check three { Clients = 3 } expect holds
 `;

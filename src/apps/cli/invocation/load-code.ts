@@ -1,25 +1,23 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
-import { optionErrors, shellQuote } from "../../../base/options/index.ts";
+import { shellQuote } from "../../../base/options/index.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withReplacedCode } from "../../../conformance/compare/index.ts";
-import { type Processes, type Protocol, realSystemOf } from "../../../conformance/protocol/definition/index.ts";
+import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
 import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import type { Host } from "../../../host/host.ts";
 import { programIn } from "../../../host/program.ts";
 import { stoppedWhileLoading } from "../../../output/report/conformance/index.ts";
-import type { ExitCode } from "../../../output/report/index.ts";
-import { printable, verdictMark } from "../../../output/report/index.ts";
-import { type Definition, loadDefinition } from "../../../runs/definition.ts";
-import { isStrict } from "../../../runs/strictness.ts";
+import { type Checked, type ExitCode, exitCodes, printable, verdictMark } from "../../../output/report/index.ts";
+import type { NotCompared } from "../../../runs/comparison.ts";
+import { type LoadedProtocol, type LoadedSystem, loadDefinition, withSettings } from "../../../runs/definition.ts";
 import { conclude } from "./conclude.ts";
 import type { CommandContext } from "./context.ts";
 import type { ReportRequest } from "./reports.ts";
 
 export interface CodeRequest {
   readonly model?: string;
-  readonly strict?: boolean;
   readonly json?: boolean;
   /** The values of `--run`, such as `Server=python3 server.py`. */
   readonly run: readonly string[];
@@ -35,37 +33,42 @@ export interface CodeRequest {
   readonly queue?: string;
 }
 
-export interface LoadedCode extends Definition {
+export interface RecordedProtocol extends LoadedProtocol {
   /** With `--queue`, what the code read while it loaded. */
   readonly inputs?: InputRecorder;
 }
 
-type Loaded = LoadedCode | { readonly diagnostic: Diagnostic };
+export type LoadedCode = RecordedProtocol | LoadedSystem;
+
+type Failure = { readonly diagnostic: Diagnostic };
+type Loaded = LoadedCode | Failure;
 
 /** Loads the code, unless `--max-time` or a signal stops that first. */
 export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
-  const sequences = (request.sequence ?? []).map((text) => text.split(",").map((item) => item.trim()));
   if (request.json) host.reserveOutput?.();
   const load = async () => {
     const loaded = await (request.queue === undefined ? codeOf : recordedCodeOf)(wanted, request, host);
-    return "diagnostic" in loaded ? loaded : withUncompared(withSequences(loaded, sequences), request.uncompared ?? []);
+    return "diagnostic" in loaded ? loaded : withDeclarations(loaded, request);
   };
   if (!host.withDeadline) return load();
   const loaded = await host.withDeadline(load, (request.maxTime ?? Infinity) * 1000);
   return "value" in loaded ? loaded.value : { limit: loaded.ended, isForced: true };
 }
 
-/**
- * Whether `--strict` or the definition makes the check strict. For a bundled protocol, the answer changes with the first
- * warning about the command line or the model's text, since that shows an adaptation.
- */
-export function isStrictCommand(
-  { protocol, model }: Definition,
-  request: CodeRequest,
+/** Ends a command that could not begin its checks, or all of them. `checks` are those that it has made. */
+export function concludeUnchecked(
+  command: "lockstep" | "simulate",
+  wanted: string,
+  failure: NotCompared,
+  request: ReportRequest,
   context: CommandContext,
-): boolean {
-  const warnings = context.warnings.all.filter(({ listedIn }) => !listedIn);
-  return request.strict || isStrict(protocol, model, { ...request, warnings }, context.host);
+  checks: readonly Checked[] = [],
+): ExitCode {
+  if ("limit" in failure) return concludeWhileLoading(command, wanted, failure, request, context);
+  const isProblem = "problem" in failure;
+  const errors = isProblem ? [{ rule: "protocol" as const, message: failure.problem }] : failure.diagnostics;
+  context.printDiagnostics(errors);
+  return conclude(request, context, { checks, errors, errorCode: isProblem ? exitCodes.usage : undefined });
 }
 
 /** Ends a command that was stopped before its first check. */
@@ -82,27 +85,28 @@ export function concludeWhileLoading(
   return conclude(request, context, { checks: [check] });
 }
 
-const usage = (message: string, hint?: string): Loaded => ({ diagnostic: { rule: "usage", message, hint } });
+const usage = (message: string, hint?: string): Failure => ({ diagnostic: { rule: "usage", message, hint } });
 
-function withSequences(code: LoadedCode, added: NonNullable<Protocol["sequences"]>): LoadedCode {
-  const { protocol } = code;
-  if (added.length === 0) return code;
-  return { ...code, protocol: { ...protocol, sequences: [...(protocol.sequences ?? []), ...added] } };
+const namesIn = (texts: readonly string[]): readonly string[] =>
+  texts.flatMap((text) => text.split(",")).map((one) => one.trim());
+
+/** Adds what `--sequence` and `--uncompared` declare. */
+function withDeclarations(code: LoadedCode, { sequence = [], uncompared = [] }: CodeRequest): Loaded {
+  if (code.kind === "protocol") {
+    const sequences = [...(code.protocol.sequences ?? []), ...sequence.map((text) => namesIn([text]))];
+    return withUncompared(sequence.length === 0 ? code : withSettings(code, { sequences }), uncompared);
+  }
+  if (uncompared.length === 0) return code;
+  const value = [...(code.system.uncompared ?? []), ...namesIn(uncompared)];
+  return { ...code, system: Object.create(code.system, { uncompared: { value } }) };
 }
 
 /** Adds the variables of `--uncompared` to the code that implements their process. */
-export function withUncompared(definition: Definition, texts: readonly string[]): Loaded {
+export function withUncompared(definition: LoadedProtocol, texts: readonly string[]): LoadedProtocol | Failure {
   if (texts.length === 0) return definition;
-  const names = texts.flatMap((text) => text.split(",")).map((one) => one.trim());
-  const system = realSystemOf(definition.protocol);
-  if (system) {
-    const uncompared = [...(system.uncompared ?? []), ...names];
-    const protocol = { ...definition.protocol, system: Object.create(system, { uncompared: { value: uncompared } }) };
-    return { ...definition, protocol };
-  }
   const processes = { ...definition.protocol.processes };
   const kinds = Object.keys(processes);
-  for (const name of names) {
+  for (const name of namesIn(texts)) {
     const [, kind, variable] = /^(?:([^.]+)\.)?([^.]+)$/.exec(name) ?? [];
     if (variable === undefined)
       return usage(`invalid value \`${name}\` for \`--uncompared\`; expected VARIABLE or PROCESS.VARIABLE`);
@@ -122,26 +126,8 @@ export function withUncompared(definition: Definition, texts: readonly string[])
 async function recordedCodeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
   const inputs = new (await import("../../../host/code-inputs/input-recorder.ts")).InputRecorder();
   const loaded = await inputs.loading(() => codeOf(wanted, request, host));
-  return "diagnostic" in loaded ? loaded : { ...loaded, inputs };
+  return "diagnostic" in loaded || loaded.kind === "system" ? loaded : { ...loaded, inputs };
 }
-
-const notForSystems = [
-  { option: "run", flag: "--run", hint: "start the program in `start`" },
-  { option: "queue", flag: "--queue", hint: "the system runs on this machine, one instance at a time" },
-  { option: "coverage", flag: "--coverage", hint: "run the check under the coverage tool of the system's language" },
-  { option: "nodes", flag: "--nodes", hint: "use `--set`" },
-  { option: "traceOut", flag: "--trace-out", hint: "use `--test-out`" },
-];
-
-/** Warns of the options that have no effect on this kind of definition. */
-export const ignoredFor = (
-  command: "compare" | "simulate",
-  { protocol }: Definition,
-  request: object,
-): readonly Diagnostic[] =>
-  optionErrors(command, request, {
-    input: realSystemOf(protocol) ? "on a definition with `system`" : "without `system`",
-  });
 
 async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
   const programs: { [kind: string]: Processes[string] } = {};
@@ -165,6 +151,7 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
           `For random walks of the model alone, run \`${host.command} ${shellQuote(wanted)} --simulate\``,
       );
     return {
+      kind: "protocol",
       name: request.run.join(", "),
       file: wanted,
       model: request.model ?? wanted,
@@ -173,11 +160,9 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
   }
   const found = await loadDefinition(host, wanted);
   if ("diagnostic" in found) return found;
-  if (realSystemOf(found.protocol)) {
+  if (found.kind === "system") {
     host.containLeftovers?.();
-    const given = Object.entries(request).flatMap(([name, value]) => ([value ?? []].flat().length > 0 ? name : []));
-    const refused = notForSystems.find(({ option }) => given.includes(option));
-    if (refused) return usage(`\`${refused.flag}\` cannot be used on a definition with \`system\``, refused.hint);
+    return { ...found, model: request.model ?? found.model };
   }
   const protocol: Protocol =
     request.run.length === 0

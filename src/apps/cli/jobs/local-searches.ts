@@ -2,8 +2,8 @@
 
 import type { Host } from "../../../host/host.ts";
 import type { ComparedFile, PreparedComparison } from "../../../runs/comparison.ts";
-import type { Definition } from "../../../runs/definition.ts";
-import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../runs/searches.ts";
+import type { LoadedProtocol } from "../../../runs/definition.ts";
+import { compareSearches, type SearchesRequest, type SearchOptions } from "../../../runs/searches.ts";
 import {
   endingOf,
   type LocalOptions,
@@ -28,9 +28,9 @@ const graceSeconds = 3;
 
 /** Like `compareSearches`, but the results of workers lack the states behind a counterexample. */
 export function compareOnAllCores(
-  definition: Definition,
+  definition: LoadedProtocol,
   request: SearchesRequest,
-  options: CommandOptions & LocalOptions,
+  options: SearchOptions & LocalOptions,
   host: Host,
 ): ReturnType<typeof compareSearches> {
   const { names, runner } = request;

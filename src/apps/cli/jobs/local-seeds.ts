@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Campaign, type CampaignResult, runSeeds, type Simulator } from "../../../conformance/simulation/index.ts";
 import type { Host } from "../../../host/host.ts";
-import type { Definition } from "../../../runs/definition.ts";
+import type { LoadedProtocol } from "../../../runs/definition.ts";
 import { type LocalOptions, type LocalWork, minIntervalsLeft, withLocalWorkers } from "./local-workers.ts";
 import type { SeedBatch, SeedRun, SeedRuns } from "./protocol-jobs.ts";
 import { withRemoteRuns, wrapSizes } from "./remote-runs.ts";
@@ -46,7 +46,7 @@ class SizeSeeds {
 
 /** Like `runSeeds`, for a campaign without `write`. */
 export function runSeedsOnAllCores(
-  definition: Definition,
+  definition: LoadedProtocol,
   simulator: Simulator,
   campaign: Campaign,
   options: Omit<SeedBatch["options"], "set" | "fault"> & Record<"set" | "fault", readonly string[]> & LocalOptions,

@@ -7,7 +7,7 @@ import type { Supervisor } from "../../../base/support/index.ts";
 import { processBytes, workerCount } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { Runner } from "../../../queue/runner.ts";
-import { type Definition, usesPrograms } from "../../../runs/definition.ts";
+import { type LoadedProtocol, usesPrograms } from "../../../runs/definition.ts";
 import type { SearchBatch, SeedBatch } from "./protocol-jobs.ts";
 
 export interface LocalOptions {
@@ -54,7 +54,7 @@ export async function endingOf<T extends object>(ending: Promise<T>, watch: Supe
 
 /** `withWorkerProcesses` for the work on a protocol. */
 export function withLocalWorkers<T>(
-  definition: Definition,
+  definition: LoadedProtocol,
   options: LocalOptions,
   host: Host,
   work: LocalWork,

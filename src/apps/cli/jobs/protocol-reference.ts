@@ -18,9 +18,15 @@ import { ownProtocol } from "../../../host/own-modules.ts";
 import { secretMask } from "../../../host/secrets.ts";
 import { shortPath } from "../../../instrumentation/interception/index.ts";
 import type { JobAnswer, JobContext } from "../../../queue/job-queue.ts";
-import { type Definition, importProtocol, protocolName, usesPrograms } from "../../../runs/definition.ts";
+import {
+  definitionOf,
+  importProtocol,
+  type LoadedProtocol,
+  protocolName,
+  usesPrograms,
+} from "../../../runs/definition.ts";
 import { pathOfObject } from "../../../runs/objects.ts";
-import { type LoadedCode, withUncompared } from "../invocation/load-code.ts";
+import { type RecordedProtocol, withUncompared } from "../invocation/load-code.ts";
 import { bundleModels, filesOfBundle, modelBundleSchema } from "./model-bundle.ts";
 import type { ObjectGraph } from "./object-graph.ts";
 
@@ -49,7 +55,7 @@ export const protocolReferenceSchema = z.strictObject({
 export type ProtocolReference = z.infer<typeof protocolReferenceSchema>;
 
 export interface ClientProtocol {
-  readonly definition: Definition;
+  readonly definition: LoadedProtocol;
   readonly reference: ProtocolReference;
   /** Returns why the worker that produced a result cannot stand in for this machine, if so. */
   refusalOf(result: unknown): string | undefined;
@@ -75,12 +81,12 @@ function differenceText(names: readonly string[]): string {
 const assumptionsOf = (assumed: readonly string[]): ProtocolWarning[] =>
   [...new Set(assumed)].map((what) => ({
     message: `assumption: the result does not depend on ${what}, which may differ on the worker`,
-    call: "--queue",
+    call: what,
     rule: "worker-assumption",
   }));
 
 /** Returns the usage error for a protocol that workers cannot run. */
-export function validateQueuedProtocol({ protocol, inputs }: LoadedCode): Diagnostic | undefined {
+export function validateQueuedProtocol({ protocol, inputs }: RecordedProtocol): Diagnostic | undefined {
   if (inputs?.unrecordable)
     return { rule: "usage", message: unrecordableText(inputs.unrecordable), hint: "omit `--queue`" };
   if (!usesPrograms(protocol)) return undefined;
@@ -93,7 +99,7 @@ export function validateQueuedProtocol({ protocol, inputs }: LoadedCode): Diagno
 
 /** Describes a protocol without its code. */
 export function referToModels(
-  definition: Definition,
+  definition: LoadedProtocol,
   uncompared: readonly string[] = [],
   files: Files,
 ): ProtocolReference {
@@ -106,7 +112,7 @@ export function referToModels(
 
 /** Describes a protocol on the client. */
 export function referToProtocol(
-  definition: LoadedCode,
+  definition: RecordedProtocol,
   uncompared: readonly string[] = [],
   files: Files,
 ): ClientProtocol {
@@ -142,7 +148,7 @@ export function referToProtocol(
 }
 
 export interface WorkerProtocol {
-  readonly definition: Definition;
+  readonly definition: LoadedProtocol;
   /** The models that came with the reference. */
   readonly files: Files;
   /** Runs a job, and adds to its result all that the code has read in this process. */
@@ -164,8 +170,10 @@ export async function resolveProtocol(
     ? recorder.loading(() => importProtocol(host, file, false))
     : importProtocol(host, file, resolve(file) === ownProtocol(name)));
   if ("diagnostic" in loaded) return { refused: recorder.withoutValues(loaded.diagnostic.message) };
-  if (usesPrograms(loaded.protocol)) return { refused: `\`${name}\` starts external programs` };
-  const definition = withUncompared({ name, file, model, objectFile, protocol: loaded.protocol }, reference.uncompared);
+  const found = definitionOf(loaded.written, { name, file, model });
+  if (found.kind === "system") return { refused: `\`${name}\` has a \`system\`` };
+  if (usesPrograms(found.protocol)) return { refused: `\`${name}\` starts external programs` };
+  const definition = withUncompared({ ...found, objectFile }, reference.uncompared);
   if ("diagnostic" in definition) return { refused: definition.diagnostic.message };
   const files = filesOfBundle(reference.bundle, reference.packageFolder);
   if (protocolFile !== undefined) return { definition, files, answer: answerUnlessPrinting };
@@ -249,10 +257,10 @@ function isInside(file: string, folder: string): boolean {
 }
 
 /** Converts a path to one that is relative to the protocol's own file, which means the same on every machine. */
-export const portablePath = (path: string, { file }: Pick<Definition, "file">): string =>
+export const portablePath = (path: string, { file }: Pick<LoadedProtocol, "file">): string =>
   relative(dirname(file), path).replaceAll(sep, "/");
 
-export const localPath = (portable: string, { file }: Definition): string =>
+export const localPath = (portable: string, { file }: LoadedProtocol): string =>
   relative(".", resolve(dirname(file), portable));
 
 /** Rewrites the source locations in a worker's result, such as `lock/server.ts:12`, to the client's paths. */

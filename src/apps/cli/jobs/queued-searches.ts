@@ -1,10 +1,9 @@
 /** The client's side of `compare --queue`: each named search is a job, and the results are taken in their order. */
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/v4";
-import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import { sumOfCoverage } from "../../../host/coverage/sum.ts";
 import type { Host } from "../../../host/host.ts";
-import type { ComparisonResult, CoveredFile } from "../../../output/report/conformance/index.ts";
+import { type CoveredFile, shownTraceOf } from "../../../output/report/conformance/index.ts";
 import { codeSupervisor } from "../../../runs/code-supervisor.ts";
 import {
   type ComparedFile,
@@ -12,15 +11,15 @@ import {
   compareFile,
   type PreparedComparison,
 } from "../../../runs/comparison.ts";
-import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../runs/searches.ts";
-import type { LoadedCode } from "../invocation/load-code.ts";
+import { compareSearches, type SearchesRequest, type SearchOptions } from "../../../runs/searches.ts";
+import type { RecordedProtocol } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";
 import type { OrderedBatch } from "./ordered-batch.ts";
 import { protocolResultSchema, searchBatchSchema } from "./protocol-jobs.ts";
 import { localPath, referToProtocol, validateQueuedProtocol } from "./protocol-reference.ts";
 import { withQueue } from "./session.ts";
 
-export interface QueuedSearchOptions extends CommandOptions {
+export interface QueuedSearchOptions extends SearchOptions {
   readonly queue: string;
   readonly uncompared?: readonly string[];
   readonly measuresCoverage: boolean;
@@ -49,7 +48,7 @@ const graceSeconds = 3;
 
 /** Like `compareSearches`, with the searches running on workers. Also returns their coverage, if that was asked for. */
 export async function compareInQueue(
-  definition: LoadedCode,
+  definition: RecordedProtocol,
   request: SearchesRequest,
   options: QueuedSearchOptions,
   host: Host,
@@ -103,21 +102,18 @@ export async function compareInQueue(
   });
 }
 
-const drawnOf = ({ explanation, statistics }: ComparisonResult): DivergenceExplanation | undefined =>
-  explanation ?? statistics.undecidedStep ?? statistics.undecidedGoalExplanation;
-
 /**
  * Adds the states behind a worker's counterexample by replaying it here. If the replay takes another path, the search is
  * repeated instead. The verdict stands in any case.
  */
 async function withCourse(compared: ComparedFile, question: ComparisonRequest, host: Host): Promise<ComparedFile> {
-  const wanted = drawnOf(compared.result);
+  const wanted = shownTraceOf(compared.result);
   if (!wanted) return compared;
   const runner = codeSupervisor(host);
   try {
     for (const replay of new Set([compared.replaySteps, undefined])) {
       const again = await compareFile({ ...question, replay, runner });
-      const found = "result" in again ? drawnOf(again.result) : undefined;
+      const found = "result" in again ? shownTraceOf(again.result) : undefined;
       if (!found || found.title !== wanted.title || !isDeepStrictEqual(found.rows, wanted.rows)) continue;
       Object.assign(wanted, { course: found.course });
       break;

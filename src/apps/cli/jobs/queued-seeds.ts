@@ -9,7 +9,7 @@ import type { Supervisor } from "../../../base/support/index.ts";
 import type { CheckerSupervisor } from "../../../checker/driver/index.ts";
 import { type Campaign, type CampaignResult, runSeeds, type Simulator } from "../../../conformance/simulation/index.ts";
 import type { Host } from "../../../host/host.ts";
-import type { LoadedCode } from "../invocation/load-code.ts";
+import type { RecordedProtocol } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";
 import type { OrderedBatch } from "./ordered-batch.ts";
 import {
@@ -37,7 +37,7 @@ const stuckSeconds = 5;
 
 /** Like `runSeeds`, with the runs made by workers. */
 export async function runSeedsInQueue(
-  definition: LoadedCode,
+  definition: RecordedProtocol,
   simulator: Simulator,
   campaign: LimitedCampaign,
   options: QueuedSeedOptions,

@@ -1,12 +1,13 @@
 /** Runs one search of `compare` on a worker, with the functions that a local run uses. */
 
+import { assert } from "../../../base/support/index.ts";
 import { type CheckerEnvironment, memoryFor } from "../../../checker/driver/index.ts";
 import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { MemoryGuard } from "../../../host/memory-guard.ts";
 import { codeSupervisor } from "../../../runs/code-supervisor.ts";
 import { type ComparedFile, prepareComparison } from "../../../runs/comparison.ts";
-import { commandComparison, questionsOf } from "../../../runs/searches.ts";
+import { comparisonOf, questionsOf } from "../../../runs/searches.ts";
 import { encodeGraph } from "./object-graph.ts";
 import { type ProtocolResult, type SearchBatch, searchJobSchema } from "./protocol-jobs.ts";
 import { portablePath, type WorkerProtocol } from "./protocol-reference.ts";
@@ -20,7 +21,7 @@ export async function runSearchJob(
 ): Promise<ProtocolResult> {
   const { search, maxTime = batch.maxTime } = searchJobSchema.parse(given);
   const runner = codeSupervisor(environment, { maxTime });
-  const shared = { ...commandComparison(definition, batch.options), files, runner, onCalls: recorder?.add };
+  const shared = { ...comparisonOf(definition, batch.options), files, runner, onCalls: recorder?.add };
   const question = questionsOf(shared, batch.names)[search];
   if (!question) throw new Error("the batch has no such search");
   const prepared = prepareComparison(question);
@@ -37,7 +38,7 @@ export async function runSearchJob(
     text: source.text,
     functions,
   }));
-  const isViolated = "result" in outcome && outcome.result.explanation !== undefined;
+  const isViolated = "result" in outcome && ["violated", "error"].includes(outcome.result.kind);
   return { graph: encodeGraph({ outcome, coverage }, prepared.job), isViolated };
 }
 
@@ -46,6 +47,7 @@ const withoutCourse = (explanation: DivergenceExplanation | undefined) =>
 
 /** Drops the product states behind a result. Its checks and explanations say everything about them that is reported. */
 function asData({ result, divergenceContext: _context, ...compared }: ComparedFile, seconds: number): ComparedFile {
+  assert(!result.system, "a worker runs only `processes`");
   const { divergence: _divergence, divergenceContext: _same, goal, firstCut, ...statistics } = result.statistics;
   const explanation = withoutCourse(result.explanation);
   return {

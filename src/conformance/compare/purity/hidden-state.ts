@@ -73,7 +73,7 @@ export class HiddenState {
     if (fields.length > 0) this.#warn(fields);
     else if (reachable.isPartial) {
       const message = "the code reaches too many functions or values to inspect; the rest are assumed to keep no state";
-      observer.warnings.set("hidden state", { message, call: "inspector" });
+      observer.warnings.set("hidden state", { message, call: "inspector", severity: "note" });
     }
   }
 

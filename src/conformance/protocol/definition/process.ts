@@ -135,7 +135,10 @@ export interface NodeContext<K extends Kind = Untyped> {
 export interface Options {
   /** The name of a `check` declaration of the model (default: `default`, or else the first). */
   readonly config?: string;
-  /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
+  /**
+   * Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`.
+   * As an option, it is merged into the definition's.
+   */
   readonly set?: { readonly [parameter: string]: number | boolean | string };
   /**
    * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
@@ -154,11 +157,13 @@ export interface Options {
   readonly maxStates?: number;
   /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
-  /**
-   * Fail if there is any warning (default `false`). A definition that spreads a bundled protocol does not inherit this
-   * setting.
-   */
+  /** Fail on advice too, and not only on warnings (default `false`). */
   readonly strict?: boolean;
+  /**
+   * The warnings that do not fail the check, each as its `accept` line names it: `["side-effect Date.now"]`. As an option,
+   * it adds to the definition's list.
+   */
+  readonly accept?: readonly string[];
   /**
    * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
    * the limit is reached, the result is inconclusive and the promise rejects.
@@ -171,9 +176,8 @@ export interface Options {
    */
   readonly sequences?: readonly (readonly string[])[];
   /**
-   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `maxStates`
-   * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
-   * search, with the definition's own settings.
+   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. By default, all of
+   * them run, unless `config`, `set` or `replay` asks for a single search with the definition's own settings.
    */
   readonly search?: string | readonly string[];
   /** `tables` (default), or `interpreter` for the slow reference search. Both give the same verdict. */
@@ -212,7 +216,7 @@ export interface Report {
   readonly unsent: number;
   /** The actions of the model that the code never took. */
   readonly never: readonly string[];
-  /** The warnings, any of which would fail a strict check. Absent if there were none. */
+  /** The warnings, advice and notes. A check that passes has no warning. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
   /** The variables that were left uncompared, such as `Server.nextIndex`. Absent if there are none. */
   readonly uncompared?: readonly string[];

@@ -55,7 +55,7 @@ export interface Protocol<Kinds = UntypedKinds>
   readonly partialDesign?: boolean;
   /**
    * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `maxStates` and
-   * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
+   * `partial`. `check compare` and `lockstep` run them all, in this order.
    */
   readonly searches?: { readonly [name: string]: Search };
   /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */

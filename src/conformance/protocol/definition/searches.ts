@@ -6,7 +6,10 @@ import type { Protocol, Search } from "./protocol.ts";
 export const allSearches = "all";
 
 /** Returns the definition with the settings of `search` in place of its own. */
-export function withSearch(protocol: Protocol, search: Search): Protocol {
+export function withSearch<Settings extends Pick<Protocol, keyof Search>>(
+  protocol: Settings,
+  search: Search,
+): Settings {
   const { config = protocol.config, partial = protocol.partial } = search;
   const { within = protocol.within, unchecked = protocol.unchecked } = search;
   const maxStates = search.maxStates ?? protocol.maxStates;

@@ -102,7 +102,11 @@ export const sharedProperties = [
   "maxStates",
   "maxMatchStates",
   "strict",
+  "accept",
 ] as const;
+
+/** The part of a definition that selects the model and the searches, with `system` as with `processes`. */
+export type SharedSettings = Pick<Protocol, (typeof sharedProperties)[number] | "searches">;
 
 /** What a check of a real system has covered. */
 export interface SystemCoverage {
@@ -163,12 +167,5 @@ export interface SystemCoverage {
     readonly always: readonly string[];
   };
 }
-
-/** Lets a definition with `system` share the code for settings and searches, as a protocol without processes. */
-export const asProtocol = (definition: Protocol<any> | SystemDefinition | ProgramSystemDefinition): Protocol =>
-  "processes" in definition ? (definition as Protocol) : ({ ...definition, processes: {} } as Protocol);
-
-export const realSystemOf = (definition: object): System | ProgramSystem | undefined =>
-  (definition as Partial<SystemDefinition | ProgramSystemDefinition>).system;
 
 export const isProgramSystem = (system: object): system is ProgramSystem => programControlKey in system;

@@ -21,6 +21,7 @@ import {
   divergenceExtent,
   type SearchesResult,
   searchesContent,
+  shownTraceOf,
   systemOrigin,
 } from "../../report/conformance/index.ts";
 import { type Checked, outcomeCell, verdictTone } from "../../report/index.ts";
@@ -36,7 +37,7 @@ import { affordableAlternatives, stepsWithAlternatives } from "./work-budget.ts"
 
 export function comparisonData(result: ComparisonResult): ResultData {
   const { code, model, checks, again, statistics, search, system } = result;
-  const explanation = result.explanation ?? statistics.undecidedStep ?? statistics.undecidedGoalExplanation;
+  const explanation = shownTraceOf(result);
   const runs = system?.failure
     ? [systemRun(system.failure, again, systemOrigin(system))]
     : explanation?.course
@@ -57,7 +58,7 @@ export function comparisonData(result: ComparisonResult): ResultData {
 export function searchesData(total: SearchesResult): ResultData {
   const { code, model } = total.decisive;
   const content = searchesContent(total);
-  const verdict = codeVerdict(content, total.ownChecks, content.warnings);
+  const verdict = codeVerdict(content, total.ownChecks);
   return { ...verdict, tone: verdictTone(total.checks), name: `${code}, all searches`, path: model.path, runs: [] };
 }
 

@@ -16,5 +16,5 @@ it.each([
     for (const path of readdirSync(folder).map((name) => resolve(folder, name)))
       session.files.set(withSlashes(path), readFileSync(path, "utf8"));
   expect(await session.run(create.split(" "))).toMatchObject({ code: 0 });
-  expect(await session.run([...check.split(" "), "--strict"])).toMatchObject({ code: 0 });
+  expect(await session.run([...check.split(" ")])).toMatchObject({ code: 0 });
 });

@@ -1,11 +1,9 @@
-/** Tests that the rules for requests need no `strict`, and when a bundled protocol is strict. */
+/** Tests that the rules for requests apply by default. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { withBundledStrictness } from "../../../../src/host/bundled-protocol.ts";
 import { lockstep, type Protocol, simulate } from "../../../../src/index.ts";
-import { isStrict } from "../../../../src/runs/strictness.ts";
 
 const home = mkdtempSync(join(tmpdir(), "lockstep-rules-"));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -63,17 +61,4 @@ it("replays such a failure", async () => {
 
 it("is undecided if the excluded requests take the search beyond its limit", async () => {
   await expect(lockstep(desk("counts"), {}, { maxStates: 50 })).rejects.toThrow("inconclusive");
-});
-
-it("makes a bundled protocol strict only as it is shipped", () => {
-  const bundled = withBundledStrictness({ ...desk(), model: "desk.spec", strict: true });
-  const files = { packageFolder: home };
-  expect(isStrict(bundled, model, { set: [], search: "small" }, files)).toBe(true);
-  expect(isStrict({ ...bundled, strict: true }, "own.spec", { set: ["N=2"] }, files)).toBe(true);
-  expect(isStrict({ ...bundled }, model, {}, files)).toBe(false);
-  expect(isStrict(bundled, "own.spec", {}, files)).toBe(false);
-  expect(isStrict(bundled, model, { processes: desk().processes }, files)).toBe(false);
-  // `simulate raft --max-time 3` passes with a warning about each size for which no time was left.
-  expect(isStrict(bundled, model, { maxTime: 3 }, files)).toBe(false);
-  expect(isStrict({ ...bundled, strict: true }, model, { maxTime: 3 }, files)).toBe(true);
 });

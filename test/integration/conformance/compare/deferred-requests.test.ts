@@ -3,12 +3,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { lockstep, type Process, simulate } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
+import { listed, verdictOf } from "./box-verdict.ts";
 import { inlineModels } from "./inline-model.ts";
-import { listed, verdictOf } from "./strict-verdict.ts";
 
 const modelOf = inlineModels();
 const requests = (...types: string[]) => types.flatMap((type) => [1, 2].map((id) => ({ type, id, from: "client" })));
-const walk = (model: string, Box: Process) => simulate({ model, processes: { Box }, strict: true }, { seeds: 2 });
+const walk = (model: string, Box: Process) => simulate({ model, processes: { Box } }, { seeds: 2 });
 
 describe("a write buffer", () => {
   const model = modelOf(`model Cell
@@ -85,7 +85,7 @@ process Box as box {
   writeFileSync(`${model}.mjs`, `export default { model: ${JSON.stringify(model)}, processes: { Box: ${Box} } };`);
   const session = createSession(300);
   for (const path of [model, `${model}.mjs`]) session.files.set(path, readFileSync(path, "utf8"));
-  const { code, text } = await session.run(["compare", `${model}.mjs`, "--strict"]);
+  const { code, text } = await session.run(["compare", `${model}.mjs`]);
   expect(text).toContain("beyond the first 1,000 states");
   expect(code).toBe(0);
 });
@@ -111,7 +111,7 @@ process Box as box {
   it("needs no more product states if its requests are listed", async () => {
     const { pairs } = await lockstep(model, { Box });
     const inputs = () => requests("mark", "clear", "query");
-    const options = { strict: true, maxStates: pairs + 1 };
+    const options = { maxStates: pairs + 1 };
     expect(await lockstep(model, { Box: { ...Box, inputs } }, options)).toMatchObject({ pairs });
   });
 });

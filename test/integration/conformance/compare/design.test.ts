@@ -73,7 +73,7 @@ it.each([
   ["invariant Any", "model error (range)", "ghost last: 0..2 = 0\ninvariant Any: last <= 2", "last := bookings"],
 ])("evaluates %s at the compared size", async (name, title, declarations, booking) => {
   const protocol = rooms(declarations, booking);
-  const small = await lockstep(protocol, {}, { strict: true });
+  const small = await lockstep(protocol);
   expect(small.checks.slice(1)).toMatchObject([{ name, verdict: "holds" }]);
   const large = await lockstep(protocol, {}, crowded);
   expect(large.warnings).toMatchObject(broken(title));
@@ -88,7 +88,7 @@ it.each([
   ["checks Bounded expect holds", "`checks`"],
 ])("leaves out what the configuration excludes with `%s`", async (clause, reason) => {
   const protocol = rooms(`${fits}\ninvariant Bounded: bookings <= 3\ncheck default { Guests = 3 } ${clause}`);
-  expect((await lockstep(protocol, {}, { strict: true })).checks.slice(1)).toMatchObject([
+  expect((await lockstep(protocol)).checks.slice(1)).toMatchObject([
     { name: "invariant Bounded", verdict: "holds" },
     { name: "Fits", verdict: "not requested", reason: expect.stringContaining(reason) },
   ]);
@@ -96,7 +96,7 @@ it.each([
 });
 
 it("leaves out what a definition or a search lists as `unchecked`", async () => {
-  const protocol = { ...rooms(fits), ...crowded, strict: true };
+  const protocol = { ...rooms(fits), ...crowded };
   const searches = { one: { unchecked: ["Fits"] }, every: { unchecked: "all" } };
   const { checks } = await lockstep({ ...protocol, searches }, {}, { search: "all" });
   expect(checks.flatMap(({ verdict, name }) => (verdict === "not requested" ? name : []))).toEqual([
@@ -127,7 +127,7 @@ invariant Once: shop.uses <= 1`,
     recover: () => ({ used: false }),
     step: ({ used }, { type }) => (type === "redeem" && !used ? { state: { used: true } } : undefined),
   };
-  await expect(lockstep(model, { Shop }, { strict: true })).rejects.toThrow(/Once violated.*crash.*redeem/s);
+  await expect(lockstep(model, { Shop })).rejects.toThrow(/Once violated.*crash.*redeem/s);
 });
 
 it("searches past a value that outgrows its type, as the comparison does", async () => {
@@ -145,7 +145,7 @@ invariant Low: count(n in Node where n.total = 1) <= ${limit}`,
     recover: () => ({ total: 0 }),
     step: ({ total }, { type }) => (type === "add" ? { state: { total: total + 1 } } : undefined),
   };
-  expect((await lockstep(counter(3), { Node }, { strict: true })).checks.at(-1).name).toBe("invariant Low");
+  expect((await lockstep(counter(3), { Node })).checks.at(-1).name).toBe("invariant Low");
   expect((await lockstep(counter(2), { Node })).warnings).toMatchObject(broken("Low"));
 });
 
@@ -167,7 +167,6 @@ it("does not pass off an unfinished search as holding, and warns unless the defi
 const wide = () => ({
   ...rooms("invariant Vacancy: bookings < Guests"),
   set: { Guests: 15 },
-  strict: true,
   within: (states) => [...states.values()].every(({ booked }, at, all) => !booked || at === 0 || all[at - 1].booked),
 });
 
@@ -186,7 +185,7 @@ it("warns although `partialDesign` is inherited, if the model is not the bundled
 it("gives the same verdict on a slow machine", async () => {
   let time = 0;
   const now = vi.spyOn(performance, "now").mockImplementation(() => (time += 100_000));
-  const { checks } = await lockstep(rooms(fits), {}, { strict: true }).finally(() => now.mockRestore());
+  const { checks } = await lockstep(rooms(fits)).finally(() => now.mockRestore());
   expect(checks.at(-1)).toMatchObject({ name: "invariant Fits", verdict: "holds" });
 });
 
@@ -200,7 +199,7 @@ it("names what was and was not checked in every report, and fails only if strict
     return { exit, text: host.written.map(({ text }) => text).join("") };
   };
   const junit = path.join(home, "report.xml");
-  expect(await compare("--strict", "--junit", junit)).toEqual({
+  expect(await compare("--junit", junit)).toEqual({
     exit: 0,
     text: expect.stringMatching(/the design satisfies Fits\n.*not checked: Used/),
   });
@@ -210,7 +209,7 @@ it("names what was and was not checked in every report, and fails only if strict
     lockstep: { warnings: broken("Fits") },
     notChecked: [{ name: "the rest of the design" }, { name: "Used" }],
   });
-  expect((await compare("--set=Guests=3", "--strict", "--engine=interpreter")).exit).toBe(15);
+  expect((await compare("--set=Guests=3", "--engine=interpreter")).exit).toBe(15);
 });
 
 it("is named as not checked by `simulate`", async () => {

@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { withReplacedCode } from "../../../../src/conformance/compare/index.ts";
 import { lockstep, type Process, program, simulate } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
+import { listed, verdictOf } from "./box-verdict.ts";
 import { inlineModels } from "./inline-model.ts";
-import { listed, verdictOf } from "./strict-verdict.ts";
 
 const modelOf = inlineModels();
 const exact = (process: Process): Process => ({ ...process, matching: "exact" });
@@ -41,8 +41,7 @@ fault crash { total: 1 }`);
   });
 
   it.each([{}, { contract: { any: () => undefined } }])("applies in a simulation with %o", async (rules) => {
-    const run = (limit: number) =>
-      simulate({ model, processes: { Box: exact(fuse(limit)) }, strict: true, ...rules }, { seeds: 2 });
+    const run = (limit: number) => simulate({ model, processes: { Box: exact(fuse(limit)) }, ...rules }, { seeds: 2 });
     await run(2);
     await expect(run(3)).rejects.toThrow("does not allow");
   });
@@ -68,7 +67,7 @@ process Box as box {
 
   it("lets the code stop at the model's bounds, although a simulation raises them", async () => {
     expect((await lockstep(shelf, { Box: sized })).cut).toBe(4);
-    await simulate({ model: shelf, processes: { Box: sized }, strict: true }, { seeds: 2 });
+    await simulate({ model: shelf, processes: { Box: sized } }, { seeds: 2 });
   });
 
   it.each([
@@ -211,7 +210,7 @@ process Box as box {
   const run = (...flags: string[]) => {
     const session = createSession(300);
     for (const path of [model, `${model}.mjs`]) session.files.set(path, readFileSync(path, "utf8"));
-    return session.run([...command, `${model}.mjs`, "--strict", ...flags]);
+    return session.run([...command, `${model}.mjs`, ...flags]);
   };
   const { code, text } = await run();
   expect(text).toMatch(/declined or deferred: 1 dim\n.*add `matching: "exact"` to Box/);

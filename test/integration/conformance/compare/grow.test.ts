@@ -45,8 +45,8 @@ const protocolOf = (model: string, most: number, grow?: readonly string[]) => ({
 });
 
 const commands: Record<string, (...given: Parameters<typeof protocolOf>) => Promise<unknown>> = {
-  compare: (...given) => lockstep(protocolOf(...given), {}, { strict: true }),
-  simulate: (...given) => simulate(protocolOf(...given), { seeds: 2, strict: true }),
+  compare: (...given) => lockstep(protocolOf(...given)),
+  simulate: (...given) => simulate(protocolOf(...given), { seeds: 2 }),
   explore: (model, most, grow) =>
     explore({
       stores: { db: new Map([["n", 0]]) },
@@ -56,7 +56,7 @@ const commands: Record<string, (...given: Parameters<typeof protocolOf>) => Prom
         },
       },
       as: ({ db }) => ({ clerk: { n: db.get("n") } }),
-      ...{ model, grow, strict: true },
+      ...{ model, grow },
     }),
 };
 
@@ -117,7 +117,7 @@ it.each([["compare"], ["simulate", "--seeds", "2"]])(
     );
     const printed = async (...flags: string[]) => {
       const host = Object.assign(createFakeHost(new Map()), disk, { packageFolder: "." });
-      expect(await main([...command, file, "--strict", ...flags], host)).toBe(0);
+      expect(await main([...command, file, ...flags], host)).toBe(0);
       return host.written.map(({ text }) => text).join("");
     };
     expect(await printed()).toContain('write `grow: ["Size"]`');
@@ -152,7 +152,7 @@ describe("a run that the model drives", () => {
   const run = (action: string, next: (n: number) => number) => {
     const step = ({ n }, { type }) => (type === "add" && n < 20 ? { state: { n: next(n) } } : undefined);
     const processes = { Clerk: { recover: () => ({ n: 0 }), step } };
-    return simulate({ model: counterWith(action), grow: ["Size"], processes }, { seeds: 2, strict: true });
+    return simulate({ model: counterWith(action), grow: ["Size"], processes }, { seeds: 2 });
   };
 
   it.each([
@@ -187,7 +187,7 @@ it("explores each key with a size that suits it", async () => {
         },
       },
       as: ({ db }) => new Map(["a", "b"].map((key) => [key, { clerk: { n: db.get(key) } }])),
-      ...{ model, grow: ["Size"], strict: true },
+      ...{ model, grow: ["Size"] },
     });
   await run({ a: [1, 2, 0], b: [1, 2, 3] });
   await run({ b: [1, 2, 3], a: [1, 2, 0] });
@@ -220,7 +220,7 @@ it("does not let one key's size hide the violation of another", async () => {
       },
     },
     as: ({ db }) => new Map(["a", "b"].map((key) => [key, { clerk: { n: db.get(key) ?? 0 } }])),
-    ...{ model, grow: ["Size"], strict: true },
+    ...{ model, grow: ["Size"] },
   });
   await expect(run).rejects.toThrow('key "a"');
 });

@@ -15,7 +15,7 @@ const gateWith = <Extra>(first: Extra, next: (extra: Extra) => Extra): Process =
 });
 
 async function namedFields(Gate: Process, maxStates = 30): Promise<readonly string[]> {
-  const report = await failureOf(path.join(import.meta.dirname, "gate.spec"), { Gate }, { maxStates, strict: true });
+  const report = await failureOf(path.join(import.meta.dirname, "gate.spec"), { Gate }, { maxStates });
   expect(report).toContain("inconclusive");
   return [...report.matchAll(/`(\S+)`\s+of\s+Gate/g)].map(([, field]) => field!);
 }

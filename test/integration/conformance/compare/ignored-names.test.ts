@@ -79,10 +79,10 @@ it.each<[string, Protocol, RegExp]>([
   expect(texts(await simulate(protocol, { seeds: 3 }))).toEqual([expect.stringMatching(text)]);
 });
 
-it("does not list unused readings as tried, and fails a strict check", async () => {
+it("does not list unused readings as tried, and fails the check", async () => {
   const protocol = desk({ step: closesLate, readings: { Unlock: { now: clock } } });
   expect((await lockstep(protocol)).readings).toBeUndefined();
-  await expect(lockstep({ ...protocol, strict: true })).rejects.toThrow("did you mean `unlock`?");
+  await expect(lockstep(protocol)).rejects.toThrow("did you mean `unlock`?");
 });
 
 it.each<[string, Protocol, RegExp]>([
@@ -104,9 +104,9 @@ it.each<[string, Protocol]>([
   ["an uncompared `Option`", desk({ ...renamed, uncompared: ["holder"] })],
   ["readings for a timer", desk({ step: setsTimer, readings: { Unlock: { now: clock } } })],
   ["readings for a fault that the model lacks", desk({ readings: { restart: { now: clock } } })],
-])("accepts %s when strict", async (_name, protocol) => {
-  await lockstep({ ...protocol, strict: true });
-  await simulate({ ...protocol, strict: true }, { seeds: 3 });
+])("accepts %s", async (_name, protocol) => {
+  await lockstep(protocol);
+  await simulate(protocol, { seeds: 3 });
 });
 
 it("rejects a simulated run whose wrong step is visible only through a qualified key of `shows`", async () => {

@@ -53,7 +53,6 @@ terminal when True`),
     },
     Sink,
   },
-  strict: true,
 });
 
 const repeated = { acks: [1, 1, 2] };
@@ -146,7 +145,6 @@ terminal when True`),
         step: (_state, { inbox }) => inbox?.Report && { state: { size: count(inbox.Report.source) } },
       },
     },
-    strict: true,
   });
 
   it("delivers the form that the previous round sent", async () => {

@@ -116,8 +116,8 @@ it.each<[string, Protocol]>([
   ["restarts a timer of its own", booking(2000, onRepeat(timer([1, 9000], "remind")))],
   ["acts on a further timer without a delay", booking(2000, lingers(0, "grace"))],
 ])("accepts code that %s", async (_name, protocol) => {
-  expect((await lockstep({ ...protocol, strict: true })).never).toEqual([]);
-  await simulate({ ...protocol, strict: true }, { seeds: 2 });
+  expect((await lockstep(protocol)).never).toEqual([]);
+  await simulate(protocol, { seeds: 2 });
 });
 
 it("says that validated runs do not compare timers", async () => {
@@ -129,7 +129,7 @@ it.each([
   [0, 5000],
   [5000, 0],
 ])("finds a grace period that is %i ms on a short path and %i ms on a longer one", async (first, later) => {
-  const protocol = booking(2000, lingersSometimes(first, later), { strict: true });
+  const protocol = booking(2000, lingersSometimes(first, later));
   await expect(lockstep(protocol)).rejects.toThrow("lets time pass");
   await expect(lockstep(protocol, {}, { engine: "interpreter" })).rejects.toThrow("lets time pass");
 });

@@ -18,7 +18,7 @@ function modelOf(text: string): string {
 type Failure = Pick<Error, "message"> & Pick<Options, "replay">;
 
 const failureOf = (protocol: Protocol, options: Options): Promise<Failure> =>
-  lockstep({ ...protocol, strict: true }, {}, options).then(
+  lockstep(protocol, {}, options).then(
     () => ({ message: "nothing was found" }),
     (error: Failure) => error,
   );

@@ -26,7 +26,7 @@ writeFileSync(
 
 function check(original: Partial<Process>, own: Partial<Process> = {}) {
   const Lamp: Process = { recover: () => ({}), step: () => undefined, ...original };
-  return lockstep({ model, processes: { Lamp }, strict: true }, { Lamp: { ...program(`node "${script}"`), ...own } });
+  return lockstep({ model, processes: { Lamp } }, { Lamp: { ...program(`node "${script}"`), ...own } });
 }
 const inputsOf = (...types: readonly string[]) => ({ inputs: () => types.map((type) => ({ type, from: "client" })) });
 

@@ -169,11 +169,11 @@ describe("compare", () => {
   ])("rejects code that %s, unless that is declared", async (_what, code, why, declared) => {
     const sequences = [declared.split(" ")];
     for (const engine of ["tables", "interpreter"] as const) {
-      const outcome = await outcomeOf(lockstep(code, {}, { strict: true, engine }));
+      const outcome = await outcomeOf(lockstep(code, {}, { engine }));
       expect(outcome).toContain(why);
       expect(outcome).toContain(`sequences: ${JSON.stringify(sequences).replaceAll(",", ", ")}`);
     }
-    expect(await outcomeOf(lockstep({ ...code, sequences, strict: true }))).toBe("passes");
+    expect(await outcomeOf(lockstep({ ...code, sequences }))).toBe("passes");
   });
 
   it.each<[string, Protocol]>([
@@ -192,7 +192,7 @@ describe("compare", () => {
     ["a timer for an action with parameters", shop({ pay, tick: ({ paid }) => ({ shipped: paid }) })],
     ["a request with another name", shop({ credit: ({ balance }) => ({ balance: balance + 1 }) }, credit)],
   ])("accepts %s", async (_what, code) => {
-    expect(await outcomeOf(lockstep({ ...code, strict: true }))).toBe("passes");
+    expect(await outcomeOf(lockstep(code))).toBe("passes");
   });
 
   it.each<[string, Protocol]>([
@@ -222,7 +222,7 @@ function step(state, { type }) {
 export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { recover, step, ${options} } } };`,
     );
     const host = { ...createFakeHost(new Map(), { columns: 300 }), ...disk };
-    expect(await main(["compare", path, "--strict"], host)).toBe(0);
+    expect(await main(["compare", path], host)).toBe(0);
     expect(host.written.map(({ text }) => text).join("")).toContain(`inferred matches: ${match}`);
   });
 
@@ -233,9 +233,7 @@ export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { 
     [["pack", "posd"], "did you mean `post`?"],
     [[], "a list of lists of action names"],
   ])("applies the declaration %j", async (items, outcome) => {
-    expect(await outcomeOf(lockstep(shop({ post: send }), {}, { strict: true, sequences: [items] }))).toContain(
-      outcome,
-    );
+    expect(await outcomeOf(lockstep(shop({ post: send }), {}, { sequences: [items] }))).toContain(outcome);
   });
 
   it("takes `--sequence` only for programs, and checks its names", async () => {
@@ -253,7 +251,7 @@ describe("simulate", () => {
     const code = { ...shop({ post: send }), ...rules };
     const options = { seeds: 2 };
     expect(await outcomeOf(simulate(code, options))).toContain("begins with pack");
-    expect(await outcomeOf(simulate({ ...code, strict: true, sequences: [["pack", "post"]] }, options))).toBe("passes");
+    expect(await outcomeOf(simulate({ ...code, sequences: [["pack", "post"]] }, options))).toBe("passes");
   });
 });
 

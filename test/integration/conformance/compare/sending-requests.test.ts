@@ -6,7 +6,6 @@ type Handler = (value: number, input: { x: number; from: string }) => object | u
 
 const primary = (handlers: Record<string, Handler>): Protocol => ({
   model: "test/integration/conformance/compare/sending-requests.spec",
-  strict: true,
   processes: {
     Primary: {
       recover: (disk) => ({ value: 0, ...disk }),

@@ -26,7 +26,7 @@ it.each(cases)("finds a further request that needs %s", async (_, declared, mayS
         return undefined;
       },
     };
-    return lockstep("test/integration/conformance/compare/served-requests.spec", { Shop: shop }, { strict: true });
+    return lockstep("test/integration/conformance/compare/served-requests.spec", { Shop: shop });
   };
   await expect(check(0)).resolves.toBeDefined();
   await expect(check(1)).rejects.toThrow("sell counts as a client's request");

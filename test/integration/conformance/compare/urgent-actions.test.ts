@@ -1,8 +1,8 @@
 /** Tests correct code that must not be reported for leaving an urgent action waiting. */
 import { expect, it } from "vitest";
 import { type Process, simulate } from "../../../../src/index.ts";
+import { listed, verdictOf } from "./box-verdict.ts";
 import { inlineModels } from "./inline-model.ts";
-import { listed, verdictOf } from "./strict-verdict.ts";
 
 const modelOf = inlineModels();
 const mill = (members = "", declarations = "") =>
@@ -71,7 +71,7 @@ ${constraint}`);
     },
   };
   expect(await verdictOf(model, Box)).toBe("passes");
-  await simulate({ model, processes: { Box }, strict: true }, { seeds: 1 });
+  await simulate({ model, processes: { Box } }, { seeds: 1 });
 });
 
 it("does not require a send to be repeated forever", async () => {

@@ -53,7 +53,7 @@ it("warns of a variable that is modified in place, which validation cannot see",
       if (type !== "light") return undefined;
       return state.lit ? { state: Object.assign(isInPlace ? state : {}, { lit: false }) } : lit(state);
     });
-  const options = { seeds: 2, validate: "all", strict: true } as const;
+  const options = { seeds: 2, validate: "all" } as const;
   await expect(simulate(unlighting(false), options)).rejects.toThrow("does not allow");
   await expect(simulate(unlighting(true), options)).rejects.toThrow("modifies its state in place");
 });
@@ -67,8 +67,8 @@ it("warns of stored data that is modified in place, which no crash can lose", as
       const seen = Object.assign(isInPlace ? state.seen : {}, { count: state.seen.count + 1 });
       return { state: { ...state, seen } };
     });
-  await simulate(counting(false), { seeds: 2, strict: true });
-  await expect(simulate(counting(true), { seeds: 2, strict: true })).rejects.toThrow("survives a crash");
+  await simulate(counting(false), { seeds: 2 });
+  await expect(simulate(counting(true), { seeds: 2 })).rejects.toThrow("survives a crash");
 });
 
 const lobby = () =>
@@ -140,7 +140,7 @@ it("delivers the messages of a long timer", async () => {
 });
 
 it("warns of a timer that a run cannot wait for", async () => {
-  const options = { seeds: 1, validate: "none", strict: true } as const;
+  const options = { seeds: 1, validate: "none" } as const;
   await expect(simulate(nodesWith(expiring(86_400_000, 1000)), options)).rejects.toThrow("`expire` is too long");
 });
 
@@ -175,14 +175,14 @@ it.each([
   [300_000, {}],
   [1000, { longestDelay: 500 }],
 ])("validates the step of a timer of %i ms with %j and a workload", async (after, more) => {
-  const options = { seeds: 2, strict: true };
+  const options = { seeds: 2 };
   await simulate(leasing(after, 2, more), options);
   await expect(simulate(leasing(after, 0, more), options)).rejects.toThrow("does not allow");
 });
 
 it("warns of a timer that expires only after the requests of the goal have ended the trace", async () => {
   const goal = { requests: [{ type: "status", once: true }], missing: () => undefined };
-  const options = { seeds: 2, strict: true };
+  const options = { seeds: 2 };
   await simulate(leasing(3000, 2, { goal }), options);
   await expect(simulate(leasing(300_000, 0, { goal }), options)).rejects.toThrow("`expire` is too long");
 });
@@ -217,7 +217,7 @@ process Server as server {
 });
 
 it("waits for a long timer in a model-driven run", async () => {
-  const options = { seeds: 1, strict: true };
+  const options = { seeds: 1 };
   await simulate(session(30_000, 0), options);
   await expect(simulate(session(30_000, 1), options)).rejects.toThrow("server.phase");
   await expect(simulate(session(86_400_000, 0, 1000), options)).rejects.toThrow("`expire` is too long");
@@ -241,14 +241,14 @@ const register = (field: string, maxPeers: number) =>
   );
 
 it("does not pass a size at which the code does nothing", async () => {
-  const options = { seeds: 3, sizes: [{ Nodes: 3 }], strict: true };
+  const options = { seeds: 3, sizes: [{ Nodes: 3 }] };
   await simulate(register("value", 2), options);
   await expect(simulate(register("value", 1), options)).rejects.toThrow("was skipped: the code never changes");
 });
 
 it("warns if only the writes of a history get results", async () => {
-  await simulate(register("value", 1), { seeds: 10, strict: true });
-  await expect(simulate(register("other", 1), { seeds: 10, strict: true })).rejects.toThrow("no operation that reads");
+  await simulate(register("value", 1), { seeds: 10 });
+  await expect(simulate(register("other", 1), { seeds: 10 })).rejects.toThrow("no operation that reads");
 });
 
 it("crashes between two writes of a step although the model loses no messages", async () => {
@@ -257,7 +257,7 @@ it("crashes between two writes of a step although the model loses no messages", 
       (state, { type }) => (type === "light" ? [lit(state), ...stores.map((store) => ({ store }))] : undefined),
       { model: switches("fault crash { total: 1 }") },
     );
-  await simulate(writing([{ bad: false }, { count: 1 }]), { seeds: 10, validate: "all", strict: true });
+  await simulate(writing([{ bad: false }, { count: 1 }]), { seeds: 10, validate: "all" });
   await expect(simulate(writing([{ bad: true }, { bad: false }]), { seeds: 10 })).rejects.toThrow("Good does not hold");
 });
 
@@ -311,7 +311,7 @@ process Node as n[1..2] {
 }`);
   const protocol = nodesWith((state, { type }) => (type === "light" ? lit(state) : undefined), { model });
   await simulate(protocol, { seeds: 1 });
-  await expect(simulate(protocol, { seeds: 1, strict: true })).rejects.toThrow("every request put");
+  await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow("every request put");
 });
 
 it("warns of a process without code that a workload cannot stand for", async () => {
@@ -337,5 +337,5 @@ process Server as server {
       yield { request: { type: "Put" }, within: 0 };
     },
   };
-  await expect(simulate(protocol, { seeds: 1, validate: "none", strict: true })).rejects.toThrow("Backup has no code");
+  await expect(simulate(protocol, { seeds: 1, validate: "none" })).rejects.toThrow("Backup has no code");
 });

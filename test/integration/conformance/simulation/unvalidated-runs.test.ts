@@ -54,7 +54,7 @@ const validationOf = async (result: ReturnType<typeof simulate>) =>
 const undecided = (reason: RegExp) => ({ verdict: "undecided", reason: expect.stringMatching(reason) });
 
 it("validates every run of correct code, and rejects every run of wrong code", async () => {
-  const { sizes } = await simulate(board(), { seeds: 6, validate: "all", strict: true });
+  const { sizes } = await simulate(board(), { seeds: 6, validate: "all" });
   expect(sizes[0].validated).toHaveLength(6);
   const wrong = board({ shown: () => 2 });
   for (let seed = 1; seed <= 6; seed++)
@@ -66,7 +66,7 @@ it("names the step if no run can be validated: in a warning, or as undecided und
   expect((await simulate(protocol, { seeds: 2 })).warnings).toMatchObject([
     { rule: "incomplete-simulation", message: expect.stringMatching(step) },
   ]);
-  await expect(simulate(protocol, { seeds: 2, strict: true })).rejects.toThrow("no run could be validated");
+  await expect(simulate(protocol, { seeds: 2 })).rejects.toThrow("no run could be validated");
   expect(await validationOf(simulate(protocol, { seeds: 2, validate: "all" }))).toMatchObject(undecided(step));
 });
 
@@ -114,7 +114,7 @@ it("is undecided if the model has too few clients", async () => {
 it("is undecided under `all` if only some runs cannot be validated, and warns of them in a sample", async () => {
   const protocol = board({ scoreOf: (random) => (random() < 0.05 ? 3 : 1) });
   expect(await validationOf(simulate(protocol, { seeds: 10, validate: "all" }))).toMatchObject(undecided(/Post/));
-  const { checks } = await simulate(protocol, { seeds: 60, strict: true }).catch((error) => error);
+  const { checks } = await simulate(protocol, { seeds: 60 }).catch((error) => error);
   expect(checks.filter(({ verdict }) => verdict !== "holds")).toMatchObject([
     { verdict: "not requested" },
     { rule: "incomplete-simulation" },

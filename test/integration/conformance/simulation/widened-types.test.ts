@@ -1,4 +1,4 @@
-/** Tests that a strict simulation does not pass code which ignores a guard over a type that its runs exceed. */
+/** Tests that a simulation does not pass code which ignores a guard over a type that its runs exceed. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

@@ -4,7 +4,7 @@ import { lockstep, simulate } from "../../../../src/index.ts";
 import { counter, counterModel, definitionOf, failureOf, rejectionOf, toured } from "./systems.ts";
 
 it("states what a pass covers", async () => {
-  const result = await toured(counterModel, counter(), { strict: true });
+  const result = await toured(counterModel, counter());
   expect(result.system?.tours).toMatchObject({ positions: 3, enabled: 5, disabled: 1, untried: 0 });
   expect(JSON.stringify(result.notChecked)).toContain("calls did not overlap");
 });
@@ -153,7 +153,7 @@ it.each([
 it("reports an error of the model, and checks the design", async () => {
   const { checks } = await failureOf(counterModel.replace("when n < Max", ""), counter());
   expect(checks[0].rule).toBe("model-error");
-  const { text } = await failureOf(`${counterModel}\ninvariant Low: n < 2`, counter(), { strict: true });
+  const { text } = await failureOf(`${counterModel}\ninvariant Low: n < 2`, counter());
   expect(text).toContain("the design is broken");
 });
 
@@ -197,7 +197,7 @@ it("does not take a crash for an effect of the handlers", async () => {
 });
 
 it("warns that `grow` has no effect", async () => {
-  const [definition, options] = [definitionOf(counterModel, counter()), { grow: ["Max"], strict: true }];
+  const [definition, options] = [definitionOf(counterModel, counter()), { grow: ["Max"] }];
   await expect(lockstep(definition, {}, options)).rejects.toThrow("`grow`");
   await expect(simulate(definition, { ...options, seeds: 1 })).rejects.toThrow("`grow`");
 });

@@ -5,7 +5,6 @@ import { asyncProcess, lockstep, type Protocol, simulate } from "../../../../src
 const inputs = () => ["pay", "ship"].map((type) => ({ type, from: "client", id: 1 }));
 const shop = (name: string, fields = {}): Protocol => ({
   model: "test/integration/explore/async-process/shop.spec",
-  strict: true,
   processes: { Shop: { ...asyncProcess("./shop.mjs", { export: name, maxHistory: 3 }), ...fields } },
 });
 

@@ -42,8 +42,7 @@ describe("code", () => {
     async (name) => {
       const protocol = await withPlantedBug(name, name === "two-phase-commit");
       const compared = await compareFile({
-        protocol,
-        path: modelPathOf(protocol),
+        definition: { kind: "protocol", name, file: name, model: modelPathOf(protocol), protocol },
         files,
         runner: supervised(),
       });

@@ -89,7 +89,6 @@ class Writer {
       "  },",
       '  // List the cache entries, as in "kv.price:*". A race may remove those, and nothing else.',
       "  caches: [],",
-      "  strict: true,",
       "};",
     ];
     const lines = [

@@ -1,17 +1,26 @@
-/** Reports the check of the model's own invariants and assertions, which follows a comparison that passes. */
+/** Reports the check of the model's own invariants and assertions, which follows a comparison that finds no difference. */
 
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { Stop } from "../../../../base/row-search/index.ts";
 import type { Explanation } from "../../../../checker/counterexample/index.ts";
-import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
+import type { DivergenceExplanation, ProtocolWarning } from "../../../../conformance/compare/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, fileOf, lineOf, type Suite } from "../../checks/checked.ts";
+import type { Paint } from "../../text/paint.ts";
 import { exclusionReasons, modelOmissions } from "../../verdict/model-omissions.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
 import { compactBoundsText } from "../../verdict/verdict-line.ts";
+import { formatDivergence } from "../code/divergence.ts";
 import { assertionsName, declaredProperties } from "../code/model-properties.ts";
 import { stopText, undecidedByStop } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
+
+interface DesignViolation {
+  readonly title: string;
+  readonly place?: { readonly file: string; readonly line: number };
+  /** Steps of the model. */
+  readonly trace?: Omit<DivergenceExplanation, "course">;
+}
 
 /** It is plain data, so that a worker can send it. */
 export interface DesignResult {
@@ -28,8 +37,8 @@ export interface DesignResult {
   readonly mayBeUnfinished: boolean;
   /** Set if the properties were evaluated only in the runs of a real system. */
   readonly isSampled?: true;
-  /** The title of a violation, and the limit that ended the search. Without both, the design holds. */
-  readonly violation?: string | undefined;
+  /** Without a violation and a limit that ended the search, the design holds. */
+  readonly violation?: DesignViolation | undefined;
   readonly limit?: "size" | Stop["limit"] | undefined;
 }
 
@@ -53,11 +62,12 @@ export function designChecks({ code, search, file, model, design }: Facts): read
   const item = (names: readonly string[], outcome: CheckOutcome): readonly Checked[] =>
     names.length === 0 ? [] : [{ suite: suiteOf(code, search), name: names.join(", "), file, ...outcome }];
   const { temporal, expected, unchecked, violation, limit } = design;
+  const broken = (reason: string): CheckOutcome => ({ verdict: "violated", rule: "broken-design", reason });
   return [
-    ...(violation && limit !== "interrupted"
-      ? item(["the rest of the design"], { verdict: "not checked", reason: `its search ended with ${violation}` })
+    ...(violation
+      ? item(["the design"], broken(violation.title)).map((check) => ({ ...check, place: violation.place }))
       : limit
-        ? item(evaluatedNames(model, design), unfinishedOutcome(limit))
+        ? item(evaluatedNames(model, design), unfinishedOutcome(limit, design))
         : evaluatedNames(model, design, true).flatMap((name) => item([name], { verdict: "holds" }))),
     ...item(expected, { verdict: "not requested", reason: exclusionReasons.expect }),
     ...item(model.excluded?.names ?? [], { verdict: "not requested", reason: exclusionReasons.checks }),
@@ -70,55 +80,58 @@ export function designChecks({ code, search, file, model, design }: Facts): read
 export const designOmissions = ({ model, design }: Pick<Facts, "model" | "design">, suite: Suite): readonly Checked[] =>
   modelOmissions(design ? { ...model, excluded: undefined } : model, suite);
 
-const unfinishedOutcome = (limit: "size" | Stop["limit"]): CheckOutcome =>
-  limit === "interrupted"
-    ? undecidedByStop({ limit }, "while checking the model")
-    : { verdict: "not checked", reason: `${limitText(limit)}; no violation found so far` };
+const unfinishedOutcome = (limit: "size" | Stop["limit"], { mayBeUnfinished }: DesignResult): CheckOutcome =>
+  limit === "size" || (mayBeUnfinished && limit !== "interrupted")
+    ? { verdict: "not checked", reason: `${limitText(limit)}; no violation found so far` }
+    : undecidedByStop({ limit }, "while checking the model");
 
 const limitText = (limit: "size" | Stop["limit"]): string =>
   limit === "size" ? "the model is too large to search in full" : `${stopText({ limit })} while checking the model`;
 
 export function designNotes({ model, design }: Facts): readonly string[] {
-  const names = design && !design.violation && !design.limit ? evaluatedNames(model, design) : [];
+  if (design?.violation)
+    return [
+      "these are steps of the model, so code that conforms may take them too; fix the model, or, if a property is not meant to hold, list it in the definition's `unchecked`",
+    ];
+  const names = design && !design.limit ? evaluatedNames(model, design) : [];
   return names.length === 0
     ? []
     : [`${design?.isSampled ? "these runs satisfy" : "the design satisfies"} ${names.join(", ")}`];
 }
 
+/** Says that the model was too large to search, unless the definition accepts that. */
 export function designWarnings(
-  { name, model, file, asked }: Facts,
+  { name, model, asked }: Facts,
   { violation, limit, mayBeUnfinished }: DesignResult,
-  explanation: Explanation | undefined,
+  severity: "warning" | "note",
 ): readonly ProtocolWarning[] {
+  if (violation || limit !== "size" || mayBeUnfinished) return [];
   const bounds = compactBoundsText(model, { cut: 0 });
-  const subject = bounds === "" ? name : `${name} for ${bounds}`;
-  if (violation) {
-    const span = explanation?.span;
-    return [
-      {
-        rule: "broken-design",
-        call: model.name,
-        message: `the design is broken: ${violation} in ${subject}${span ? ` (${fileOf(span)}:${lineOf(span)})` : ""}`,
-        hint: "these are steps of the model, so code that conforms may take them too; fix the model, or, if a property is not meant to hold, list it in the definition's `unchecked`",
-        ...(span && { file: fileOf(span), line: lineOf(span) }),
-        trace: explanation && traceOfViolation(explanation, file),
-      },
-    ];
-  }
-  if (limit === undefined || limit === "interrupted" || mayBeUnfinished) return [];
-  const option = optionNamer("compare", asked.syntax);
-  const setting = ({ size: "maxStates", time: "maxTime", memory: "maxMemory" } as const)[limit];
   return [
     {
-      rule: "unchecked-design",
-      call: model.name,
-      message: `the invariants and assertions of ${subject} are undecided: ${limitText(limit)}`,
-      hint: `make the model smaller, raise ${option(setting)}, or skip this check with \`unchecked: "all"\` in the definition`,
+      ...{ rule: "unchecked-design", call: model.name, severity },
+      message: `the invariants and assertions of ${bounds === "" ? name : `${name} for ${bounds}`} are undecided: ${limitText(limit)}`,
+      hint: `make the model smaller, raise ${optionNamer("compare", asked.syntax)("maxStates")}, or skip this check with \`unchecked: "all"\` in the definition`,
     },
   ];
 }
 
-function traceOfViolation(violation: Explanation, file: string): ProtocolWarning["trace"] {
+export const designViolation = (violation: Explanation, file: string): DesignViolation => ({
+  title: violation.title,
+  ...(violation.span && { place: { file: fileOf(violation.span), line: lineOf(violation.span) } }),
+  trace: traceOfViolation(violation, file),
+});
+
+export const designTraceLines = (
+  { design, again }: Pick<Facts, "design"> & { readonly again?: string },
+  paint: Paint,
+  width: number,
+): readonly string[] =>
+  design?.violation?.trace
+    ? formatDivergence(design.violation.trace, { again, origin: "in the model", actionsHeading: "" }, paint, width)
+    : [];
+
+function traceOfViolation(violation: Explanation, file: string): DesignViolation["trace"] {
   const rows = violation.formattedTrace?.rows ?? [];
   return {
     kind: "model",

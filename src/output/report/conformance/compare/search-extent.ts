@@ -4,7 +4,12 @@
  */
 
 import { type OptionSyntax, valueText } from "../../../../base/options/index.ts";
-import type { Bound, ComparisonOutcome, RaisedSettings } from "../../../../conformance/compare/index.ts";
+import type {
+  Bound,
+  ComparisonOutcome,
+  RaisedSettings,
+  SearchStatistics,
+} from "../../../../conformance/compare/index.ts";
 import { printable } from "../../text/escape.ts";
 import { count } from "../../text/numbers.ts";
 import { fullNetworkText } from "../../verdict/pass-scope.ts";
@@ -51,7 +56,7 @@ export interface EmptySearch {
 }
 
 /** Combines the extents of one or more searches. A claim is reached if any of them reaches it. */
-export function extentOf(searches: readonly ComparisonOutcome[]): SearchExtent {
+export function extentOf(searches: readonly SearchStatistics[]): SearchExtent {
   const byText = new Map<string, SearchExtent["cutBy"][number]>();
   for (const { bound, steps } of searches.flatMap(({ cutBy }) => cutBy))
     byText.set(bound.text, {

@@ -4,7 +4,8 @@ import type { ComparisonOutcome } from "../../../../conformance/compare/index.ts
 import type { Model } from "../../../../language/ir/index.ts";
 
 interface Statistics extends Pick<ComparisonOutcome, "counts"> {
-  readonly goal: Pick<ComparisonOutcome["goal"], "reached" | "longest">;
+  /** Absent for a `system`. */
+  readonly goal?: Pick<ComparisonOutcome["goal"], "reached" | "longest">;
 }
 
 /** The statistics of several searches together: sums of the counts, and maxima of the lengths. */
@@ -20,7 +21,10 @@ export function combinedStatistics(all: readonly Statistics[]): Statistics {
       depth: Math.max(...all.map(({ counts }) => counts.depth)),
       actions: Array.from(taken, ([name, times]) => ({ name, taken: times })),
     },
-    goal: { reached: sum(({ goal }) => goal.reached), longest: Math.max(...all.map(({ goal }) => goal.longest)) },
+    goal: {
+      reached: sum(({ goal }) => goal?.reached ?? 0),
+      longest: Math.max(...all.map(({ goal }) => goal?.longest ?? 0)),
+    },
   };
 }
 
@@ -30,8 +34,8 @@ export function statisticsFields({ counts, goal }: Statistics, model: Model, con
   const because = "ghost variables exist only in the model, and no action reads them";
   return {
     ...counts,
-    settled: goal.reached,
-    settledWithin: goal.longest,
+    settled: goal?.reached ?? 0,
+    settledWithin: goal?.longest ?? 0,
     duties: contractRules,
     outside: ghosts.length === 0 ? [] : [{ name: ghosts.join(", "), because }],
   };

@@ -1,5 +1,5 @@
 /** Words what the check of a `system` has covered of hidden state and of races, and what it has left out. */
-import type { ComparisonOutcome } from "../../../../conformance/compare/index.ts";
+import type { SearchStatistics } from "../../../../conformance/compare/index.ts";
 import type { SystemCoverage } from "../../../../conformance/protocol/definition/index.ts";
 import type { SystemOutcome } from "../../../../conformance/system/index.ts";
 import type { Omission } from "../../checks/checked.ts";
@@ -38,7 +38,7 @@ export function tourOmissions({ coverage, unfinished, asksComplete }: SystemOutc
 
 export function identificationNotes(
   { identification, tours, unknown }: SystemCoverage,
-  { isComplete: isFinished, assumedValid = [] }: ComparisonOutcome,
+  { isComplete: isFinished, assumedValid = [] }: SearchStatistics,
 ): readonly string[] {
   const { sequences = 0, made = 0, isPlanned, states } = identification ?? {};
   if (!isFinished || !isPlanned || made < sequences) return [];

@@ -3,7 +3,7 @@ import type { Options } from "../../../../conformance/protocol/definition/index.
 import type { Conclusion } from "../../checks/conclusion.ts";
 import { jsonDocument } from "../../verdict/json.ts";
 import { assumptionFields } from "../code/assumptions.ts";
-import { type ComparisonResult, roundedSeconds } from "../compare/comparison.ts";
+import { type ComparisonResult, reportedKind, roundedSeconds } from "../compare/comparison.ts";
 import { systemFields } from "../compare/system-verdict.ts";
 
 export interface WalkedSize {
@@ -33,7 +33,8 @@ export function walkStatistics(walked: readonly WalkedSize[], from: number) {
 
 export function walkedSizesJson(walked: readonly WalkedSize[], from: number, conclusion: Conclusion): string {
   const { set, result } = walked.at(-1)!;
-  const { code, file, model, kind, limit, again, system } = result;
+  const { code, file, model, limit, again, system } = result;
+  const kind = reportedKind({ ...result, failing: walked.flatMap((one) => one.result.failing ?? []) });
   const { failure, coverage } = system!;
   const violation = failure && {
     ...{ seed: coverage.seed, set, again, kind: "model", rule: failure.rule },

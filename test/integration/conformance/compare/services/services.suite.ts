@@ -7,7 +7,7 @@ import { classify } from "./oracle.ts";
 
 export async function verdictOf(service, processes) {
   try {
-    await lockstep(fileOf(service, "spec"), processes, { strict: true, maxStates: 300 });
+    await lockstep(fileOf(service, "spec"), processes, { maxStates: 300 });
     return "holds";
   } catch (error) {
     if (!error.checks) throw error;

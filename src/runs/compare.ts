@@ -1,0 +1,103 @@
+/** The plan of `compare`: which searches run, with which settings, and what they decide. Every entry point presents its result. */
+
+import { type OptionSyntax, optionErrors } from "../base/options/index.ts";
+import { type CheckerEnvironment, memoryFor } from "../checker/driver/index.ts";
+import { allSearches, type Options, selectSearches } from "../conformance/protocol/definition/index.ts";
+import { isAdaptedFromBundled } from "../host/model-path.ts";
+import {
+  type ComparisonResult,
+  checksWithDetails,
+  type SearchesResult,
+  searchesResult,
+  withCodeWarnings,
+} from "../output/report/conformance/index.ts";
+import type { Warning } from "../output/report/index.ts";
+import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
+import type { ComparedFile, ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
+import { type Definition, settingsOf } from "./definition.ts";
+import { compareSearches, comparisonOf, type SearchesRequest, type SearchOptions } from "./searches.ts";
+
+export interface CompareOptions extends SearchOptions, VerdictOptions, Pick<Options, "search" | "maxMemory"> {
+  /** Set if the definition's model has been replaced by this file. */
+  readonly model?: string;
+}
+
+export interface CompareContext extends Pick<SearchesRequest, "files" | "runner" | "onCalls"> {
+  readonly environment: CheckerEnvironment;
+  readonly syntax: OptionSyntax;
+  /** Runs the searches somewhere else than in this process. */
+  readonly runSearches?: typeof compareSearches;
+  /** Returns what only the entry point knows about a search that has just ended. */
+  readonly describe?: (question: ComparisonRequest) => Pick<ComparisonResult, "seconds" | "again">;
+  /** Called when a search has ended, before the next one starts. */
+  readonly onResult?: (compared: ComparedFile, question: ComparisonRequest) => void;
+}
+
+export interface CompareRun extends CodeVerdict {
+  readonly total: SearchesResult;
+  /** The trace to a violation, in the format of `replay`. */
+  readonly replaySteps: readonly string[] | undefined;
+}
+
+export const inputModeOf = ({ kind }: Definition) =>
+  kind === "system" ? ("on a definition with `system`" as const) : ("without `system`" as const);
+
+export async function runCompare(
+  definition: Definition,
+  options: CompareOptions,
+  { environment, runSearches = compareSearches, describe, onResult, ...shared }: CompareContext,
+): Promise<CompareRun | NotCompared> {
+  const { syntax } = shared;
+  const diagnostics = optionErrors("compare", options, { input: inputModeOf(definition), syntax });
+  if (diagnostics.length > 0) return { diagnostics };
+  const selected = selectSearches(settingsOf(definition), wantedSearches(definition, options));
+  if ("problem" in selected) return { diagnostics: [{ rule: "usage", message: selected.problem }] };
+  const { names } = selected;
+  if (options.replay && names.length > 1)
+    return { problem: "`replay` is a trace of one search; name only that one in `search`" };
+
+  const judge = new MessageJudge(definition, options, syntax);
+  const results: ComparisonResult[] = [];
+  const warnings: Warning[] = [];
+  const searched = await runSearches({
+    ...comparisonOf(definition, options),
+    ...shared,
+    names,
+    maxMemory: memoryFor(options, environment),
+    onResult(found, question) {
+      const compared = judgeSearch({ ...found, result: { ...describe?.(question), ...found.result } }, judge);
+      results.push(compared.result);
+      warnings.push(...compared.all);
+      onResult?.(compared, question);
+    },
+  });
+  if (!("compared" in searched)) return searched;
+  const total = searchesResult(results, searched.skipped);
+  const checks = [...results.flatMap(checksWithDetails), ...total.ownChecks];
+  return { total, checks, warnings, strict: judge.strict, replaySteps: searched.compared.at(-1)!.replaySteps };
+}
+
+/** An option that changes the model or its bounds, or a trace, asks for one search with the definition's own settings. */
+function wantedSearches(definition: Definition, options: CompareOptions): readonly string[] {
+  const { search = [], model, config, set, fault, replay } = options;
+  const named = [search].flat();
+  if (named.length > 0) return named;
+  const isSingle = (model ?? config ?? replay) !== undefined || set.length + fault.length > 0;
+  return isSingle || isAdaptedFromBundled(settingsOf(definition)) ? [] : [allSearches];
+}
+
+/** Returns the search with its messages judged. `all` has those about the code and about the model. */
+export function judgeSearch<Compared extends ComparedFile>(
+  compared: Compared,
+  judge: MessageJudge,
+): Compared & { readonly all: readonly Warning[] } {
+  const { result } = compared;
+  const guess = result.kind === "holds" && !result.system && result.statistics.guess;
+  const { ofCode, ofModel, warnings, failing } = judge.judge({
+    ofCode: result.statistics.warnings ?? [],
+    ofModel: compared.warnings,
+    guesses: guess ? [guess] : [],
+    suite: { suite: `lockstep ${result.code}`, file: result.file },
+  });
+  return { ...compared, result: { ...withCodeWarnings(result, ofCode), failing }, warnings: ofModel, all: warnings };
+}
