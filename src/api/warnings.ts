@@ -1,6 +1,6 @@
 /** How a library call reports the warnings that it has collected. */
 
-import { castsDoubt, type Diagnostic as SourceDiagnostic } from "../base/source/index.ts";
+import { type Diagnostic as SourceDiagnostic, warningsForConformance } from "../base/source/index.ts";
 import { secretMask } from "../host/secrets.ts";
 import {
   acceptedField,
@@ -35,13 +35,13 @@ export const warningData = (warnings: readonly Warning[]): readonly Diagnostic[]
 
 /**
  * Emits the warnings about the model of a check of code or logs. Returns those that the result lists too, because they
- * cast doubt on it. A test may require that list to be empty, and must not fail because of any other warning.
+ * bear on it. A test may require that list to be empty, and must not fail because of any other warning.
  */
 export function reportModelWarnings(warnings: readonly SourceDiagnostic[]): readonly Diagnostic[] {
   for (const one of openWarnings(warnings))
     if (one.rule === "usage") emitUsageWarning(one.message);
     else emitModelWarning(one);
-  return warningData(warnings.filter(castsDoubt));
+  return warningData(warningsForConformance(warnings));
 }
 
 /** The report of a call that fails only because of warnings. */

@@ -29,7 +29,7 @@ export const pathsIn = (args: readonly string[], host: Host): readonly string[] 
 /** Masks the parts of a diagnostic that may quote the user's code or data. */
 export function maskedDiagnostic<T extends Diagnostic>(diagnostic: T, mask: SecretMask): T {
   if (diagnostic.rule === "missing-file") return diagnostic;
-  return mask.data(diagnostic, ["rule", "span", "fix", "acceptance"]);
+  return mask.data(diagnostic, ["rule", "span", "fix", "otherFix", "acceptance"]);
 }
 
 /**

@@ -37,7 +37,7 @@ export function loadObject(wanted: string, files: Files, path = fileOfObject(wan
     return { diagnostics: [{ rule: "usage", message: `cannot find the object \`${path}\``, expected }] };
   }
   const linked = link(path, library);
-  const diagnostics = [...library.diagnostics, ...linked.diagnostics];
+  const diagnostics = [...library.diagnostics, ...linked.diagnostics, ...(linked.value?.ambiguities ?? [])];
   if (diagnostics.length > 0) return { diagnostics };
   const objects = objectsIn(linked.value?.units ?? []);
   if (objects.length > 0) {

@@ -42,7 +42,7 @@ export function registerActions(session: EditorSession, checks: Checks): ServerC
     const actions = [
       ...publisher.problemsOf(file).flatMap((problem) => {
         const diagnostic = publisher.diagnosticOf(file, problem);
-        return [...actionOf(diagnostic, problem.fix, true), ...actionOf(diagnostic, problem.ignoreFix)];
+        return [...actionOf(diagnostic, problem.fix, true), ...actionOf(diagnostic, problem.otherFix)];
       }),
       ...publisher
         .findingsOf(file)

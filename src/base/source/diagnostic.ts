@@ -18,14 +18,16 @@ export interface Diagnostic {
   readonly hint?: string;
   /** For a warning: the one line that accepts it, ready to paste, such as `// lockstep-ignore held-up: REASON`. */
   readonly accept?: string;
+  /** For a warning: a clause for the headline of the check that it fails, such as `Clerk.complain never runs`. */
+  readonly gist?: string;
   /** Replaces the kind that its rule has: see `severityOf`. */
   readonly severity?: "warning" | "advice" | "note";
   /** The hint as machine-applicable edits, if the replacement is known. */
   readonly fix?: Fix;
+  /** For ambiguous text, whose `fix` gives the likely meaning: the edits that confirm the meaning that it has. */
+  readonly otherFix?: Fix;
   /** Related locations, such as the first of two declarations with the same name. */
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
-  /** Marks a warning about text that can hide a violation, if others of its rule cannot. */
-  readonly mayHideViolation?: boolean;
   /** Set if `found` has one item on each line. */
   readonly isFoundList?: boolean;
   /** Marks the error for a line whose end is missing. */

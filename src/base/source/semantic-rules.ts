@@ -187,7 +187,7 @@ export const semanticRules = {
   refinement: {
     title: "Invalid refinement",
     explanation:
-      "`refines Other with { … }` defines each variable of Other in terms of this model's state. Other may have variables and actions, but no messages, tasks or faults, because the mapping could not define their state. Each of its process types must also exist in this model, with the same number of members.\n\n    refines TCommit with { ResourceManager.vote = vote }\n\nA parameter or type of this model replaces the one of the same name in Other. That gets a warning if Other may then allow more than its text says, as when a quorum is computed differently, or a type has wider fields or more members. Make the declarations agree, or state the replacement in the mapping, as in `Quorum = Quorum`.",
+      "`refines Other with { … }` defines each variable of Other in terms of this model's state. Other may have variables and actions, but no messages, tasks or faults, because the mapping could not define their state. Each of its process types must also exist in this model, with the same number of members.\n\n    refines TCommit with { ResourceManager.vote = vote }\n\nA parameter or type of this model replaces the one of the same name in Other. That is an error if Other may then allow more than its text says, as when a quorum is computed differently, or a type has wider fields or more members. Make the declarations agree, or state the replacement in the mapping, as in `Quorum = Quorum`.",
   },
   "reply-outside-handler": {
     title: "`reply` outside a message handler",
@@ -231,22 +231,32 @@ export const semanticRules = {
   "frozen-name": {
     title: "A name keeps its value under `old` or a temporal operator",
     explanation:
-      "A `let`, and an argument that is not a condition, is evaluated once. `old` and temporal operators do not evaluate it again, so `let t = x in t >= old(t)` would hold for every model. It is an error if an operand reads the state only through such names, and a warning if a part of it does, unless the name is compared with its own expression, as in `let first = x in always x >= first`. A `define`, and a Bool argument of one, is read where it is used.\n\n    define waiting = phase = Waiting\n    property Served: waiting leadsto phase = Done\n    property Copied: always forall v in {x}: eventually y = v   // keeps a value on purpose",
+      "A `let`, and an argument that is not a condition, is evaluated once. `old` and temporal operators do not evaluate it again, so `let t = x in t >= old(t)` would hold for every model. It is an error if an operand reads the state through such a name, unless the name is compared with its own expression, as in `let first = x in always x >= first`. A `define`, and a Bool argument of one, is read where it is used.\n\n    define waiting = phase = Waiting\n    property Served: waiting leadsto phase = Done\n    property Copied: always forall v in {x}: eventually y = v   // keeps a value on purpose",
   },
   "hidden-parameter": {
     title: "Two parameters with the same name have different values",
     explanation:
-      "A model's own `param MaxTerm` hides that of a theory, but the theory's types and defines still use the theory's. A setting changes both only if they have the same default. Declare the parameter once, in the theory; `--set` and checks can set it there. If the two are unrelated, rename one. The warning also appears if a setting of a theory's parameter names a type, a function or a structured value that both declare. It means the theory's.",
+      "A model's own `param MaxTerm` hides that of a theory, but the theory's types and defines still use the theory's. A setting changes both only if they have the same default. Declare the parameter once, in the theory; `--set` and checks can set it there. If the two are unrelated, rename one. It is also an error if a setting of a theory's parameter names a type, a function or a structured value that both declare. It means the theory's.",
+  },
+  "misleading-text": {
+    title: "A statement or an expression does not do what it seems to",
+    explanation:
+      "A part of the text would be ignored, which could hide a violation. Examples are a statement after `return`, and `old(p).x`, which reads the current `x`. The hint shows how to write each meaning.\n\n    old(p).term <= p.term      // no: both sides are the current term\n    old(p.term) <= p.term      // yes",
+  },
+  "sent-and-fault": {
+    title: "`sent` does not follow a fault",
+    explanation:
+      "`sent` reads the whole `network set`. It sees messages from the other side of a partition, so a step that asks for them is not cut off. It does not see messages to a Byzantine process, which are discarded. Either can hide a violation. Test `not partitioned(self, sender)` in the same condition, name a correct receiver with `to`, or record what is sent in a field or a `ghost`.\n\n    action decide when exists p in Node: sent(Vote from p) and not partitioned(self, p) { … }",
   },
   "no-effect": {
     title: "A declaration, clause or setting has no effect",
     explanation:
-      "The text is accepted, but the verdict is the same without it, so it may claim less than the file suggests. Remove it, or rewrite it as the hint says. The warning affects the exit code only under `--strict`.\n\n    check small { N = 5, N = 2 } expect holds   // only N = 2 is checked",
+      "The text is accepted, but the verdict is the same without it, so it may claim less than the file suggests. Remove it, or rewrite it as the hint says.\n\n    check small { N = 5, N = 2 } expect holds   // only N = 2 is checked",
   },
   "unclaimed-property": {
     title: "No check or proof claims a property",
     explanation:
-      "Every `check` and `proof` leaves the property out, so even `--all` passes if it is false. Add it to a `checks` or `proves` list, or add a check without a list. A check with `expect violates` claims only that violation. The warning affects the exit code only under `--strict`.\n\n    check rest { } checks Forgotten expect holds",
+      "Every `proof`, and every `check` other than `deep`, leaves the property out, so even `--all` passes if it is false. Add it to a `checks` or `proves` list, or add a check without a list. A check with `expect violates` claims only that violation.\n\n    check rest { } checks Forgotten expect holds",
   },
   "only-lemmas": {
     title: "A proof claims lemmas, but no property",

@@ -1,14 +1,11 @@
-/**
- * Diagnostic rules for vacuity: results that hold but prove less than they appear to. These are warnings, and fail the
- * check only under `--strict`.
- */
+/** Diagnostic rules for vacuity: results that would prove less than they appear to. */
 import type { Rule } from "./rule.ts";
 
 export const vacuityRules = {
   "never-enabled": {
-    title: "An action is never enabled",
+    title: "An action is never taken",
     explanation:
-      'The search visited every state, and the action was not enabled in any of them. Either its guard is too strong, or no state that satisfies it is reachable. The properties were therefore never tested against this action. If the action is meant to be impossible, claim that in one of these ways, and the search verifies it:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)\n    invariant NeverAborts: Managers = 1 => not enabled(Coordinator.abort)\n    on Vote when msg.round > round { assert False, "impossible" }',
+      'The search visited every state, and took the action in none of them. Its guard is too strong, no state that satisfies it is reachable, or a bound cuts every step of it. The properties were therefore never tested against this action. If the action is meant to be impossible, claim that in one of these ways, and the search verifies it:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)\n    invariant NeverAborts: Managers = 1 => not enabled(Coordinator.abort)\n    on Vote when msg.round > round { assert False, "impossible" }',
   },
   "never-received": {
     title: "A message is never received",
@@ -21,9 +18,10 @@ export const vacuityRules = {
       "The verdict says that the properties hold with this fault, but the fault never occurred in the search. For example, there is no process that it can affect, or no matching message is ever in flight.\n\n    fault loss { total: 1, of: Heartbeat }      // and no Heartbeat is ever sent",
   },
   "no-choice": {
+    severity: "advice",
     title: "A `pick` never has a choice",
     explanation:
-      "Every time this `pick` was executed, there was only one possible choice. A `where` clause that is too strong silently excludes behaviours. If a single value is intended, use `let`.\n\n    pick leader in Node where leader.role = Leader\n\nA `pick` whose choices depend only on parameters is not reported.",
+      "`--coverage` reports a `pick` that had only one possible choice every time that it was executed. A `where` clause that is too strong silently excludes behaviours. If a single value is intended, use `let`.\n\n    pick leader in Node where leader.role = Leader\n\nA `pick` whose choices depend only on parameters is not reported.",
   },
   "empty-implication": {
     title: "A conclusion is never needed",
@@ -56,9 +54,10 @@ export const vacuityRules = {
       "`--mutate` reports an invariant that is true in every well-typed state, and a conclusion or alternative that no run needs. Either the formula has a mistake, or the model never reaches the case that it is for. Correct it, remove the part, or check a larger size.\n\n    state charges: 0..1 = 0\n    invariant Once: charges <= 1      // the type has no room for a second charge",
   },
   "surviving-edit": {
+    severity: "advice",
     title: "The check still passes after an edit of the model",
     explanation:
-      "`--mutate` removed or weakened a part of a rule, and no property objected. The path ends with a step that only the edited model can take. If that step would be a bug, add a property that forbids it. If the edit loses work, add a property of progress with `leadsto`. Many survivors are harmless, so they never change the exit code, even with `--strict`.\n\n    step invariant StaysCancelled: old(status) = Cancelled => status = Cancelled\n\nAn edit can also survive because the configuration is too small for its damage to show. If it is noticed only with other settings, check those too. If it changes no step, raise a bound or add a fault, unless the part is redundant. If it only exceeds a capacity, raise that, or use `overflow block`. If it removes fairness, state the progress that you expect. If its new step was not located in the first 100,000 states or 400,000 steps, judge the edit by itself.",
+      "`--mutate` removed or weakened a part of a rule, and no property objected. The path ends with a step that only the edited model can take. If that step would be a bug, add a property that forbids it. If the edit loses work, add a property of progress with `leadsto`. Many survivors are harmless, so this is advice, which fails only with `--strict`.\n\n    step invariant StaysCancelled: old(status) = Cancelled => status = Cancelled\n\nAn edit can also survive because the configuration is too small for its damage to show. If it is noticed only with other settings, check those too. If it changes no step, raise a bound or add a fault, unless the part is redundant. If it only exceeds a capacity, raise that, or use `overflow block`. If it removes fairness, state the progress that you expect. If its new step was not located in the first 100,000 states or 400,000 steps, judge the edit by itself.",
   },
   unchanged: {
     severity: "advice",

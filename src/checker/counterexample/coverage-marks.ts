@@ -31,8 +31,8 @@ export function recordMarks(machine: Machine, evaluated: () => void = () => {}):
     },
   };
   machine.watch(observer);
-  const markActions = ({ steps, cuts }: Expansion): void => {
-    for (const { action, forged, handshake } of [...steps.map(({ label }) => label), ...cuts]) {
+  const markActions = ({ steps }: Expansion): void => {
+    for (const { action, forged, handshake } of steps.map(({ label }) => label)) {
       seen[marks.actions.get(action) ?? -1] = 1;
       if (handshake) seen[marks.actions.get(handshake.handler) ?? -1] = 1;
       if (forged) seen[marks.forged] = 1;

@@ -16,11 +16,10 @@ export function mildFaultWarnings({ behaviours }: Model, { properties }: Verdict
       });
     if (results.some((one) => one.needsCrossing))
       warnings.push({
-        rule: "no-effect",
+        rule: "sent-and-fault",
         span,
         message: `${name} relies on a guard whose \`sent\` sees across a partition that need not heal`,
         hint: "any step of a fairness group satisfies it, so declare `fair weak heal` separately, or test `not partitioned(self, sender)` in the guard",
-        mayHideViolation: true,
       });
   }
   return warnings;

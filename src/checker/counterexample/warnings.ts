@@ -15,6 +15,7 @@ import {
   type TemporalProperty,
 } from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
+import { cutActionsOf } from "./cut-actions.ts";
 import { mayDependOnDisabledCode } from "./disabled-code.ts";
 import { mildFaultWarnings } from "./fault-warnings.ts";
 import { impossibleActions } from "./impossible-actions.ts";
@@ -26,7 +27,7 @@ import type { Verdict } from "./verdict.ts";
 interface Part {
   readonly span: Span;
   readonly isUsed: boolean;
-  readonly warning?: Pick<Diagnostic, "rule" | "message" | "hint"> | undefined;
+  readonly warning?: Pick<Diagnostic, "rule" | "message" | "hint" | "gist"> | undefined;
 }
 
 export interface Vacuity {
@@ -36,16 +37,17 @@ export interface Vacuity {
   readonly usedParts?: readonly Span[] | undefined;
 }
 
-export function vacuityOf(machine: Machine, verdict: Verdict): Vacuity {
+/** `withChoices` adds advice on each `pick` that never has a choice, which is often correct. */
+export function vacuityOf(machine: Machine, verdict: Verdict, withChoices = false): Vacuity {
   if (!verdict.marks || verdict.findings.length > 0) return { warnings: [] };
   const { model } = machine;
   const seen = new SeenMarks(machine, verdict.marks);
   const premises = premiseParts(model, verdict, seen);
   const parts = [
     ...messageParts(model, seen),
-    ...actionParts(model, seen),
+    ...actionParts(model, verdict, seen),
     ...faultParts(model, seen),
-    ...choiceParts(model, seen),
+    ...(withChoices ? choiceParts(model, seen) : []),
     ...premises,
     ...conclusionParts(model, verdict, seen, premises),
   ];
@@ -94,7 +96,10 @@ class SeenMarks {
   isUnusedOnPurpose(action: Action): boolean {
     if (this.action(action)) return false;
     this.#impossible ??= impossibleActions(this.#model, (condition) => this.#fixedValue(condition));
-    return this.#impossible.has(action) || conjunctsOf(action.guard).some((part) => this.rulesOut(part));
+    return (
+      this.#impossible.has(action) ||
+      [action.guard, action.bound].flatMap(conjunctsOf).some((part) => this.rulesOut(part))
+    );
   }
 
   mark(number: number | undefined): boolean {
@@ -135,24 +140,37 @@ function messageParts(model: Model, seen: SeenMarks): readonly Part[] {
     isUsed: seen.message(one),
     warning: isUnusedOnPurpose(one)
       ? undefined
-      : { rule: "never-received", message: `no ${one.name} is ever received` },
+      : { rule: "never-received", message: `no ${one.name} is ever received`, gist: `${one.name} is never received` },
   }));
 }
 
 const userWrittenKinds: readonly Action["kind"][] = ["action", "step", "handler"];
 
-function actionParts(model: Model, seen: SeenMarks): readonly Part[] {
+function actionParts(model: Model, { statistics }: Verdict, seen: SeenMarks): readonly Part[] {
+  const mayBeCut =
+    statistics.cut > 0
+      ? cutActionsOf(
+          model,
+          statistics.cutBy?.map(({ bound }) => bound),
+        )
+      : [];
   return model.actions
     .filter((action) => userWrittenKinds.includes(action.kind) && !action.dropsReply && !action.isForgery)
     .map((action) => {
       const { process, name, span, receives } = action;
       // A message that is never received has its own warning.
       const isExplained = seen.isUnusedOnPurpose(action) || (receives && !seen.message(receives.message));
-      const message = `${process ? `${process.name}.` : ""}${name} is never enabled`;
+      const title = `${process ? `${process.name}.` : ""}${name}`;
+      const text = mayBeCut.includes(action)
+        ? {
+            message: `${title} is never taken`,
+            hint: "a bound cuts every step of it, or its guard is never true; raise the bound, or correct the guard",
+          }
+        : { message: `${title} is never enabled` };
       return {
         span,
         isUsed: seen.action(action),
-        warning: isExplained ? undefined : { rule: "never-enabled", message },
+        warning: isExplained ? undefined : { rule: "never-enabled", ...text, gist: `${title} never runs` },
       };
     });
 }
@@ -163,10 +181,12 @@ function faultParts(model: Model, seen: SeenMarks): readonly Part[] {
     if (kind !== "attacker" && kind !== "byzantine") {
       const own = actions.filter((action) => action.kind === kind);
       const isUsed = own.length === 0 || own.some((action) => seen.action(action));
-      return { span, isUsed, warning: { rule: "unused-fault", message: `the ${kind} budget is never used` } };
+      const message = `the ${kind} budget is never used`;
+      return { span, isUsed, warning: { rule: "unused-fault", message, gist: message } };
     }
     const isForged = seen.mark(coverageMarksOf(model).forged);
-    const warning = { rule: "unused-fault", message: "no forged message is ever received" } as const;
+    const message = "no forged message is ever received";
+    const warning = { rule: "unused-fault", message, gist: message } as const;
     if (kind === "attacker") return { span, isUsed: isForged, warning };
     const forges = byzantine?.forges ?? [];
     const isAsked = forges.length > 0 && forges.every(({ network }) => networks[network]?.discipline !== "synchronous");
@@ -190,8 +210,12 @@ function choiceParts(model: Model, seen: SeenMarks): readonly Part[] {
 function premiseParts(model: Model, { properties }: Verdict, seen: SeenMarks): readonly Part[] {
   const verdicts = new Map(properties.map((item) => [item.name, item]));
   const parts = new Map<string, Part>();
-  const note = (span: Span, isUsed: boolean, isOnPurpose: boolean, text: Text = { message: neverTrue }): void => {
-    const known: Part = parts.get(spanKey(span)) ?? { span, isUsed, warning: { rule: "empty-implication", ...text } };
+  const note = (span: Span, isUsed: boolean, isOnPurpose: boolean, name: string, text: Text): void => {
+    const known: Part = parts.get(spanKey(span)) ?? {
+      span,
+      isUsed,
+      warning: { rule: "empty-implication", ...text, gist: vacuous(name) },
+    };
     parts.set(spanKey(span), {
       span,
       isUsed: known.isUsed || isUsed,
@@ -200,15 +224,16 @@ function premiseParts(model: Model, { properties }: Verdict, seen: SeenMarks): r
   };
   const isOff = (switches: readonly Expr[]) => switches.some((condition) => seen.rulesOut(condition));
   for (const { property, span, mark, switches, conclusion } of coverageMarksOf(model).implications) {
-    const verdict = verdicts.get(model.properties[property]?.name ?? "")?.verdict;
-    if (verdict === "holds")
-      note(span, seen.mark(mark), !seen.mark(mark) && (seen.rulesOut(conclusion) || switches.every(isOff)));
+    const name = model.properties[property]?.name ?? "";
+    if (verdicts.get(name)?.verdict !== "holds") continue;
+    const isOnPurpose = !seen.mark(mark) && (seen.rulesOut(conclusion) || switches.every(isOff));
+    note(span, seen.mark(mark), isOnPurpose, name, { message: neverTrue });
   }
   for (const { name, antecedents } of model.behaviours.properties) {
     const { verdict, empty = [], inapplicable = [] } = verdicts.get(name) ?? {};
     for (const one of verdict === "holds" ? antecedents : []) {
       const isInapplicable = inapplicable.includes(one.span) || one.switches.every(isOff);
-      note(one.span, !isInapplicable && !empty.includes(one.span), isInapplicable, vacuityText(one));
+      note(one.span, !isInapplicable && !empty.includes(one.span), isInapplicable, name, vacuityText(one));
     }
   }
   return [...parts.values()];
@@ -236,11 +261,13 @@ function conclusionParts(
     const message = `${name} never needs its conclusion, so it holds vacuously`;
     const hint =
       "look for a premise that is never true, a `forall` over an empty collection, or `=>` in place of `and` under `exists`; if it needs a larger size, guard it: `N > 1 => (…)`";
-    return [{ span, isUsed: false, warning: { rule: "empty-implication", message, hint } }];
+    return [{ span, isUsed: false, warning: { rule: "empty-implication", message, hint, gist: vacuous(name) } }];
   });
 }
 
 type Text = Pick<Diagnostic, "message" | "hint">;
+
+const vacuous = (name: string): string => `${name} holds vacuously`;
 
 const neverTrue = "this condition is never true, so the implication holds vacuously";
 
@@ -290,6 +317,7 @@ function heldUp(machine: Machine, { properties }: Verdict): readonly Diagnostic[
         rule: "held-up",
         span: property.span,
         message: `${name} holds only within the bounds, because a bound cut steps that are declared fair (${grouped([...conditions].sort()).join("; ")})`,
+        gist: `${name} rests on a bound`,
         ...(stuckRun && explainStuckRun(stuckRun, machine)),
       },
     ];
@@ -302,6 +330,7 @@ function hiddenTimelock({ timelockWithinBounds: failure }: Verdict): readonly Di
     {
       rule: "held-up",
       span: failure.span,
+      gist: "a bound hides a timelock",
       message: `${failure.isUrgentCut ? "a bound hides that" : "within the bounds,"} ${failure.message}`,
       hint: `make the urgent action disable its own guard${failure.isUrgentCut ? ", for example by restarting its timer" : "; to get a trace, replace the bounds of the other actions with guards"}`,
     },

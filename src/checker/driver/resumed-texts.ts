@@ -31,7 +31,10 @@ export function linkToResume(path: string, library: Library, stored: StoredSearc
     ),
   );
   const usual = current.value && current.diagnostics.length === 0 ? [current.value] : [];
-  const programs = releaseOfPath(path) ? [...earlier, ...usual] : [...usual, ...earlier];
+  const programs = (releaseOfPath(path) ? [...earlier, ...usual] : [...usual, ...earlier]).map((one) => ({
+    ...one,
+    isFrozen: stored.hasSources(sourcesOf(one)),
+  }));
   const program =
     programs.find((one) => stored.hasSources(sourcesOf(one))) ?? (releaseOfPath(path) ? programs[0] : undefined);
   return {

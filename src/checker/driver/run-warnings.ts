@@ -25,12 +25,13 @@ import {
   configurations,
   defaultConfiguration,
   expectsFailure,
+  isDeep,
   settingName,
   unusedIgnoreWarnings,
 } from "../../language/ir/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
-import { configurationsOfAll, type Family, isDeep, isJob, type Job } from "./selection.ts";
+import { configurationsOfAll, type Family, isJob, type Job } from "./selection.ts";
 import { keysOfUsedParts, type SearchLimits, searchForUses } from "./unused-parts.ts";
 
 type Check = Job | Family;
@@ -144,7 +145,6 @@ export class RunWarnings {
     const missing = unchecked(configurationsOfAll);
     const isComplete = (rule: RuleId): boolean => {
       const { needs } = modelWarningRules[rule]!;
-      // Linking has judged the rules that need only the text.
       return needs === "search" ? missing.every(expectsFailure) : needs === "settings" && missing.length === 0;
     };
     const stale = unusedIgnoreWarnings(own, [...this.#accepted.values()], isComplete);

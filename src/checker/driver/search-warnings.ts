@@ -14,7 +14,7 @@ export async function warningsAfterSearch(
   request: Partial<JobRequest>,
   watch: CheckerSupervisor,
 ): Promise<Vacuity> {
-  const { warnings, usedParts } = watch.cancellable(() => vacuityOf(machine, verdict));
+  const { warnings, usedParts } = watch.cancellable(() => vacuityOf(machine, verdict, request.coverage));
   if (request.simulate || verdict.limit) return { warnings: [...job.warnings, ...warnings], usedParts };
   const ofText = await withoutRefutedRestartWarnings(job.warnings, job.model, watch);
   const ofRefusals =

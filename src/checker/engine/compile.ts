@@ -242,7 +242,7 @@ function actionFunction(
   const cut = (instance: Instance, inner: Scope): Code => [
     global.set(unit.cut, i64.add(global.get(unit.cut), i64.const(1))),
     countCause(unit),
-    seen(instance),
+    unit.features.takenMarks ? [] : seen(instance),
     markLiveIfUnaided(instance),
     runtime.labels ? [label(instance, inner), call(runtime.labels.cut)] : [],
   ];

@@ -48,6 +48,8 @@ export interface Mutation {
   readonly mutants: readonly Mutant[];
   /** The other configurations or larger sizes, with the outcome of the original model. Those that pass are used. */
   readonly retries: readonly { readonly setup: Setup; readonly outcome: TrialOutcome }[];
+  /** Advice on each edit that survives, unless it only removes steps. */
+  readonly survivors: readonly Diagnostic[];
   readonly staleComments: readonly Diagnostic[];
   readonly limit?: StopReason;
   readonly seconds: number;
@@ -313,6 +315,9 @@ class Mutator {
       undecidedProperties,
       mutants,
       retries: this.#retries?.filter(({ outcome }) => outcome.kind !== "invalid") ?? [],
+      survivors: mutants
+        .filter(({ verdict, comparison }) => verdict === "survived" && comparison?.effect !== "fewer-steps")
+        .map((one) => ({ ...asWarning(one), acceptance: one.acceptance })),
       staleComments,
     };
   }

@@ -22,7 +22,7 @@ export function lowerQuery(context: Context, names: Names, node: Expression): Ph
       hint: "also check a property that uses `linearizable` on this history",
     });
   }
-  const diagnostics = [...context.diagnostics];
+  const diagnostics = context.finalErrors();
   context.rollBack(0);
   // Imports are lowered once, so the next query would not see their errors.
   if (diagnostics.length > 0) context.imported.clear();

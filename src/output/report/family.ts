@@ -7,8 +7,8 @@ import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "..
 import { countsRepresentatives, verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import type { Checked } from "./checks/checked.ts";
-import { omissionNotes, outcomeCell } from "./checks/conclusion.ts";
-import { openWarnings, type Warning } from "./checks/warnings.ts";
+import { omissionNotes, outcomeCell, verdictMark } from "./checks/conclusion.ts";
+import { openWarnings, untestedText, type Warning } from "./checks/warnings.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
 import { type Footnote, footnoteLines, listNote, partialOrderNotes, untestedNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
@@ -84,7 +84,7 @@ export class FamilySummary {
     // The value of a parameter may differ between members.
     const { cutBy = [], fullNetworks = [] } = verdict.statistics;
     for (const { bound, parameters } of [...cutBy, ...fullNetworks]) this.#cutBy.add(parameters.join(" and ") || bound);
-    const held = kind === "holds" ? heldProperties(result).properties : [];
+    const held = kind === "holds" ? heldProperties({ ...result, cannotFail: [] }).properties : [];
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
     this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));
     this.#total.audited += verdict.audit?.states ?? 0;
@@ -137,10 +137,15 @@ export class FamilySummary {
     return [...groups.values()];
   }
 
-  text(paint: Paint, width: number, isVerbose = false): string {
+  /** `checks` are those of the family, including its warnings that fail. */
+  text(checks: readonly Checked[], paint: Paint, width: number, isVerbose = false): string {
     const mark = (met: Row["met"]) => (met === true ? paint.good("✓") : met ? paint.warning("?") : paint.bad("✗"));
     const indented = (text: string, by: string) => wrap(text, width - by.length, "  ").map((line) => by + line);
-    const lines = [`${mark(this.#met)} ${wrap(this.#headline(), width - 2).join("\n  ")}`];
+    const untested = this.#met === true && untestedText(checks);
+    const headline = untested ? `${this.#family.name} is not fully tested: ${untested}` : this.#headline();
+    const lines = [
+      `${this.#met === true ? verdictMark(checks, paint) : mark(this.#met)} ${wrap(headline, width - 2).join("\n  ")}`,
+    ];
     if (this.listsEach) {
       const column = Math.max(...this.#rows.map(({ found }) => displayWidth(found)));
       for (const { member, found, met } of this.#rows)
@@ -191,7 +196,7 @@ export class FamilySummary {
   }
 
   get #scopeNotes(): readonly Footnote[] {
-    const held = this.#left === 0 ? this.#held : [];
+    const held = this.#left === 0 ? this.#held.filter((name) => !this.#cannotFail.includes(name)) : [];
     return [
       ...listNote(`${plural(held.length, "property holds", "properties hold")}:`, held),
       ...listNote("cut by", [...this.#cutBy]),

@@ -3,6 +3,7 @@ import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.
 import {
   type CheckerSupervisor,
   type Family,
+  ignoredSettings,
   isJob,
   type Job,
   type NameMatches,
@@ -11,6 +12,7 @@ import {
   type SkippedModel,
   type StoredSearches,
   selectJobs,
+  uniqueDiagnostics,
   unknownNames,
   unsupportedFeaturesOfJobs,
   withResumeAdvice,
@@ -68,6 +70,8 @@ export function selectChecks(input: CheckInput, settings: CheckSettings, watch: 
     const syntax = library.diagnostics.slice(before);
     const wrongInput = syntax.some(({ span }) => span?.source.path === path) && input.wrongInputError?.(path);
     let found = wrongInput ? [wrongInput] : withResumeAdvice(reportableDiagnostics(syntax, diagnostics), stored);
+    // A stored search resumes only with the settings that it was started with.
+    if (found.length === 0 && value && !stored) found = uniqueDiagnostics(value.jobs.flatMap(ignoredSettings));
     if (found.length === 0 && value && settings.engine === "compiled")
       found = watch.cancellable(() => unsupportedFeaturesOfJobs(value.jobs));
     for (const error of found) errors.add(error);

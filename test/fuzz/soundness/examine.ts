@@ -1,7 +1,7 @@
 /** Compiles a model from text, searches it, and extracts the results on which two evaluators must agree. */
 
 import { type Diagnostic, positionAt, spanText } from "../../../src/base/source/index.ts";
-import { type Job, selectJobs } from "../../../src/checker/driver/selection.ts";
+import { type Job, selectFromProgram } from "../../../src/checker/driver/selection.ts";
 import {
   asSearchable,
   createMachine,
@@ -12,7 +12,7 @@ import {
   type Step,
 } from "../../../src/checker/interpreter/index.ts";
 import { type Outcome, search, type Violation } from "../../../src/checker/search/index.ts";
-import { configurations, type Library, link, lower, type Model } from "../../../src/language/ir/index.ts";
+import { configurations, type Library, link, lower, type Model, type Program } from "../../../src/language/ir/index.ts";
 import { parse, print } from "../../../src/language/syntax/index.ts";
 import { realTime, supervised } from "../../supervised.ts";
 import { verified } from "../lowering/verifier.ts";
@@ -43,10 +43,16 @@ export class NotAModel extends Error {}
 
 const path = "random.spec";
 
+/** Generated text is often ambiguous. As for a stored search, it keeps the parsed meaning, and gets warnings. */
+const asParsed = (program: Program): Program => ({ ...program, isFrozen: true });
+
 /** The job that the CLI would run for the named model with default options. */
 export function jobIn(text: string, model: string): Job {
   const file = parse({ path, text });
-  const { value, diagnostics } = selectJobs(path, libraryOf(file), { all: false, only: [], settings: [], model });
+  const linked = link(path, libraryOf(file));
+  if (!linked.value || linked.diagnostics.length > 0) throw invalidModel([...file.diagnostics, ...linked.diagnostics]);
+  const choice = { all: false, only: [], settings: [], model };
+  const { value, diagnostics } = selectFromProgram(path, asParsed(linked.value), choice);
   if (!value?.jobs[0] || file.diagnostics.length > 0) throw invalidModel([...file.diagnostics, ...diagnostics]);
   verified(value.jobs[0].model);
   return value.jobs[0];
@@ -81,7 +87,7 @@ export function unverifiedModelIn(text: string, compiler: Compiler = { link, low
   const configuration = unit && configurations(unit)[0];
   const model =
     file.diagnostics.length === 0 && program.value && unit
-      ? compiler.lower(program.value, unit, configuration?.settings ?? [])
+      ? compiler.lower(asParsed(program.value), unit, configuration?.settings ?? [])
       : undefined;
   const diagnostics = [...file.diagnostics, ...program.diagnostics, ...(model?.diagnostics ?? [])];
   if (!model?.value || diagnostics.length > 0) throw invalidModel(diagnostics);

@@ -1,4 +1,4 @@
-/** The quick fix that accepts a warning. It leaves the reason empty, so the comment has no effect until the user gives one. */
+/** The quick fix that accepts a warning. It leaves the reason empty, so the comment is an error until the user gives one. */
 import { modelWarningRules, type RuleId, type Source, withLineEndingsOf } from "../../../base/source/index.ts";
 import type { Problem } from "./types.ts";
 

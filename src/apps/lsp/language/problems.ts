@@ -1,6 +1,6 @@
 /** Converts diagnostics to editor problems, all located in the current file. */
 
-import { type Diagnostic, positionAt, type Span, severityOf } from "../../../base/source/index.ts";
+import { type Diagnostic, type Fix, positionAt, type Span, severityOf } from "../../../base/source/index.ts";
 import { type Library, markAccepted } from "../../../language/ir/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
 import { ignoreFix } from "./ignore-fix.ts";
@@ -22,8 +22,12 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
   const useOf = (path: string) =>
     file?.uses.find(({ value }) => leadsTo(library.resolve(value, source.path), path))?.span;
 
+  const editsOf = ({ title, edits }: Fix): Problem["fix"] => ({
+    title,
+    edits: edits.map(({ span, text }) => ({ ...fileRange(span), text })),
+  });
   const problem = (diagnostic: Diagnostic, severity: Problem["severity"]): Problem => {
-    const { rule, span, message, expected, found, hint, related = [], fix } = diagnostic;
+    const { rule, span, message, expected, found, hint, related = [], fix, otherFix } = diagnostic;
     const external = span?.source.path === source.path ? undefined : span;
     // For an error in a base model, point to the variant's edit that caused it.
     const here = external
@@ -43,11 +47,9 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
         ...fileRange(one.span),
         message: one.message,
       })),
-      ...(severity !== "error" && accepted && { ignoreFix: ignoreFix(source, accepted.start, rule) }),
-      ...(fix &&
-        !external && {
-          fix: { title: fix.title, edits: fix.edits.map((edit) => ({ ...fileRange(edit.span), text: edit.text })) },
-        }),
+      ...(fix && !external && { fix: editsOf(fix) }),
+      ...(otherFix && !external && { otherFix: editsOf(otherFix) }),
+      ...(severity !== "error" && accepted && { otherFix: ignoreFix(source, accepted.start, rule) }),
     };
   };
 

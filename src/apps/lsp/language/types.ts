@@ -26,8 +26,8 @@ export interface Problem extends TextRange {
   readonly message: string;
   readonly related: readonly (FileRange & { readonly message: string })[];
   readonly fix?: { readonly title: string; readonly edits: readonly FileEdit[] };
-  /** Adds the comment that accepts a warning. */
-  readonly ignoreFix?: Problem["fix"];
+  /** Confirms the text as it is: accepts a warning, or states the meaning that ambiguous text has. */
+  readonly otherFix?: Problem["fix"];
 }
 
 export type SymbolKind =

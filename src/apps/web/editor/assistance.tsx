@@ -30,8 +30,8 @@ function diagnostics(language: LanguageClient): Extension {
   async function underline(view: EditorView, path: string) {
     const problems = await language.aboutMeaning((service, sources) => service.diagnostics(sources));
     const { doc } = view.state;
-    const shown = ({ start, end, severity, message, rule, fix, ignoreFix }: Problem): Diagnostic => {
-      const actions = [fix, ignoreFix].flatMap((one) => {
+    const shown = ({ start, end, severity, message, rule, fix, otherFix }: Problem): Diagnostic => {
+      const actions = [fix, otherFix].flatMap((one) => {
         if (!one?.edits.every((edit) => edit.path === path)) return [];
         const changes = one.edits.map((edit) => ({ from: edit.start, to: edit.end, insert: edit.text }));
         return { name: one.title, apply: () => view.state.doc === doc && view.dispatch({ changes }) };

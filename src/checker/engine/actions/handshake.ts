@@ -71,7 +71,7 @@ function receive(handler: Action, scope: Scope, flow: Flow): Code {
       seen,
       jump(flow.leave),
     ]),
-    seen,
+    scope.routine.unit.features.takenMarks ? [] : seen,
     jump(flow.cut),
   ];
 }

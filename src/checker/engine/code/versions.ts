@@ -37,6 +37,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   standInGlobals: version >= 7,
   /** A `match` with more than `maxTableArms` arms branches, and is no table. */
   shortTables: version >= 7,
+  /** A step that a bound cuts does not cover the mark of its action. */
+  takenMarks: version >= 7,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A send may replace an envelope in the slack of unlimited duplication. This is a correction too. */

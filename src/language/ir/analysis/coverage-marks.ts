@@ -38,7 +38,7 @@ interface ImplicationMark extends ConditionMark {
 export interface CoverageMarks {
   /** The total number of marks. */
   readonly count: number;
-  /** Covered when the action is taken or cut off by a bound. */
+  /** Covered when the action is taken. A step that a bound cuts is not. */
   readonly actions: ReadonlyMap<Action, number>;
   /** Covered when a forged message is received. */
   readonly forged: number;

@@ -52,7 +52,7 @@ export function discardedMessages(
     );
     if (losses.includes(true) && !isOfReceiver)
       warnings.set(query, {
-        rule: "no-effect",
+        rule: "sent-and-fault",
         span,
         message: `sending ${message.name} to a Byzantine process has no effect on \`sent\`, because the message is discarded`,
         hint: "record what is sent in a field or a `ghost`; to leave out those messages, add `to self`, or `to q` for q in `correct(…)`",

@@ -100,8 +100,7 @@ export function planRecords(
   }
   if (inLemmas.some(({ message }) => !plan.has(message.id))) remarks.push("lemmas count forgeable messages as sent");
   const discarded = discardedMessages(model, byzantine);
-  const unseen = discarded.warnings.map((warning) => ({ ...warning, mayHideViolation: true }));
-  return { plan, warnings: [...warnings, ...unseen], remarks: [...remarks, ...discarded.remarks] };
+  return { plan, warnings: [...warnings, ...discarded.warnings], remarks: [...remarks, ...discarded.remarks] };
 }
 
 const notRecorded = ({ message, span }: Query): Diagnostic => ({

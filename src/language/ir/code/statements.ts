@@ -79,12 +79,11 @@ function list(context: Context, code: BlockContext, scope: Scope, nodes: readonl
     if (!node) break;
     const previous = nodes[at - 1]?.kind;
     if (previous === "return" || previous === "goto")
-      context.warn({
-        rule: "no-effect",
+      context.reportAmbiguity({
+        rule: "misleading-text",
         span: node.span,
         message: `this statement never runs, because it follows \`${previous}\``,
         hint: `move it before the \`${previous}\`, or remove it`,
-        mayHideViolation: true,
       });
     if (node.kind === "let" && node.isMutable && !inner.inference) {
       const span = cover(node.span, nodes.at(-1)!.span);

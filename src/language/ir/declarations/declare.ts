@@ -31,7 +31,7 @@ import { declareMessages } from "./declare-messages.ts";
 import { importsOf } from "./imports.ts";
 import { checkParameterTypes, declareParameters, lowerStructured, type MappedValue } from "./parameters.ts";
 import { reportShadowedNames } from "./shadowed-names.ts";
-import { warnOfSubstitutions } from "./substitutions.ts";
+import { checkSubstitutions } from "./substitutions.ts";
 
 export const maxProcessMembers = 1_000;
 
@@ -81,7 +81,7 @@ export function declare(
   const processes = declareProcesses(context, unit, names, given);
   declareTypes(context, unit, names, given.types);
   const { namesakes } = given;
-  if (namesakes) context.postpone(() => warnOfSubstitutions(context, unit, names, namesakes));
+  if (namesakes) context.postpone(() => checkSubstitutions(context, unit, names, namesakes));
   checkParameterTypes(context, unit, names);
   const variables: Declared["variables"] = [];
   const code: { node: CodeDeclaration; kind?: ProcessKind }[] = [];

@@ -63,13 +63,13 @@ function staysWithin({ sizes }: Context, { key, binders }: Extract<Expr, { kind:
 }
 
 /** After `state done: Map<1..2, Bool> = fresh` has dropped a key, `done = fresh` is false even in the initial state. */
-export function warnOfTrimmedComparisons(context: Context, model: Model): void {
+export function checkTrimmedComparisons(context: Context, model: Model): void {
   const [trimmed] = context.trimmedMaps;
   if (!trimmed) return;
   for (const code of allCodeOf(model)) {
     if (code.kind !== "compare" || !compatible(code.left.type, code.right.type)) continue;
     if (haveSameKeys(code.left.type, code.right.type)) continue;
-    context.warn({
+    context.reportAmbiguity({
       rule: "type-mismatch",
       span: code.span,
       message: "these maps have different keys, so they are never equal",

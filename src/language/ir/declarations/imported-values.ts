@@ -12,7 +12,7 @@ import { importedParameters, ownParameters } from "../program/imported-parameter
 import type { Reporter } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { countIn, type SizeRecorder } from "../program/size-recorder.ts";
-import { foldSetting, warnOfNamesakes } from "../program/theory-settings.ts";
+import { checkNamesakes, foldSetting } from "../program/theory-settings.ts";
 import { usedImports } from "../program/used-imports.ts";
 import { checkAssumptions, shownValue } from "./parameters.ts";
 
@@ -87,7 +87,7 @@ export class ImportedValues {
       // An integer keeps its size. Folding anything else pins.
       const sizes = typeof this.#valueOf(theory, node) === "number" ? this.#sizes : undefined;
       const folded = foldSetting(override, this.#root, sizes ? { ...names, sizes: undefined } : names);
-      warnOfNamesakes(this.#reporter, folded, this.#root, theory);
+      checkNamesakes(this.#reporter, folded, this.#root, theory);
       sizes?.standsFor.set(folded, sizes.of(override, names));
       own.set(node.name.text, folded);
     }
@@ -112,7 +112,7 @@ export class ImportedValues {
 
   /**
    * Appends the imported parameters to the model's `own`. If two with one name have different values, both are listed, and
-   * there is a warning unless a setting asked for that.
+   * that is an error unless a setting asked for that.
    */
   shownWith(own: readonly Parameter[], { parameters }: Settings): readonly Parameter[] {
     const listed = [...own];
@@ -125,7 +125,7 @@ export class ImportedValues {
       if (namesake?.name !== name) listed.push(parameter);
       else if (namesake.shown !== shown) differing.push({ ...parameter, name: qualifiedName });
       if (!namesake || namesake.isImported || namesake.shown === shown || parameters.has(qualifiedName)) continue;
-      this.#reporter.warn({
+      this.#reporter.reportAmbiguity({
         rule: "hidden-parameter",
         span: namesake.span,
         message: `\`${namesake.name}\` is ${namesake.shown} here, but what the model imports from ${theory.name.text} uses its own \`${namesake.name}\`, which is ${shown}`,

@@ -1,5 +1,5 @@
 /** Lowers variable initializers (a value, or any element of a set) and determines their evaluation order. */
-import { spanText } from "../../../base/source/index.ts";
+import { replace, spanText } from "../../../base/source/index.ts";
 import type { Expression, TypeNode } from "../../syntax/tree.ts";
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { missingSomeHint } from "../expressions/option-hints.ts";
@@ -135,11 +135,13 @@ const started = (ticks: Expr): Expr => ({
 /** Lowers the initial value of a timer, which is a number of ticks or an `Option`. */
 function timerValue(context: Context, scope: Scope, node: Expression): Expr {
   if (node.kind === "integer" && node.value === 0)
-    context.warn({
+    context.reportAmbiguity({
       rule: "type-mismatch",
       span: node.span,
       message: "a timer that starts at 0 is expired, not stopped",
       hint: "write `None` for a stopped timer, or `Some(0)` for an expired one",
+      fix: replace(node.span, "None"),
+      otherFix: replace(node.span, "Some(0)"),
     });
   const value = expression(context, scope, node);
   return value.type.kind === "int" ? started(value) : value;

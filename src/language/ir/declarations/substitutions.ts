@@ -1,5 +1,5 @@
 /**
- * Warns if what `refines` substitutes in an abstract model lets it allow more than its text says, as when
+ * Reports if what `refines` substitutes in an abstract model lets it allow more than its text says, as when
  * `Value(n: 0..3)` replaces `Value(n: 0..1)`.
  */
 import { type Span, spanText } from "../../../base/source/index.ts";
@@ -18,21 +18,21 @@ import { namesUsedBy, shownValue } from "./parameters.ts";
 /** The types and parameters that were matched by name, each with the location of the `refines`. */
 type Namesakes = ReadonlyMap<string, Span>;
 
-export function warnOfSubstitutions(context: Context, unit: Unit, names: Names, namesakes: Namesakes): void {
-  warnOfOtherFields(context, unit, names, namesakes);
-  warnOfOtherFormulas(context, unit, names, namesakes);
-  warnOfOtherSizes(context, unit, names);
+export function checkSubstitutions(context: Context, unit: Unit, names: Names, namesakes: Namesakes): void {
+  checkFields(context, unit, names, namesakes);
+  checkFormulas(context, unit, names, namesakes);
+  checkSizes(context, unit, names);
 }
 
 /** A wrong `param Quorum = N div 2` would otherwise replace the correct formula that it is to be checked against. */
-function warnOfOtherFormulas(context: Context, unit: Unit, names: Names, namesakes: Namesakes): void {
+function checkFormulas(context: Context, unit: Unit, names: Names, namesakes: Namesakes): void {
   for (const { name, value } of ownParameters(unit)) {
     const { text } = name;
     const span = namesakes.get(text);
     if (!span || namesIn(value).length === 0) continue;
     const [own, given] = [evaluateUnpinned(value, names), names.constants.get(text)];
     if (own === undefined || own === given) continue;
-    context.warn({
+    context.reportAmbiguity({
       rule: "refinement",
       span,
       message: `\`${text}\` = ${shownValue(given, value)} replaces that of ${unit.name.text}, where \`${spanText(value.span)}\` is ${shownValue(own, value)}`,
@@ -42,7 +42,7 @@ function warnOfOtherFormulas(context: Context, unit: Unit, names: Names, namesak
 }
 
 /** If five members replace `n[1..N]` while N stays 3, `len(votes) > N div 2` is not a majority of them. */
-function warnOfOtherSizes(context: Context, unit: Unit, names: Names): void {
+function checkSizes(context: Context, unit: Unit, names: Names): void {
   const code = unit.declarations.filter(({ kind }) => ["action", "process", "field", "initially"].includes(kind));
   const used = namesBehind(unit, code);
   for (const node of unit.declarations) {
@@ -53,11 +53,11 @@ function warnOfOtherSizes(context: Context, unit: Unit, names: Names): void {
     const count = cardinality(names.resolveOwn(name)!);
     const parameter = [...namesBehind(unit, definition)].find((one) => used.has(one) && names.constants.has(one));
     if (parameter === undefined || count === high - low + 1) continue;
-    context.warn({
+    context.reportAmbiguity({
       rule: "refinement",
       span: node.span,
       message: `\`${name.text}\` has ${high - low + 1} values in ${unit.name.text}, whose steps also use \`${parameter}\`, but the type that replaces it has ${count}`,
-      hint: `set \`${parameter}\` in the \`with\` clause of \`refines\`, so that the sizes agree`,
+      hint: `set \`${parameter}\` in the \`with\` clause of \`refines\`, so that the sizes agree; if the two types are unrelated, rename one`,
     });
   }
 }
@@ -75,7 +75,7 @@ function namesBehind(unit: Unit, part: unknown): ReadonlySet<string> {
   return found;
 }
 
-function warnOfOtherFields(context: Context, unit: Unit, names: Names, namesakes: Namesakes): void {
+function checkFields(context: Context, unit: Unit, names: Names, namesakes: Namesakes): void {
   for (const node of unit.declarations) {
     if (node.kind !== "type" || node.definition?.kind !== "variantType") continue;
     const { text } = node.name;
@@ -84,7 +84,7 @@ function warnOfOtherFields(context: Context, unit: Unit, names: Names, namesakes
     if (type?.kind !== "variant") continue;
     const other = node.definition.cases.find((one, at) => hasOtherFields(context, names, one, type.cases[at]!));
     if (other)
-      context.warn({
+      context.reportAmbiguity({
         rule: "refinement",
         span,
         message: `\`${text}\` replaces that of ${unit.name.text}, although its case \`${other.name.text}\` allows other values or orders its fields differently`,

@@ -12,11 +12,14 @@ import { type FaultPlan, lastRoundOf, warnOfEmptyFault } from "./environment.ts"
 import { isSide } from "./partition-tests.ts";
 import { userActionKinds } from "./step-names.ts";
 
-type Warn = (span: Span, message: string, hint: string, more?: { readonly mayHideViolation: true }) => void;
+type Warn = (span: Span, message: string, hint: string) => void;
 
 export function warnOfIneffective(context: Context, unit: Unit, model: Model, plans: readonly FaultPlan[]): void {
-  const warn: Warn = (span, message, hint, more) => context.warn({ rule: "no-effect", span, message, hint, ...more });
-  for (const plan of plans) checkFault(warn, model, plan);
+  const warn: Warn = (span, message, hint) => context.warn({ rule: "no-effect", span, message, hint });
+  for (const plan of plans) {
+    checkFault(warn, model, plan);
+    if (plan.kind === "partition") checkSent(context, model, plan);
+  }
   for (const fault of model.faults) if (fault.of.length === 0) warnOfEmptyFault(context, fault);
   checkNetworks(warn, unit, model);
 }
@@ -61,7 +64,6 @@ function checkFault(warn: Warn, model: Model, plan: FaultPlan): void {
     case "partition":
       if (!canAffectCode(model, plan))
         report("no message travels between its processes", "list the types of both senders and receivers in `of`");
-      checkSent(warn, model, plan);
       break;
     case "crash":
     case "restart":
@@ -82,14 +84,14 @@ function canAffectCode({ messages, actions }: Model, { of }: FaultPlan): boolean
 
 const readsPartition = (holder: CodeHolder): boolean => allCodeIn(holder).some(isSide);
 
-function checkSent(warn: Warn, model: Model, plan: FaultPlan): void {
+function checkSent(context: Context, model: Model, plan: FaultPlan): void {
   for (const { query } of crossingQueries(model, plan, isMeantToEnd(model, plan)))
-    warn(
-      query.span,
-      "`fault partition` has no effect on `sent`, which also sees messages from the other side",
-      `receive the message with \`on ${query.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, and is not urgent or under \`enabled\`, a \`total\` and \`fair weak heal\` are enough`,
-      { mayHideViolation: true },
-    );
+    context.warn({
+      rule: "sent-and-fault",
+      span: query.span,
+      message: "`fault partition` has no effect on `sent`, which also sees messages from the other side",
+      hint: `receive the message with \`on ${query.message.name}\`, or test \`not partitioned(self, sender)\` in the same condition; if a guard only waits for it, and is not urgent or under \`enabled\`, a \`total\` and \`fair weak heal\` are enough`,
+    });
 }
 
 function checkNetworks(warn: Warn, { declarations }: Unit, { networks, messages }: Model): void {

@@ -16,7 +16,7 @@ import { actionReference, enabledExpression } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, incarnation, isKnown, membership, partitioned, timerState } from "./environment-reads.ts";
 import { coerce, condition, expression, mismatchKind, typed, wrongCount } from "./expected.ts";
-import { warnOfOldProcess } from "./frozen-names.ts";
+import { checkOldProcess } from "./frozen-names.ts";
 import { inboxExpression, inFlightCall } from "./messages.ts";
 import { findCase, qualifierOf } from "./name-expressions.ts";
 import { temporal } from "./operators.ts";
@@ -174,7 +174,7 @@ const sumOfSet = one(
 const sum: BuiltIn = (context, scope, node) => {
   const call = sumOfSet(context, scope, node);
   if (call.kind === "builtin" && call.name === "sum" && mergesStoredValues(context, call.arguments[0]!))
-    context.warn({
+    context.reportAmbiguity({
       rule: "type-mismatch",
       span: node.span,
       message: "this is the sum of a set, so equal values are added only once",
@@ -244,7 +244,7 @@ const old: BuiltIn = (context, scope, node) => {
     });
   }
   const operand = expression(context, scope, only);
-  warnOfOldProcess(context, operand);
+  checkOldProcess(context, operand);
   return { kind: "old", operand, type: operand.type, span: node.span };
 };
 

@@ -44,7 +44,7 @@ export function declareBound(
       context.postpone(() => {
         if (!context.readLocals.has(local)) reject();
       });
-    else if (place === "pattern") warnOfUnreadValue(context, scope, name, local);
+    else if (place === "pattern") checkUnreadValue(context, scope, name, local);
     return declareLocal(context, scope, name, local);
   }
   if (isCase) reject();
@@ -66,17 +66,17 @@ export function reportUnknownCase(context: Context, type: Type, { text, span }: 
 }
 
 /**
- * Warns of a name in a pattern that hides an imported value, or is a value of its type in other capitalization, unless
+ * Reports a name in a pattern that hides an imported value, or is a value of its type in other capitalization, unless
  * the model reads the name.
  */
-function warnOfUnreadValue(context: Context, { names, self }: Scope, { text, span }: Name, local: Local): void {
+function checkUnreadValue(context: Context, { names, self }: Scope, { text, span }: Name, local: Local): void {
   if (names.isTaken(text, self) || names.isCase(text)) return;
   const meant = names.imports.hasValue(text) ? text : caseSpelledLike(text, local.type);
   if (meant === undefined) return;
   const test = meant !== text && local.type.kind !== "bool" ? "is" : "=";
   context.postpone(() => {
     if (!context.readLocals.has(local))
-      context.warn({
+      context.reportAmbiguity({
         rule: "shadowed-name",
         span,
         message: `\`${text}\` binds a name here and matches every value, not only ${meant === text ? "the imported " : ""}\`${meant}\``,

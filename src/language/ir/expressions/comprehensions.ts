@@ -109,18 +109,17 @@ export function aggregateExpression(
     // `count(e for x in S where P)` also counts combinations. The value of `e` is unused, but it must type-check.
     const unused = node.value && expression(context, inner, node.value);
     if (unused?.type.kind === "bool" && !(unused.kind === "literal" && unused.value))
-      context.warn({
+      context.reportAmbiguity({
         rule: "type-mismatch",
         span: unused.span,
         message: "`count` ignores this condition, and also counts the cases in which it is false",
-        hint: "write `count(x in S where condition)`",
+        hint: "write `count(x in S where condition)`, or `count(x in S)` for all elements",
       });
     else if (node.value && !isPlaceholder(node.value))
-      context.warn({
-        rule: "no-effect",
+      context.reportAmbiguity({
+        rule: "misleading-text",
         span: node.value.span,
         message: "`count` ignores this value, and counts equal values separately",
-        mayHideViolation: true,
         hint: "write `count({ e for x in S })` for the distinct values, or `count(x in S)` for the elements",
       });
     return { kind: "aggregate", operator: "count", binders, where, type: integer(0, times), span };

@@ -44,7 +44,7 @@ export function withConditionsByName(
   return { ...call, define: copy, arguments: [...passed.values()] };
 }
 
-/** Also warns if the substitution makes the definition compare the condition with itself. */
+/** Also reports if the substitution makes the definition compare the condition with itself. */
 function isPassedByName(context: Context, define: Define, parameter: Local, value: Expr): boolean {
   if (parameter.type.kind !== "bool") return false;
   // Recursion would need a copy for each depth. `checkFrozenNames` and the temporal translator reject such calls.
@@ -55,11 +55,11 @@ function isPassedByName(context: Context, define: Define, parameter: Local, valu
   const comparison = uses.find((use) => comparesWith(use, value))?.comparison;
   if (comparison) {
     const text = shorten(spanText(value.span));
-    context.warn({
+    context.reportAmbiguity({
       rule: "frozen-name",
       span: value.span,
       message: `\`${define.name}\` reads this condition where it uses it, so it may compare \`${text}\` with itself`,
-      hint: `to pass its current value, write \`forall value in {${text}}:\` before the call, and pass \`value\``,
+      hint: `to pass its current value, write \`forall value in {${text}}:\` before the call, and pass \`value\`; to read it in each state, write out the body of \`${define.name}\``,
       related: [{ span: comparison.span, message: "the comparison is here" }],
     });
   }

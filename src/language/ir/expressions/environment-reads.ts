@@ -124,8 +124,8 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   const { span } = node;
   const { side } = queryFault(context, scope, "partition");
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
-  warnOfExtraArguments(context, node, 2);
-  for (const argument of [first, second]) if (argument) warnOfNonProcess(context, argument);
+  reportExtraArguments(context, node, 2);
+  for (const argument of [first, second]) if (argument) checkIsProcess(context, argument);
   if (!side) return afterEvaluating(context, [first, second], withoutFault(context, "partition", false, span));
   const cutOff = readOf(side.variable, undefined, span);
   const none: Expr = { kind: "set", items: [], type: side.variable.type, span };
@@ -157,11 +157,11 @@ function someProcess(context: Context, value: Expr, span: Span, test: (process: 
   return { kind: "match", subject: value, arms, type: bool, span };
 }
 
-function warnOfNonProcess(context: Context, { type, span }: Expr): void {
+function checkIsProcess(context: Context, { type, span }: Expr): void {
   let inner = type;
   while ("item" in inner) inner = inner.item;
   if (inner.kind === "process" || inner.kind === "never") return;
-  context.warn({
+  context.reportAmbiguity({
     rule: "type-mismatch",
     span,
     message: "this is not a process, so `partitioned` is always false",
@@ -169,9 +169,9 @@ function warnOfNonProcess(context: Context, { type, span }: Expr): void {
   });
 }
 
-function warnOfExtraArguments(context: Context, node: Extract<Expression, { kind: "call" }>, max: number): void {
+function reportExtraArguments(context: Context, node: Extract<Expression, { kind: "call" }>, max: number): void {
   for (const { span } of node.arguments.slice(max))
-    context.warn({
+    context.reportAmbiguity({
       rule: "argument-count",
       span,
       message: "this argument is ignored",
@@ -197,7 +197,7 @@ export function timerState(
 ): (context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>) => Expr {
   return (context, scope, node) => {
     const [only] = node.arguments;
-    warnOfExtraArguments(context, node, 1);
+    reportExtraArguments(context, node, 1);
     const timer = only && expression(context, scope, only);
     if (timer?.kind !== "read" || timer.variable.role !== "timer") {
       if (timer?.type.kind !== "never")

@@ -26,8 +26,8 @@ const isRead = (code: Code): boolean => isStateRead(code) || code.kind === "take
 /** Whether the value of `expr` depends on the state in which it is evaluated. That of `old(x)` does not. */
 export const variesWithState = (expr: Expr): boolean => reaches(expr, isRead, ({ kind }) => kind === "old");
 
-/** Warns about the operand of `old(p).x`, which reads the current `x`: a process is only a name, and has no old value. */
-export function warnOfOldProcess(context: Context, operand: Expr): void {
+/** Reports the operand of `old(p).x`, which reads the current `x`: a process is only a name, and has no old value. */
+export function checkOldProcess(context: Context, operand: Expr): void {
   // A definition may be constant only under some settings or mappings, and a local with `values` may be a `var`.
   const mayVary = (code: Code): boolean =>
     isRead(code) ||
@@ -37,12 +37,11 @@ export function warnOfOldProcess(context: Context, operand: Expr): void {
     (code.kind === "local" && "values" in (context.bindings.get(code.local.id) ?? {}));
   if (operand.type.kind !== "process" || reaches(operand, mayVary)) return;
   const text = shorten(spanText(operand.span));
-  context.warn({
-    rule: "no-effect",
+  context.reportAmbiguity({
+    rule: "misleading-text",
     span: operand.span,
     message: `\`old(${text})\` is the same process as \`${text}\`, so its fields have their current values`,
-    mayHideViolation: true,
-    hint: `read the field inside \`old\`, as in \`old(${text}.field)\``,
+    hint: `read the field inside \`old\`, as in \`old(${text}.field)\`; for its current value, remove \`old\``,
   });
 }
 
@@ -90,7 +89,7 @@ function reportUses(reporter: Reporter, site: Code, binding: Binding, uses: read
     const message = `this operand of \`${wordOf(constant)}\` reads the state only through ${name}, which has the same value in every state`;
     const guidance = { hint: howToReadAgain(site, binding, constant), related };
     // A quantifier is the explicit way to keep a value.
-    if (kind === "element") reporter.warn({ rule: "frozen-name", span, message, ...guidance });
+    if (kind === "element") reporter.reportAmbiguity({ rule: "frozen-name", span, message, ...guidance });
     else reporter.report("frozen-name", span, message, guidance);
     return;
   }
@@ -100,7 +99,7 @@ function reportUses(reporter: Reporter, site: Code, binding: Binding, uses: read
   if (!doubtful) return;
   const keep = `to keep the value on purpose, bind it with \`forall ${kind === "let" ? local.name : "value"} in {${text}}:\``;
   const again = howToReadAgain(site, binding, doubtful);
-  reporter.warn({
+  reporter.reportAmbiguity({
     rule: "frozen-name",
     span: doubtful.operand.span,
     message: `${name} keeps its value here: \`${wordOf(doubtful)}\` does not read \`${text}\` again`,

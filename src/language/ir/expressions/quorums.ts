@@ -33,11 +33,11 @@ export function isQuorum(context: Context, scope: Scope, node: Extract<Expressio
   return isSubset(context, set, whole) ? { ...call, isSubset: true } : call;
 }
 
-/** The values of the declared type of the elements. Warns if that type is not evident. */
+/** The values of the declared type of the elements. It is an error if that type is not evident. */
 function implicitWhole(context: Context, set: Expr, inferred: Type, span: Span): Expr {
   const valuesOf = (of: Type): Expr => ({ kind: "domain", of, type: { kind: "set", item: of }, span });
-  const warn = (message: string): void =>
-    context.warn({
+  const report = (message: string): void =>
+    context.reportAmbiguity({
       rule: "quorum-whole",
       span,
       message,
@@ -46,7 +46,7 @@ function implicitWhole(context: Context, set: Expr, inferred: Type, span: Span):
   if (inferred.kind === "never") return valuesOf(inferred);
   const { types, areDeclared, areRanges, areInConflict } = declaredItemTypes(context, set);
   if (!areDeclared || (areRanges && types.length === 1 && mayExceed(set, types[0]!))) {
-    warn("the elements of this set have no declared type, so `isQuorum` has to guess the whole from their values");
+    report("the elements of this set have no declared type, so `isQuorum` has to guess the whole from their values");
     // `join` copies the type without the formulas of its bounds, so that a proof is refused.
     return valuesOf(join(inferred, inferred));
   }
@@ -62,11 +62,11 @@ function implicitWhole(context: Context, set: Expr, inferred: Type, span: Span):
     }));
   const widest = types.find((type) => types.every((other) => includes(type, other)));
   if (areInConflict || !widest)
-    warn(
+    report(
       `this set combines different types, so \`isQuorum\` takes ${types.map((type) => showType(type)).join(" and ")} as the whole`,
     );
   else if (mayExceed(set, widest))
-    warn(`this set may have elements outside ${showType(widest)}, which \`isQuorum\` does not count`);
+    report(`this set may have elements outside ${showType(widest)}, which \`isQuorum\` does not count`);
   return whole;
 }
 

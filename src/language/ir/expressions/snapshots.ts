@@ -6,7 +6,7 @@ import type { Expr } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
 import { findLocal, type Scope, type Snapshot } from "../names/scope.ts";
 import { expression } from "./expected.ts";
-import { warnOfOldProcess } from "./frozen-names.ts";
+import { checkOldProcess } from "./frozen-names.ts";
 
 /** A scope that may read ghosts and other processes, and in which `old` refers to the point where `code` applies. */
 export function withSnapshot(code: Scope): Scope & { readonly snapshot: Snapshot } {
@@ -36,7 +36,7 @@ export function valueInSnapshot(
   }
   // Type inference may lower the same operand several times.
   const value = expression(context, snapshot.scope, node);
-  warnOfOldProcess(context, value);
+  checkOldProcess(context, value);
   const known = snapshot.lets.get(node) ?? {
     kind: "let",
     local: context.local(spanText(span), value.type),

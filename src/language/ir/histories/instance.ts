@@ -20,7 +20,7 @@ import type { Type } from "../model/types.ts";
 import { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import type { Program } from "../program/program.ts";
-import { foldSetting, warnOfNamesakes } from "../program/theory-settings.ts";
+import { checkNamesakes, foldSetting } from "../program/theory-settings.ts";
 import { mappedType } from "../properties/properties.ts";
 import { typeObject } from "./object.ts";
 
@@ -38,7 +38,8 @@ export function lowerObject({ unit, node }: DeclaredObject, types: ReadonlyMap<s
   const context = new Context(lowerExpression, true);
   const value = typeObject(context, namesOf(context, unit, types, new Map()), node);
   context.runPostponed();
-  return context.diagnostics.length > 0 ? { diagnostics: context.diagnostics } : { value, diagnostics: [] };
+  const diagnostics = context.finalErrors();
+  return diagnostics.length > 0 ? { diagnostics } : { value, diagnostics };
 }
 
 function namesOf(
@@ -107,7 +108,7 @@ export function objectOfHistory(
   }
   if (context.diagnostics.length > errorsBefore) return undefined;
   for (const [name, value] of parameters)
-    if (unit !== model && settings.has(name)) warnOfNamesakes(context, value, model, unit, [...types.keys()]);
+    if (unit !== model && settings.has(name)) checkNamesakes(context, value, model, unit, [...types.keys()]);
   const initialValues = new Map([...settings].map(([name, value]) => [name, { value, names }]));
   return typeObject(context, unit === model ? names : namesOf(context, unit, types, parameters), node, initialValues);
 }

@@ -40,6 +40,7 @@ export class Inference {
       // Definitions and procedures are lowered only once, so their errors must be kept.
       const elsewhere = reporter.diagnostics.slice(before).filter((one) => !one.span || !encloses(span, one.span));
       reporter.rollBack(before);
+      reporter.takeAmbiguities(span);
       reporter.listener?.discard(span);
       reporter.diagnostics.push(...elsewhere);
       reporter.inferredWholes = reporter.inferredWholes.filter(

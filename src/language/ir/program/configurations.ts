@@ -107,3 +107,8 @@ export function checkFamilyNames(
     taken.add(text);
   }
 }
+
+/**
+ * By convention, a configuration named `deep` takes minutes, and is needed only to find bugs that require long traces.
+ */
+export const isDeep = ({ name }: Configuration): boolean => name === "deep";

@@ -7,8 +7,11 @@
  *       o.isCancelled => o.isRefunded
  */
 import {
+  asNote,
   closest,
+  commandLinePath,
   type Diagnostic,
+  ignoreComment,
   modelWarningRules,
   type RuleId,
   type Span,
@@ -35,7 +38,7 @@ export interface IgnoreComment {
 export interface IgnoreComments {
   readonly comments: readonly IgnoreComment[];
   /** One for each malformed comment, which accepts nothing. */
-  readonly warnings: readonly Diagnostic[];
+  readonly errors: readonly Diagnostic[];
 }
 
 const acceptableRules: readonly string[] = [...Object.keys(modelWarningRules), "unused-ignore"];
@@ -44,16 +47,16 @@ const form = "write `// lockstep-ignore RULE: reason`, with the rule that the wa
 /** `filesOf` returns the files that a `use` loads, directly or not. */
 export function ignoreCommentsOf(file: File, filesOf: (use: Text) => readonly File[]): IgnoreComments {
   const comments: IgnoreComment[] = [];
-  const warnings: Diagnostic[] = [];
+  const errors: Diagnostic[] = [];
   for (const { span } of file.comments) {
     const match = ignoreDirective.exec(spanText(span));
     if (!match) continue;
     const [rules, reason] = [match[1]!.split(",").map((name) => name.trim()), match[2]!.trim()];
     const problem = problemOf(rules, reason);
-    if (problem) warnings.push({ rule: "invalid-ignore", span, ...problem });
+    if (problem) errors.push({ rule: "invalid-ignore", span, ...problem });
     else comments.push({ rules: rules as RuleId[], reason, span, scope: scopeOf(span, file, filesOf) });
   }
-  return { comments, warnings };
+  return { comments, errors };
 }
 
 function problemOf(rules: readonly string[], reason: string): Pick<Diagnostic, "message" | "hint"> | undefined {
@@ -66,7 +69,7 @@ function problemOf(rules: readonly string[], reason: string): Pick<Diagnostic, "
     message: `this comment accepts nothing, because \`${unknown}\` is not a warning about a model`,
     hint: near
       ? `did you mean \`${near}\`?`
-      : `a violation, an error or an undecided check cannot be accepted; ${form}`,
+      : `an error, a violation or an undecided check cannot be accepted, so correct that and remove the comment; for a warning, ${form}`,
   };
 }
 
@@ -113,14 +116,27 @@ const isWithin = (offset: number, { start, end }: Span): boolean => start <= off
 const accepts = ({ rules, scope }: IgnoreComment, { rule, span }: Diagnostic): boolean =>
   rules.includes(rule) && scope.some((part) => part.source.path === span?.source.path && isWithin(span.start, part));
 
-/** Returns all the warnings, with `acceptance` set on those that a comment accepts. */
+/**
+ * Returns all the warnings. Those that a comment accepts have `acceptance`, and the others have the comment to paste as
+ * `accept`. Every warning about a model passes through here.
+ */
 export const markAccepted = <Warning extends Diagnostic>(
   warnings: readonly Warning[],
   comments: readonly IgnoreComment[],
 ): readonly Warning[] =>
   warnings.map((warning) => {
-    const comment = warning.acceptance ? undefined : comments.find((one) => accepts(one, warning));
-    return comment ? { ...warning, acceptance: { reason: comment.reason, span: comment.span } } : warning;
+    const { rule, span, acceptance } = warning;
+    const needs = modelWarningRules[rule]?.needs;
+    if (acceptance || !span || !needs) return warning;
+    // No comment covers an option. That a fault from `--fault` never occurs is the answer to what the user asked.
+    if (span.source.path === commandLinePath) return needs === "search" ? asNote(warning) : warning;
+    const comment = comments.find((one) => accepts(one, warning));
+    if (comment) return { ...warning, acceptance: { reason: comment.reason, span: comment.span } };
+    if (warning.accept) return warning;
+    const accept = ignoreComment(rule);
+    if (!/(?:^|[\\/])node_modules[\\/]/.test(span.source.path)) return { ...warning, accept };
+    const place = "this file is installed, so the comment goes above the `use` that loads it";
+    return { ...warning, accept, hint: warning.hint ? `${warning.hint}; ${place}` : place };
   });
 
 /**

@@ -70,10 +70,10 @@ function boundNamesIn(node: Expression): readonly string[] {
 }
 
 /**
- * Warns of each name in a folded setting that the model declares, but that means a theory's declaration there. `mapped`
+ * Reports each name in a folded setting that the model declares, but that means a theory's declaration there. `mapped`
  * has the types of the theory that the model replaces.
  */
-export function warnOfNamesakes(
+export function checkNamesakes(
   reporter: Reporter,
   folded: Expression,
   model: Unit,
@@ -89,7 +89,7 @@ export function warnOfNamesakes(
     );
     if (!own || !other || mapped.includes(name) || (other.kind === "type" && !other.definition)) continue;
     if (spanText(own.span) === spanText(other.span) && own.kind !== "param" && mentionedIn(own).length === 0) continue;
-    reporter.warn({
+    reporter.reportAmbiguity({
       rule: "hidden-parameter",
       span: folded.span,
       message: `this sets a parameter of ${theory.name.text}, so \`${name}\` means that of ${home.name.text}, not the model's`,

@@ -1,9 +1,9 @@
-/** Finds the properties that every `check` and `proof` of a model leaves out. */
+/** Finds the properties of a model that neither `--all` nor a proof claims. */
 import { type Diagnostic, encloses } from "../../../base/source/index.ts";
 import type { Declaration, Unit } from "../../syntax/tree.ts";
 import type { TemporalProperty } from "../model/behaviours.ts";
 import type { Model, Property } from "../model/model.ts";
-import { configurations, expectedViolations, proofsOf } from "./configurations.ts";
+import { configurations, expectedViolations, isDeep, proofsOf } from "./configurations.ts";
 import type { Configuration, Program } from "./program.ts";
 
 /**
@@ -22,16 +22,21 @@ export function unclaimedProperties(
     const { name, theory } = property;
     if (!isOmitted(name)) return [];
     const sources = declarationsOf(property, unit);
-    const isClaimedBy = (one: Unit): boolean =>
+    const isClaimedBy = (one: Unit, countsDeep: boolean): boolean =>
       sources.every(({ span }) => one.declarations.some((node) => node.span === span)) &&
-      (checksProperty(one, name, one !== unit) || provesProperty(one, name, provable.has(name)));
-    if (withBases(unit, program).some(isClaimedBy)) return [];
+      (checksProperty(one, name, one !== unit, countsDeep) || provesProperty(one, name, provable.has(name)));
+    const units = withBases(unit, program);
+    if (units.some((one) => isClaimedBy(one, false))) return [];
+    const message = units.some((one) => isClaimedBy(one, true))
+      ? `only \`deep\` claims \`${name}\`, and \`--all\` does not run it`
+      : `no \`check\` or \`proof\` of ${model.name} claims \`${name}\``;
     const lists = provable.has(name) ? "a `checks` or `proves` list" : "a `checks` list";
     return [
       {
         rule: "unclaimed-property",
         span: sources[0]?.span ?? property.span,
-        message: `no \`check\` or \`proof\` of ${model.name} claims \`${name}\``,
+        message,
+        gist: `${name} is never checked`,
         hint: `add it to ${lists}; if it is meant to fail, add ${theory ? `\`except ${name} because "…"\`` : `a check with \`expect violates ${name}\``}`,
       },
     ];
@@ -56,9 +61,9 @@ function declarationsOf({ span, theory }: Property | TemporalProperty, { declara
  * A check that expects a violation looks for nothing else, and one that expects a deadlock stops there. The implicit
  * `default` has no expectation.
  */
-const checksProperty = (unit: Unit, name: string, countsImplicit: boolean): boolean =>
+const checksProperty = (unit: Unit, name: string, countsImplicit: boolean, countsDeep: boolean): boolean =>
   configurations(unit)
-    .filter(({ outcomes }) => countsImplicit || outcomes.length > 0)
+    .filter((one) => (countsImplicit || one.outcomes.length > 0) && (countsDeep || !isDeep(one)))
     .some((one) => (expectedViolations(one) ?? (expectsDeadlock(one) ? [] : one.checks))?.includes(name) ?? true);
 
 const expectsDeadlock = ({ outcomes }: Configuration): boolean => outcomes.some(({ kind }) => kind === "deadlocks");

@@ -17,6 +17,8 @@ export interface CheckSubject {
   readonly seconds?: number;
   /** The full report without colours. It is a function because only JUnit and SARIF need it, and formatting takes time. */
   readonly details?: () => string;
+  /** Set for a warning that fails the run: its clause in the headline. */
+  readonly gist?: string | undefined;
 }
 
 type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;

@@ -86,6 +86,16 @@ export function judgeWarnings(
   return { checks: [...checks, ...failing.map(checkOfWarning)], warnings, failing };
 }
 
+const maxGists = 3;
+
+/** Says what the warnings among `checks` leave untested: `Calm holds vacuously, and Clerk.complain never runs`. */
+export function untestedText(checks: readonly Checked[]): string | undefined {
+  const gists = [...new Set(checks.flatMap(({ gist }) => gist ?? []))];
+  if (gists.length > maxGists) gists.push(`there are ${gists.splice(maxGists - 1).length} more warnings`);
+  const last = gists.pop();
+  return gists.length > 0 ? `${gists.join(", ")}, and ${last}` : last;
+}
+
 export function checkOfWarning(warning: Warning): Checked & { readonly verdict: "violated" } {
   const { rule, message, span, details } = warning;
   const {
@@ -94,5 +104,18 @@ export function checkOfWarning(warning: Warning): Checked & { readonly verdict: 
     name = `${severityOf(warning)} ${message}`,
     place = span,
   } = warning;
-  return { suite, file, name, place, details, verdict: "violated", rule, reason: message, exit: exitCodes.warning };
+  const ownGist = warning.gist ?? (span ? `line ${lineOf(span)} has the warning \`${rule}\`` : message);
+  const gist = severityOf(warning) === "warning" ? ownGist : undefined;
+  return {
+    suite,
+    file,
+    name,
+    place,
+    details,
+    gist,
+    verdict: "violated",
+    rule,
+    reason: message,
+    exit: exitCodes.warning,
+  };
 }

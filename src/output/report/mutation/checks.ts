@@ -1,4 +1,4 @@
-/** What a mutation adds to the verdict of a run. Survivors add nothing. */
+/** What a mutation adds to the verdict of a run. */
 import type { Mutation } from "../../../checker/mutation/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import type { Warning } from "../checks/warnings.ts";
@@ -16,7 +16,8 @@ export function checksOfMutation({ job, limit, undecidedProperties }: Mutation):
   return undecidedProperties.map((name) => ({ ...check, reason: `it is undecided whether ${name} is weak` }));
 }
 
-export const warningsOfMutation = ({ weak, staleComments }: Mutation): readonly Warning[] => [
+export const warningsOfMutation = ({ weak, survivors, staleComments }: Mutation): readonly Warning[] => [
   ...weak,
+  ...survivors,
   ...staleComments,
 ];

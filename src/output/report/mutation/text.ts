@@ -1,4 +1,5 @@
 /** Formats a mutation. What most likely leads to a missing property comes first, and the rest is shortened or counted. */
+import { ignoreComment } from "../../../base/source/index.ts";
 import { distinct } from "../../../base/support/index.ts";
 import { packLines, separated } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
@@ -44,7 +45,10 @@ export function mutationLines(result: MutationResult, options: Options): readonl
     ...listed.flatMap(({ heading, items, kept }) => {
       const more =
         kept.length < items.length ? [paint.faint(`    and ${items.length - kept.length} more (see --verbose)`)] : [];
-      return ["", ...indented(heading).map(paint.strong), ...itemLines(kept, result, options), ...more];
+      const accept = heading.endsWith("[weak-property]")
+        ? [`    ${paint.faint("accept")}  ${ignoreComment("weak-property")}`]
+        : [];
+      return ["", ...indented(heading).map(paint.strong), ...itemLines(kept, result, options), ...more, ...accept];
     }),
     ...(notes.length > 0 && listed.length > 0 ? [""] : []),
     ...notes.flatMap(indented).map(paint.faint),

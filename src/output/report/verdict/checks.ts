@@ -113,6 +113,8 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
       );
       if (matching.length > 0) return matching.map((finding) => violated(`${kind} ${name}`, finding, span));
       const subject = { ...subjectOf(result, `${kind} ${name}`), place: span };
+      if (result.cannotFail?.includes(name))
+        return [{ ...subject, verdict: "not checked", reason: "it cannot be false with these parameters" }];
       return [{ ...subject, ...(results.get(name) === "holds" ? holds : undecided(verdict)) }];
     },
   );

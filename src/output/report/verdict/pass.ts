@@ -13,7 +13,7 @@ import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
 import { cutBoundTexts, environmentTexts, fullNetworkText, heldProperties, mainParameters } from "./pass-scope.ts";
 import { unselectedConfigurations } from "./search-omissions.ts";
-import { otherChecksSuffix, statisticsText, visitedText } from "./verdict-line.ts";
+import { passWording, statisticsText, visitedText } from "./verdict-line.ts";
 
 export interface PassOptions {
   readonly paint: Paint;
@@ -49,12 +49,14 @@ function headline(job: Job, checks: readonly Checked[], detail: PassOptions["det
   const listed = detail === "full" ? model.parameters : mainParameters(job);
   const sizes = listed.map(({ name, shown }) => `${name}=${detail === "full" ? shown : crop(shown, maxItemWidth)}`);
   const omitted = model.parameters.length - listed.length;
-  const pieces = [`${name} holds`, ...(sizes.length === 0 ? [] : ["for", ...separated(sizes)])];
+  const { start, end } = passWording(name, checks);
+  const pieces = [start, ...(sizes.length === 0 ? [] : ["for", ...separated(sizes)])];
   if (omitted > 0) pieces.push(`and ${plural(omitted, "more parameter")}`);
   if (omitted > 0 && detail === "normal") pieces.push(verboseHint);
   const environment = detail === "brief" ? environmentTexts(model) : [];
   const extended = environment.length === 0 ? pieces : [...pieces, "with", ...separated(environment)];
-  return extended.with(-1, extended.at(-1) + otherChecksSuffix(checks));
+  const [punctuation, ...words] = end.split(" ");
+  return [...extended.with(-1, extended.at(-1)! + punctuation), ...words];
 }
 
 function rows(result: JobResult, { paint, width, detail, growCommand }: PassOptions): readonly string[] {

@@ -8,6 +8,7 @@ import type { Model } from "../../../language/ir/index.ts";
 import { type Checked, exitCodeOf } from "../checks/checked.ts";
 import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
+import { untestedText } from "../checks/warnings.ts";
 import { factLines } from "../text/lists.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
@@ -93,23 +94,20 @@ function foundSoFar({ found = [] }: Verdict): string {
 }
 
 /**
- * The suffix for a run that fails because of a scenario, a warning or an expectation, although the search found no
- * violation.
+ * The words before and after the bounds in the headline of a search that found no violation. The run can still fail,
+ * because of a warning, a scenario, an expectation, or advice in a strict check.
  */
-export function otherChecksSuffix(checks: readonly Checked[]): string {
-  if (conclusionOf(checks).verdict === "holds") return "";
+export function passWording(name: string, checks: readonly Checked[]): { start: string; end: string } {
+  const untested = untestedText(checks);
   const rest = checks.filter((check) => exitCodeOf(check) !== exitCodes.warning);
-  const warnings = checks.length - rest.length;
   const { verdict } = conclusionOf(rest);
-  const others = verdict === "holds" ? 0 : rest.filter((check) => check.verdict === verdict).length;
+  const others = rest.filter((check) => check.verdict === verdict).length;
   const state = verdict === "undecided" ? "undecided" : "violated";
-  const parts = [
-    ...(warnings > 0 ? [`has ${plural(warnings, "warning")}`] : []),
-    ...(others > 0 || warnings === 0
-      ? [`${plural(others, "other check")} ${others === 1 ? "is" : "are"} ${state}`]
-      : []),
-  ];
-  return `, but ${parts.join(", and ")}`;
+  const failure =
+    verdict === "holds" ? undefined : `${plural(others, "other check")} ${others === 1 ? "is" : "are"} ${state}`;
+  if (untested) return { start: `${name} is not fully tested`, end: `: ${untested}${failure ? `; ${failure}` : ""}` };
+  const objection = failure ?? (rest.length < checks.length && "has advice, which fails a strict check");
+  return { start: `${name} holds`, end: objection ? `, but ${objection}` : "" };
 }
 
 /** Returns the verdict sentence and its statistics. `name` is the name of the model and configuration. */
@@ -124,7 +122,10 @@ export function verdictParts(
   const where = boundsPhrase(model, statistics);
   if (findings.length > 0) return { text: `${name} fails${where}`, size: statisticsText(statistics, verdict) };
   const size = [statisticsText(statistics, verdict), ...collisionRiskTexts(statistics, isVerbose)].join(" · ");
-  if (limit === undefined) return { text: `${name} holds${where}${otherChecksSuffix(checks)}`, size };
+  if (limit === undefined) {
+    const { start, end } = passWording(name, checks);
+    return { text: start + where + end, size };
+  }
   if (limit === "walks") return { text: `${name}: no violation found in random walks${where}`, size };
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
 }

@@ -1,6 +1,13 @@
 /** Adds the warnings of a run to the web UI data of its results. */
 import { severityOf } from "../../../base/source/index.ts";
-import { acceptedText, failureCauses, openWarnings, type Warning } from "../../report/index.ts";
+import {
+  acceptedText,
+  checkOfWarning,
+  failureCauses,
+  openWarnings,
+  untestedText,
+  type Warning,
+} from "../../report/index.ts";
 import type { LiveResult } from "./data.ts";
 import { diagnosticData, filesIn } from "./line-ranges.ts";
 
@@ -16,11 +23,13 @@ export function withWarnings(
     .map((one) => ({ ...diagnosticData(one), rule: one.rule, severity: severityOf(one), accept: one.accept }));
   const accepted = acceptedText(warnings);
   const failures = data.tone === "good" ? warnings.filter((one) => failing.includes(one)) : [];
+  const untested = untestedText(failures.map(checkOfWarning));
+  const verdict = `${data.name} ${untested ? `is not fully tested: ${untested}` : `has not passed: ${failureCauses(failures)}`}`;
   return {
     ...live,
     data: {
       ...data,
-      ...(failures.length > 0 && { tone: "open", verdict: `${data.name} has not passed: ${failureCauses(failures)}` }),
+      ...(failures.length > 0 && { tone: "open", verdict }),
       notes: accepted ? [...data.notes, { text: accepted }] : data.notes,
       warnings: [...added, ...data.warnings],
     },

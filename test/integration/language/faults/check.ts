@@ -2,7 +2,9 @@
 import { expect } from "vitest";
 import { createSession } from "../../../e2e/docs/session.ts";
 
-export const [holds, deadlocks, violated, notLive, modelError, invalid] = [0, 11, 12, 13, 75, 150];
+export const [holds, deadlocks, violated, notLive, warned, modelError, invalid] = [0, 11, 12, 13, 15, 75, 150];
+
+export const ignoredOption = 151;
 
 export interface Outcome {
   readonly code: number;
@@ -29,5 +31,5 @@ export async function check(model: string, ...settings: readonly string[]): Prom
 export function expectOutcome({ code, text }: Outcome, exit: number, diagnostic?: string): void {
   expect(code, text).toBe(exit);
   if (diagnostic) expect(text).toContain(diagnostic);
-  else expect(text).not.toMatch(/no-effect|restart-guard/);
+  else expect(text).not.toMatch(/no-effect|sent-and-fault|restart-guard/);
 }

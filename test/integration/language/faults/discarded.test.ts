@@ -1,6 +1,6 @@
 /** Tests that no verdict silently relies on `sent` seeing a message that was sent to a Byzantine process. */
 import { describe, expect, it } from "vitest";
-import { holds, run } from "./check.ts";
+import { holds, run, warned } from "./check.ts";
 
 const voting = (send: string, claim: string, leaders = 1, guard = "True"): string => `model M
   message Propose { v: Bool } from Leader to Voter
@@ -31,7 +31,7 @@ const certifying = (reader: string, nodes = 3): string => `model M
 
 async function noticeOf(model: string): Promise<string> {
   const { code, text } = await run(model, "--engine", "interpreter");
-  expect(code, text).toBe(holds);
+  expect(code, text).toBe(text.includes("warning[") ? warned : holds);
   if (text.includes("sending Vote to a Byzantine process")) return "warning";
   return /omits\s+Vote/.test(text) ? "remark" : "none";
 }

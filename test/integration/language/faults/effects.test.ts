@@ -1,6 +1,6 @@
 /** Tests how faults combine with rounds, restart handlers, `sent`, capacities and fairness. */
 import { describe, it } from "vitest";
-import { check, deadlocks, expectOutcome, holds, invalid, modelError, violated } from "./check.ts";
+import { check, deadlocks, expectOutcome, holds, invalid, modelError, violated, warned } from "./check.ts";
 
 describe("rounds", () => {
   const model = (code: string, rest = "network synchronous rounds 1") => `model M
@@ -45,7 +45,7 @@ describe("rounds", () => {
 
   it("warns of a handler after the last round", async () => {
     const code = "on round 2 { bad := True }";
-    expectOutcome(await check(model(code)), holds, "never runs, because the rounds are 0..1");
+    expectOutcome(await check(model(code)), warned, "never runs, because the rounds are 0..1");
     expectOutcome(await check(model(code, "network synchronous rounds 2")), violated);
     expectOutcome(await check(model("on round when round = 2 { bad := True }")), holds);
   });
@@ -61,7 +61,7 @@ describe("rounds", () => {
     const code = "on round 1 { bad := inbox(Bye)[self] != None }";
     const networks = "network synchronous rounds 1 carries Hello\nnetwork set";
     expectOutcome(await check(model(code, networks)), invalid, "requires Bye to be on a synchronous network");
-    expectOutcome(await check(model(code)), holds, "Bye is not sent to Node");
+    expectOutcome(await check(model(code)), warned, "Bye is not sent to Node");
     expectOutcome(await check(model("on round len(inbox(Hello)) { }")), invalid, "inbox-outside-round");
   });
 });
@@ -80,15 +80,15 @@ describe("restarts", () => {
     ["on restart { if skips { return } }\n on restart { bad := True }", violated],
     ["on restart { return }\n on restart { pick b in Bool; return }\n on restart { bad := old(skips) }", violated],
     ["on restart { if skips { return }; bad := True }\n on restart { }", holds],
-    ["on restart { require not skips; bad := True }", holds, "no restart is checked in a state where this is false"],
-    ["on restart { recover(); bad := True }", holds, "no restart is checked in a state where this is false"],
-    ["on restart { pick b in saved; bad := True }", holds, "no restart is checked in a state where this is empty"],
+    ["on restart { require not skips; bad := True }", warned, "no restart is checked in a state where this is false"],
+    ["on restart { recover(); bad := True }", warned, "no restart is checked in a state where this is false"],
+    ["on restart { pick b in saved; bad := True }", warned, "no restart is checked in a state where this is empty"],
     ["on restart { pick b in Bool; require b = skips }", holds],
     ["on restart { require not bad }", holds],
     ["on restart { insert skips into saved; pick b in saved }", holds],
     [
       "on restart { pick b in Bool; require b and not skips }",
-      holds,
+      warned,
       "no restart is checked in a state where this is false",
     ],
     ["on restart { if saved != {} { pick b in saved }; bad := True }", violated],
@@ -141,7 +141,7 @@ it.each<[code: string, warns: boolean]>([
       ${code} }
     fault partition { total: 1 }
     fair weak heal`;
-  expectOutcome(await check(model), holds, warns ? "has no effect on `sent`" : undefined);
+  expectOutcome(await check(model), warns ? warned : holds, warns ? "has no effect on `sent`" : undefined);
 });
 
 it.each(["fifo capacity 1 each", "unordered capacity 1 each", "unordered capacity 3 overflow drop"])(

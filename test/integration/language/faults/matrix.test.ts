@@ -5,7 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { type FaultKind, settingsOfFaults } from "../../../../src/language/ir/program/settings.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
-import { check, expectOutcome, holds, invalid, notLive, run, violated } from "./check.ts";
+import { check, expectOutcome, holds, invalid, notLive, run, violated, warned } from "./check.ts";
 
 const networks: Readonly<Record<string, string>> = {
   unordered: "unordered capacity 1",
@@ -48,7 +48,7 @@ interface Row {
   readonly except?: Readonly<Record<string, readonly [number, string]>>;
 }
 
-const noEffect = [holds, "has no effect on"] as const;
+const noEffect = [warned, "has no effect on"] as const;
 const noConnection = [invalid, "no connection to reset"] as const;
 const cannotForge = [invalid, "the attacker cannot forge"] as const;
 const wouldMiss = [invalid, "`sent` would miss"] as const;
@@ -95,7 +95,7 @@ function modelOf(network: string, way: string, rest: string): string {
       : `${hasRounds ? "on round 0" : "action post when posts = 0"} ${sending("send Data { genuine: True } to server")}`;
   return `model M
     message Data { genuine: Bool } from Client to Server
-    message Poll from Server to Client
+    ${way === "reply" ? "message Poll from Server to Client" : ""}
     network ${networks[network]}${way === "reply" && network !== "set" ? " overflow block" : ""}
     process Client as client {
       durable posts: 0..1 = 0

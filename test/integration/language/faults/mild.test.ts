@@ -1,18 +1,18 @@
 /** Tests the warnings and remarks about a pass that relies on a fault being milder than it is. */
 import { describe, expect, it } from "vitest";
-import { holds, run } from "./check.ts";
+import { holds, run, warned } from "./check.ts";
 
 /** Checks a model that holds, and expects this warning or none about faults. */
-async function expectPass(model: string, warning: string | false, remark = "holds"): Promise<void> {
+async function expectPass(model: string, warning: string | false, remark = "visited"): Promise<void> {
   for (const flags of [
     ["--engine", "interpreter"],
     ["--symmetry", "off"],
     ["--symmetry", "auto"],
   ]) {
     const { code, text } = await run(`model M\n${model}`, ...flags);
-    expect(code, text).toBe(holds);
+    expect(code, text).toBe(text.includes("warning[") ? warned : holds);
     expect(text).toContain(remark);
-    expect(text.match(/warning\[(silence-not-checked|no-effect)\].*/g) ?? []).toEqual(
+    expect(text.match(/warning\[(silence-not-checked|sent-and-fault|no-effect)\].*/g) ?? []).toEqual(
       warning ? [expect.stringContaining(warning)] : [],
     );
   }

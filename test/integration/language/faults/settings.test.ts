@@ -9,14 +9,15 @@ import {
 } from "../../../../src/language/ir/program/settings.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
-import { check, expectOutcome, holds, invalid, modelError, run, violated } from "./check.ts";
+import { check, expectOutcome, holds, ignoredOption, invalid, modelError, run, violated, warned } from "./check.ts";
 
 /** The exit code and the size of the search. */
 async function searchOf(model: string, ...flags: readonly string[]): Promise<string> {
   const { code, text } = await run(model, "--engine", "interpreter", "--json", ...flags);
-  expect([holds, violated, modelError], text).toContain(code);
+  expect([holds, warned, violated, modelError], text).toContain(code);
   expect(text).not.toContain("no-effect");
-  return `${code} ${text.match(/"(states|transitions|cut)": ?\d+/g)}`;
+  // An unused part is a warning, but only a note with `--fault`.
+  return `${code === warned ? holds : code} ${text.match(/"(states|transitions|cut)": ?\d+/g)}`;
 }
 
 describe("the settings of faults", () => {
@@ -97,7 +98,7 @@ describe("the settings of faults", () => {
       `model M\nstate x: Bool = False\nterminal when True\nfault ${kind} { ${limit} }`,
     ])
       if (kind === "disconnect") expectOutcome(await check(model), invalid, "no connection");
-      else expectOutcome(await check(model), holds, "has nothing to affect");
+      else expectOutcome(await check(model), warned, "has nothing to affect");
   });
 
   it.each([
@@ -109,13 +110,13 @@ describe("the settings of faults", () => {
     ["pause { who: 7 }", "not the name of a process that the fault can affect"],
     ["attacker { total: 0, active: True }", "`attacker.active` has no effect"],
   ])("warns of fault %s", async (fault, warning) => {
-    expectOutcome(await check(`${calls("crash")}\nfault ${fault}`), holds, warning);
+    expectOutcome(await check(`${calls("crash")}\nfault ${fault}`), warned, warning);
   });
 
-  it("warns if a flag adjusts a fault that is turned off", async () => {
+  it("refuses a flag that adjusts a fault that is turned off", async () => {
     for (const off of ["fault crash { total: 0 }", "check default { crash.total = 0 } expect holds"]) {
       const model = `${calls("crash")}\ninvariant Up: up(c1)\n${off}`;
-      expectOutcome(await check(model, "crash.atOnce=2"), holds, "`crash.total = 0` turns the fault off");
+      expectOutcome(await check(model, "crash.atOnce=2"), ignoredOption, "`crash.total = 0` turns the fault off");
       expectOutcome(await check(model, "crash.atOnce=2", "crash.total=1"), violated);
     }
     const on = `${calls("crash")}\ncheck default { crash.total = 1, crash.atOnce = 1 } expect holds`;
@@ -123,9 +124,9 @@ describe("the settings of faults", () => {
   });
 
   it.each<[declared: string, flags: string[], exit: number, diagnostic?: string]>([
-    ["crash { atOnce: 1, total: 1 }", ["crash.atOnce=2"], holds, "because `crash.total` is 1"],
-    ["pause { total: 1 }", ["pause.atOnce=2"], holds, "because `pause.total` is 1"],
-    ["crash { atOnce: 1, total: 1, restart: False }", ["crash.total=2"], holds, "is 1 and no process restarts"],
+    ["crash { atOnce: 1, total: 1 }", ["crash.atOnce=2"], ignoredOption, "because `crash.total` is 1"],
+    ["pause { total: 1 }", ["pause.atOnce=2"], ignoredOption, "because `pause.total` is 1"],
+    ["crash { atOnce: 1, total: 1, restart: False }", ["crash.total=2"], ignoredOption, "is 1 and no process restarts"],
     ["crash { atOnce: 1, total: 1 }", ["crash.atOnce=2", "crash.total=2"], violated],
     ["crash { atOnce: 1, total: 1 }", ["crash.total=2", "crash.atOnce=3"], violated],
     ["crash { atOnce: 1, total: 1 }", ["crash.total=2"], holds],
@@ -143,7 +144,7 @@ describe("the settings of faults", () => {
 
   it("turns the attacker on over a declared total of 0", async () => {
     const model = `${calls("attacker")}\nfault attacker { total: 0 }\ninvariant Asked: server.asked => c1.busy`;
-    expectOutcome(await check(model), holds);
+    expectOutcome(await check(model), warned, "no Gossip is ever received");
     expectOutcome(await check(model, "attacker.active=True"), violated);
   });
 
@@ -202,10 +203,10 @@ describe("the Byzantine processes", () => {
     ["atOnce: 2", ["who={n1}"], holds],
     ["atOnce: 1", ["who={n1,n2}"], violated],
     ["who: {n1}, atOnce: 0", ["atOnce=1"], holds],
-    ["atOnce: 0", ["who={n1,n2}"], holds, "turns the fault off"],
-    ["who: {n1}, atOnce: 2", [], holds, "`byzantine.atOnce` has no effect beside `byzantine.who`"],
-    ["atOnce: 1, total: 2", [], holds, "`byzantine.total` has no effect beside `byzantine.atOnce`"],
-    ["total: any", [], holds, "allows only one"],
+    ["atOnce: 0", ["who={n1,n2}"], ignoredOption, "turns the fault off"],
+    ["who: {n1}, atOnce: 2", [], warned, "`byzantine.atOnce` has no effect beside `byzantine.who`"],
+    ["atOnce: 1, total: 2", [], warned, "`byzantine.total` has no effect beside `byzantine.atOnce`"],
+    ["total: any", [], warned, "allows only one"],
     ["who: n1", [], holds],
     ["who: {}", [], holds],
     ["who: Node", [], violated],
@@ -248,7 +249,7 @@ describe("the clauses of networks", () => {
       for (const text of texts) {
         const changed = model(`${name === "rounds" ? discipline : plain} ${needs} ${text}`);
         if (ignoring.includes(discipline) && text !== "overflow drop")
-          expectOutcome(await check(changed), holds, "has no effect");
+          expectOutcome(await check(changed), warned, "has no effect");
         else {
           const before = model(ignoring.includes(discipline) ? plain : `${plain} ${needs}`);
           expect(await searchOf(changed)).not.toBe(await searchOf(before));
@@ -258,13 +259,13 @@ describe("the clauses of networks", () => {
   });
 
   it.each([
-    ["set each", holds, "without a capacity"],
-    ["set overflow drop", holds, "without a capacity"],
-    ["fifo capacity 1 capacity 4", holds, "no-effect"],
-    ["fifo carries A, B\nnetwork set", holds, "carries no message"],
-    ["fifo carries A, B\nnetwork fifo capacity 0", holds, "carries no message"],
+    ["set each", warned, "without a capacity"],
+    ["set overflow drop", warned, "without a capacity"],
+    ["fifo capacity 1 capacity 4", warned, "no-effect"],
+    ["fifo carries A, B\nnetwork set", warned, "carries no message"],
+    ["fifo carries A, B\nnetwork fifo capacity 0", warned, "carries no message"],
     ["fifo carries A", invalid, "no network carries `B`"],
-    ["synchronous", holds, "only round 0 runs"],
-    ["synchronous rounds -1", holds, "run until round 0"],
+    ["synchronous", warned, "only round 0 runs"],
+    ["synchronous rounds -1", warned, "run until round 0"],
   ])("network %s", async (network, exit, diagnostic) => expectOutcome(await check(model(network)), exit, diagnostic));
 });

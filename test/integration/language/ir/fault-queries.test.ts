@@ -45,14 +45,15 @@ describe("in a theory", () => {
 });
 
 describe("in a parameter", () => {
-  it.each(conditions)("it gets a warning under `fault %s`: %s", async (fault, condition) => {
+  it.each(conditions)("it is an error under `fault %s`: %s", async (fault, condition) => {
     const body = `param Calm = ${condition} invariant I: Calm`;
     expect((await run("", body)).text).not.toContain("constant-expected");
-    expect((await run("", `fault ${fault} ${body}`)).text).toContain("warning[constant-expected]");
+    expect((await run("", `fault ${fault} ${body}`)).text).toContain("error[constant-expected]");
   });
 
-  it.each(conditions)("other users of its definition still see `fault %s`: %s", async (fault, condition) => {
-    const body = `fault ${fault} define inner = ${condition} define calm = inner param P = calm invariant I: calm`;
+  it.each(conditions)("also through definitions, which do see `fault %s`: %s", async (fault, condition) => {
+    const body = `fault ${fault} define inner = ${condition} define calm = inner invariant I: calm`;
+    expect((await run("", `${body} param P = calm`)).text).toContain("error[constant-expected]");
     expect((await run("", body)).code).toBe(12);
   });
 });

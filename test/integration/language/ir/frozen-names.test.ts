@@ -113,8 +113,8 @@ describe("a frozen name", () => {
     "step invariant P: let t = x in t + y >= old(t + y)",
     "step invariant P: forall (a, _) in {(x, y)}: a >= old(a)",
     "define same(b: Bool) = always ((x = 0) = b) property P: same(x = 0)",
-  ])("gets a warning if it may be a mistake: %s", async (body) => {
-    expect(await run(body)).toMatchObject({ code: 0, text: expect.stringContaining("warning[frozen-name]") });
+  ])("is an error if it may be a mistake: %s", async (body) => {
+    expect(await run(body)).toMatchObject({ code: 150, text: expect.stringContaining("error[frozen-name]") });
   });
 
   it.each([
@@ -125,7 +125,7 @@ describe("a frozen name", () => {
     ["property P: always let t = x in t < 2", 13],
     ["step invariant P: let before = old(y) in y >= old(before)", 0],
     ["step invariant P: x >= old(let t = x in t)", 12],
-  ])("keeps its meaning without a warning: %s", async (body, expected) => {
+  ])("keeps its meaning without an error: %s", async (body, expected) => {
     const { code, text } = await run(body);
     expect(code, text).toBe(expected);
     expect(text).not.toContain("frozen-name");

@@ -52,8 +52,7 @@ it.each([
   [`${below4} param MaxTerm = 2`, "MaxTerm=4", 12, ""],
   [`${below4} param MaxTerm = Terms.MaxTerm`, "MaxTerm=4", 12, ""],
   [`${below4} param MaxTerm = 2`, "Terms.MaxTerm=1 MaxTerm=4", 0, "for MaxTerm=4, Terms.MaxTerm=1"],
-  [`${below4} param MaxTerm = 5`, "", 0, "for MaxTerm=5, Terms.MaxTerm=2"],
-  [`${below4} param MaxTerm = 5`, "", 0, "warning[hidden-parameter]"],
+  [`${below4} param MaxTerm = 5`, "", 150, "error[hidden-parameter]"],
   [`${below4} define MaxTerm = 5`, "", 0, "for Terms.MaxTerm=2"],
   ["param N = 1 state x: Term = start.term invariant I: x = 0", "start={term:N}", 12, ""],
   ["state x: 0..9 = 3 satisfies Limit with { level = x }", "", 0, "for Most=3"],
@@ -63,7 +62,7 @@ it.each([
   [
     `${below4} refines A with { y = x } model A param MaxTerm = 5 state y: 0..9 in 0..MaxTerm`,
     "",
-    0,
+    150,
     "[hidden-parameter]",
   ],
   [

@@ -41,7 +41,7 @@ it.each<[string, string[] | undefined]>([
   [`define yes = ${set} invariant I: isQuorum(yes)`, ["1..2"]],
   [`invariant I: let s = ${set} in isQuorum(s)`, ["1..2"]],
   ["invariant I: isQuorum({ (i, True) for i in east })", ["(1..5, Bool)"]],
-  ["action a { var s = {1}; for i in 1..3 { if ¬isQuorum(s) { insert i into s } } }", ["1..3"]],
+  ["action a { var n = 0; for i in 1..3 { if isQuorum({ j for j in 1..3 where j < i }) { n += 1 } } }", ["1..3"]],
   ["refines A with { x = True }\nmodel A state x: Bool = isQuorum({ i for i in 1..3 })", ["1..3"]],
 ])("in `%s`, the inferred wholes are %j", async (model, wholes) => {
   expect((await run(model, "--json")).result().inferredQuorums?.map(({ whole }) => whole)).toEqual(wholes);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { createSession } from "../../../e2e/docs/session.ts";
 
-const [holds, violated, notLive, modelError, invalid] = [0, 12, 13, 75, 150];
+const [holds, violated, notLive, warned, modelError, invalid] = [0, 12, 13, 15, 75, 150];
 
 /** Checks the exit code of both engines, and returns what the last one prints. */
 async function expectExit(model: string, exit: number): Promise<string> {
@@ -113,8 +113,8 @@ describe("isQuorum", () => {
     ["isQuorum(withFew(5))", "different types"],
     ["isQuorum({ i for i in 2..3 where i = 2 } ∪ {1})", "no declared type"],
     ["not isQuorum(east ∪ {0})", "outside 1..5"],
-  ])("warns of `%s`", async (formula, warning) => {
-    expect(await expectExit(`${ids} invariant I: ${formula}`, holds)).toContain(warning);
+  ])("rejects `%s`", async (formula, error) => {
+    expect(await expectExit(`${ids} invariant I: ${formula}`, invalid)).toContain(error);
   });
 
   it.each(["stored", "stored ∩ voters"])("counts only the voters in `%s`", (set) =>
@@ -154,8 +154,8 @@ describe("a mapping of `satisfies`", () => {
     ["Id = 0..1, Id = 0..2, leaders = {}, term = terms", invalid],
   ])("`%s` exits with %i", (mapping, exit) => expectExit(model(mapping), exit));
 
-  it("gets a warning if it is repeated", async () => {
-    expect(await expectExit(model("Id = 0..2, leaders = {}, leaders = {}, term = terms"), holds)).toContain(
+  it("is an error if it is repeated", async () => {
+    expect(await expectExit(model("Id = 0..2, leaders = {}, leaders = {}, term = terms"), invalid)).toContain(
       "mapped twice",
     );
   });
@@ -190,7 +190,7 @@ describe("the receiver of `reply`", () => {
     ["attacker {}", "", holds],
     ["attacker {}", "action ask { send Ask to server }", modelError],
     ["byzantine { of: Admin }", "", holds],
-    ["byzantine { of: Admin }", "action ask when byzantine(self) { send Ask to server }", holds],
+    ["byzantine { of: Admin }", "action ask when byzantine(self) { send Ask to server }", warned],
     ["byzantine { of: Admin }", "action ask { send Ask to server }", modelError],
   ])("may be anyone if `fault %s` forged the request, with `%s`", (fault, inAdmin, exit) =>
     expectExit(
@@ -226,7 +226,7 @@ describe("`enabled` of a sender with several types", () => {
 
 describe("partitioned", () => {
   const model =
-    "model M message Ping process Node as n[1..3] { on Ping { } } fault partition { total: 1 } invariant I:";
+    "model M message Ping process Node as n[1..3] { action ping { broadcast Ping } on Ping { } } network set fault partition { total: 1 } invariant I:";
 
   it.each([
     ["not partitioned(Node)", violated],
@@ -238,8 +238,8 @@ describe("partitioned", () => {
   it.each([
     ["not partitioned(1)", "not a process"],
     ["∀ p ∈ Node: not partitioned(p, p, p)", "is ignored"],
-  ])("warns of `%s`", async (formula, warning) => {
-    expect(await expectExit(`${model} ${formula}`, holds)).toContain(warning);
+  ])("rejects `%s`", async (formula, error) => {
+    expect(await expectExit(`${model} ${formula}`, invalid)).toContain(error);
   });
 });
 
@@ -348,9 +348,9 @@ it("finds a member whose prefix ends in a digit, in the set of a family", async 
   });
 });
 
-it("warns that `count` ignores a condition before `for`", async () => {
+it("reports that `count` ignores a condition before `for`", async () => {
   const model = "model M state ok: Bool = False invariant I: count(ok for i in 1..2) = 2";
-  expect(await expectExit(model, holds)).toContain("`count` ignores this condition");
+  expect(await expectExit(model, invalid)).toContain("`count` ignores this condition");
 });
 
 it.each([
@@ -373,11 +373,14 @@ it.each([
   ["low: 0..1, high: 0..0", false],
   ["hi: 0..1, lo: 0..1", true],
   ["lo: 0..1, hi: 0..3", true],
-])("a variant with the fields `%s` replaces that of a refined model, with a warning: %s", async (fields, warns) => {
-  const printed = await expectExit(
-    `model A type Bit = 0..1 type R = No | Span(lo: Bit, hi: Bit) state r: R = No terminal when True
+])(
+  "a variant with the fields `%s` replaces that of a refined model, which is an error: %s",
+  async (fields, isError) => {
+    const printed = await expectExit(
+      `model A type Bit = 0..1 type R = No | Span(lo: Bit, hi: Bit) state r: R = No terminal when True
     model M type R = No | Span(${fields}) state y: R = No refines A with { r = y }`,
-    holds,
-  );
-  expect(printed.includes("although its case `Span`")).toBe(warns);
-});
+      isError ? invalid : holds,
+    );
+    expect(printed.includes("although its case `Span`")).toBe(isError);
+  },
+);

@@ -1,6 +1,6 @@
 /** Tests that a case name never silently binds a variable, wherever a pattern can occur. */
 import { describe, expect, it } from "vitest";
-import { diagnose, modelOf } from "./program.ts";
+import { diagnose } from "./program.ts";
 
 const types = "type Vote = Yes | No | maybe  type Other = Left | Right";
 
@@ -52,31 +52,31 @@ describe.each([
 });
 
 describe("an imported value in a pattern", () => {
-  const warningsOf = (formula: string) =>
-    modelOf(`theory T type Level = level[0..2] ordered param Top = 2 define bottom = 0 define twice(n: Int) = 2 * n
-      model M state last: Option<Level> = None state votes: Set<(0..2, Level)> = {} invariant I: ${formula}`).warnings;
+  const errorsIn = (formula: string) =>
+    diagnose(`theory T type Level = level[0..2] ordered param Top = 2 define bottom = 0 define twice(n: Int) = 2 * n
+      model M state last: Option<Level> = None state votes: Set<(0..2, Level)> = {} invariant I: ${formula}`);
 
   it.each([
     "match last { Some(level0): True, _: False }",
     "exists (_, level2) in votes: True",
     "exists (Top, _) in votes: True",
     "exists (bottom, _) in votes: True",
-  ])("gets a warning in %s", (formula) => {
-    expect(warningsOf(formula)).toMatchObject([{ rule: "shadowed-name" }]);
+  ])("is an error in %s", (formula) => {
+    expect(errorsIn(formula)).toMatchObject([{ rule: "shadowed-name" }]);
   });
 
   it.each(["exists (bottom, _) in votes: bottom > 0", "exists (twice, _) in votes: True"])(
-    "is hidden without a warning in %s",
+    "is hidden without an error in %s",
     (formula) => {
-      expect(warningsOf(formula)).toEqual([]);
+      expect(errorsIn(formula)).toEqual([]);
     },
   );
 });
 
 describe("a value in other capitalization in a pattern", () => {
-  const warningsOf = (formula: string) =>
-    modelOf(`model M type Vote = Yes | No state flag: Option<Bool> = None state last: Option<Vote> = None
-      state votes: Set<(Bool, Vote)> = {} invariant I: ${formula}`).warnings;
+  const errorsIn = (formula: string) =>
+    diagnose(`model M type Vote = Yes | No state flag: Option<Bool> = None state last: Option<Vote> = None
+      state votes: Set<(Bool, Vote)> = {} invariant I: ${formula}`);
 
   it.each([
     ["match flag { Some(true): True, _: False }", "value = True"],
@@ -84,8 +84,8 @@ describe("a value in other capitalization in a pattern", () => {
     ["exists (false, _) in votes: True", "value = False"],
     ["exists (_, no) in votes: True", "value is No"],
     ["exists (_, none) in {(1, last)}: True", "value is None"],
-  ])("gets a warning in %s", (formula, test) => {
-    expect(warningsOf(formula)).toMatchObject([{ rule: "shadowed-name", hint: expect.stringContaining(test) }]);
+  ])("is an error in %s", (formula, test) => {
+    expect(errorsIn(formula)).toMatchObject([{ rule: "shadowed-name", hint: expect.stringContaining(test) }]);
   });
 
   it.each([
@@ -93,6 +93,6 @@ describe("a value in other capitalization in a pattern", () => {
     "match flag { Some(yes): True, _: False }",
     "exists (_, vote) in votes: True",
   ])("is an ordinary name in %s", (formula) => {
-    expect(warningsOf(formula)).toEqual([]);
+    expect(errorsIn(formula)).toEqual([]);
   });
 });

@@ -31,7 +31,7 @@ it.each([
   "state p: Phase = Idle action a(n in Small) { p := Busy(n) } reachable R: Util.Busy(Most) = p",
   "state v: Value in Value state r: Rank = rank1 invariant I: r < Rank[2] and len(Value) = 2",
   "state n: 0..twice(Most)+Base.twice(Base.Most) = 12",
-  "state a: Bool = True define max(i: Int, j: Int) = 0 param Most = 9 invariant I: twice(1) = 2 and len(Small) = 4",
+  "state a: Bool = True define max(i: Int, j: Int) = 0 define Most = 9 invariant I: twice(1) = 2 and len(Small) = 4",
   "define twice(n: Int) = n type Phase = Idle | Off invariant I: twice(1) = 1 and power(1) = 2 and len(Phase) = 2",
   "invariant I: forall power in 1..2: power < 3",
   "state p: Phase = Idle satisfies Util with { Process = Bool, phase = p }",

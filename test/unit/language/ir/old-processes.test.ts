@@ -1,11 +1,11 @@
-/** Tests the warning about `old` applied to a process instead of its field. */
+/** Tests the error for `old` applied to a process instead of its field. */
 import { expect, it } from "vitest";
-import { modelOf } from "./program.ts";
+import { diagnose } from "./program.ts";
 
-const warningsOf = (declaration: string, code = "") =>
-  modelOf(`model M state leader: Node = n1
+const errorsIn = (declaration: string, code = "") =>
+  diagnose(`model M state leader: Node = n1
     process Node as n[1..2] ordered { durable x: 0..2 = 1 ghost g: 0..2 = 0 action down when x > 0 { x -= 1 } ${code} }
-    ${declaration}`).warnings;
+    ${declaration}`);
 
 it.each([
   ["step invariant I: forall p in Node: p.x >= old(p).x", ""],
@@ -16,8 +16,8 @@ it.each([
   ["define grew(p: Node) = p.x >= old(p).x step invariant I: grew(n1)", ""],
   ["", "action note { g := old(self).x }"],
   ["", "after down { g := old(self).x }"],
-])("warns about %s%s", (declaration, code) => {
-  expect(warningsOf(declaration, code)).toMatchObject([{ message: expect.stringContaining("is the same process") }]);
+])("rejects %s%s", (declaration, code) => {
+  expect(errorsIn(declaration, code)).toMatchObject([{ message: expect.stringContaining("is the same process") }]);
 });
 
 it.each([
@@ -26,5 +26,5 @@ it.each([
   "define first = n1 step invariant I: first = old(first)",
   "fault crash { total: 0 } step invariant I: leader = old(if up(n1) then n1 else n2)",
 ])("accepts %s", (declaration) => {
-  expect(warningsOf(declaration)).toEqual([]);
+  expect(errorsIn(declaration)).toEqual([]);
 });

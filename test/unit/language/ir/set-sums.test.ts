@@ -1,11 +1,11 @@
-/** Tests the warning about a `sum` over a set in which equal values from different places merge. */
+/** Tests the error for a `sum` over a set in which equal values from different places merge. */
 import { expect, it } from "vitest";
-import { modelOf } from "./program.ts";
+import { diagnose } from "./program.ts";
 
-const warningsOf = (total: string) =>
-  modelOf(`model M process Node as n[1..2] ordered { durable balance: 0..3 = 1 }
+const errorsIn = (total: string) =>
+  diagnose(`model M process Node as n[1..2] ordered { durable balance: 0..3 = 1 }
     state ids: Set<1..3> = {} state paid: Set<(Node, 0..3)> = {} param weight = { i: 1 for i in 1..3 }
-    define balances = { p.balance for p in Node } step invariant I: (${total}) <= 9`).warnings;
+    define balances = { p.balance for p in Node } step invariant I: (${total}) <= 9`);
 
 it.each([
   "sum({ p.balance for p in Node })",
@@ -15,8 +15,8 @@ it.each([
   "sum(balances)",
   "sum(old(balances))",
   "let all = balances in sum(all)",
-])("warns that %s merges equal values", (total) => {
-  expect(warningsOf(total)).toMatchObject([{ message: expect.stringContaining("added only once") }]);
+])("reports that %s merges equal values", (total) => {
+  expect(errorsIn(total)).toMatchObject([{ message: expect.stringContaining("added only once") }]);
 });
 
 it.each([
@@ -27,5 +27,5 @@ it.each([
   "sum({ i for i in ids where weight[i] > 0 })",
   "sum({ 2 * i for i in ids })",
 ])("accepts %s", (total) => {
-  expect(warningsOf(total)).toEqual([]);
+  expect(errorsIn(total)).toEqual([]);
 });

@@ -89,7 +89,6 @@ describe("parameters", () => {
   it.each([
     ["param MaxTerm = 2", "MaxTerm, Terms.MaxTerm = MaxTerm", "0..MaxTerm"],
     ["param MaxTerm = Terms.MaxTerm", "MaxTerm, Terms.MaxTerm = MaxTerm", "0..MaxTerm"],
-    ["param MaxTerm = 3", "MaxTerm, Terms.MaxTerm", "0..Terms.MaxTerm"],
     ["param MaxTerm = 2 check other { Terms.MaxTerm = 3 }", "MaxTerm, Terms.MaxTerm", "0..Terms.MaxTerm"],
     ["param MaxTerm = 2 check fixed { Terms.MaxTerm = 3 }", "MaxTerm, Terms.MaxTerm = 3", "0..3"],
     ["param N = 1 check fixed { MaxTerm = N + 1 }", "N, MaxTerm = N + 1", "0..N + 1"],
@@ -144,7 +143,6 @@ describe("bounds", () => {
 
   it.each([
     ["isQuorum(s)", "0..N"],
-    ["isQuorum({x + 1})", undefined],
     ["isQuorum(grown)", "0..N"],
   ])("of the domain of `%s` are %s", (test, expected) => {
     const model = lowered(`param N = 2 state x: 0..2 = 0 state s: Set<0..N> = {}

@@ -1,10 +1,10 @@
-/** Tests the warnings about parameters and types that `refines` substitutes, and that weaken the abstract model. */
+/** Tests the errors for parameters and types that `refines` substitutes, and that weaken the abstract model. */
 import { expect, it } from "vitest";
-import { modelIn } from "../../../fuzz/soundness/examine.ts";
+import { diagnose } from "./program.ts";
 
-const warningsOf = (abstract: string, concrete: string, mapping: string): readonly string[] =>
-  modelIn(`model C ${concrete} state done: Bool = False refines A with { done = done${mapping} }
-    model A ${abstract} state done: Bool = False`).warnings.map(({ message }) => message);
+const errorsIn = (abstract: string, concrete: string, mapping: string): readonly string[] =>
+  diagnose(`model C ${concrete} state done: Bool = False refines A with { done = done${mapping} }
+    model A ${abstract} state done: Bool = False`).map(({ message }) => message);
 
 it.each([
   ["N div 2 + 1", "N div 2", "", ["`Quorum` = 2 replaces that of A, where `N div 2 + 1` is 3"]],
@@ -14,7 +14,7 @@ it.each([
   ["3", "2", "", []],
 ])("the abstract quorum `%s` and the concrete `%s`, with `%s`", (abstract, concrete, mapping, expected) => {
   const declared = (size: number, quorum: string): string => `param N = ${size} param Quorum = ${quorum}`;
-  expect(warningsOf(declared(3, abstract), declared(5, concrete), mapping)).toEqual(expected);
+  expect(errorsIn(declared(3, abstract), declared(5, concrete), mapping)).toEqual(expected);
 });
 
 const majority = "action finish(votes in subsets(Id)) when len(votes) > half { done := True } define half = N div 2";
@@ -26,7 +26,7 @@ it.each([
   [`param N = 3 type Id = symmetric i[1..N] ${majority}`, ", N = Ids", 0],
   [`param N = 3 type Id = 1..N ${majority}`, "", 0],
   ["param N = 3 assume N > 0 type Id = symmetric i[1..N]", "", 0],
-])("five values replace those of `%s`, with `%s`: %i warnings", (abstract, mapping, count) => {
-  const warnings = warningsOf(abstract, "param Ids = 5 type Id = symmetric i[1..Ids]", mapping);
-  expect(warnings).toEqual(Array(count).fill(expect.stringContaining("`Id` has 3 values in A")));
+])("five values replace those of `%s`, with `%s`: %i errors", (abstract, mapping, count) => {
+  const errors = errorsIn(abstract, "param Ids = 5 type Id = symmetric i[1..Ids]", mapping);
+  expect(errors).toEqual(Array(count).fill(expect.stringContaining("`Id` has 3 values in A")));
 });

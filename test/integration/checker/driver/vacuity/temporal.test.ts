@@ -34,6 +34,7 @@ async function expectResult(text: string, expected: string, vacuous?: readonly s
   }
 }
 
+// `modelIn` lists these errors as warnings, and keeps the parsed meaning.
 describe("before the search", () => {
   it.each([
     ["x < 2", "initial-only: x < 2"],
@@ -61,7 +62,7 @@ describe("before the search", () => {
     ["always (x = 1 => x < 3 and always x > 0 and x < 2)", "always-scope: always x > 0"],
     ["always (x = 1 => always x = 3 or x = 1)", "always-scope: always x = 3"],
     ["always (x = 1 => eventually x = 2 and x < 2)\nfair weak inc", "always-scope: eventually x = 2"],
-  ])("`%s` gets a warning, whose hint has both meanings", async (claim, expected) => {
+  ])("`%s` is ambiguous, and the hint has both meanings", async (claim, expected) => {
     const warnings = modelIn(counter(claim)).warnings;
     expect(warnings.map(shown)).toEqual([expected]);
     await expectResult(counter(claim), "holds");
@@ -133,7 +134,7 @@ describe("before the search", () => {
     "invariant P: x = 0 => canReach(x = 1)",
     "\n  initially(x = 0)\n  and initially(x < 1)\ninitially (mode)",
     "process Node as n[1..2] { }  fault byzantine { atOnce: 1 }  property P: forall p in correct(Node): always x < 3",
-  ])("`%s` gets no warning", (claim) => {
+  ])("`%s` is not ambiguous", (claim) => {
     expect(modelIn(counter(claim)).warnings).toEqual([]);
   });
 });
@@ -212,7 +213,7 @@ describe.each(["when", "bound"])("after a search that `%s` limits", (limit) => {
     "(x = 3 => mode) leadsto x < 3",
     "eventually not mode or eventually mode or eventually (forall i in 0..1: (1 div (1 - i) = x => mode) and x = 3)",
     "process Node as n[1..2] { }  fault crash { total: 0 }  property P: forall p in Node: eventually not up(p) => always mode",
-  ])("`%s` gets no warning", (claim) => expectResult(counter(claim, limit), "holds", []));
+  ])("`%s` is not ambiguous", (claim) => expectResult(counter(claim, limit), "holds", []));
 });
 
 it("describes a temporal operand of `or` in terms of behaviours", async () => {

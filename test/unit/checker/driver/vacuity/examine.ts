@@ -1,4 +1,4 @@
-/** Checks a model with either engine and collects its vacuity warnings. */
+/** Checks a model with either engine and collects its vacuity warnings, with the advice of `--coverage`. */
 
 import { positionAt } from "../../../../../src/base/source/index.ts";
 import { Supervisor } from "../../../../../src/base/support/index.ts";
@@ -28,7 +28,7 @@ export async function examine(model: Model, request: Partial<SearchRequest> = {}
     ...request,
   };
   const verdict = await checkModel(machine, asked, new Supervisor(host));
-  const warnings = vacuityOf(machine, verdict).warnings.map(({ rule, message, span }) => {
+  const warnings = vacuityOf(machine, verdict, true).warnings.map(({ rule, message, span }) => {
     const line = span ? positionAt(span.source, span.start).line : 0;
     return `${rule} ${line} ${message}`;
   });

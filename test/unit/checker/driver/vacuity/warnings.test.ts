@@ -20,8 +20,10 @@ describe("an action that is never enabled", () => {
     ]);
   });
 
-  it("does not include an action that is cut by a bound or changes nothing", async () => {
-    expect(await warningsIn(counter("action cut when x = 2 bound x < 2 { x := 0 }"))).toEqual([]);
+  it("includes an action that is always cut by a bound, but not one that changes nothing", async () => {
+    expect(await warningsIn(counter("action cut when x = 2 bound x < 2 { x := 0 }"))).toEqual([
+      "never-enabled 5 within the bounds, cut is never taken",
+    ]);
     expect(await warningsIn(counter("action idle when x = 2 { x := 2 }"))).toEqual([]);
   });
 

@@ -1,22 +1,22 @@
 /**
- * Warns where precedence gives an expression a grouping that is rarely meant, whatever its layout. Each warning shows
+ * Finds where precedence gives an expression a grouping that is rarely meant, whatever its layout. Each error shows
  * both groupings, and parentheses for either one remove it.
  */
 import { type Diagnostic, encloses } from "../../../base/source/index.ts";
 import type { Declaration, Expression, File, RunStep, Statement } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
 import { usesBoundName } from "./bound-uses.ts";
-import { excerpt, grouped } from "./excerpt.ts";
+import { type Grouping, grouped } from "./excerpt.ts";
 
 interface Misreading {
   readonly problem: string;
   /** The expression with parentheses, as it is parsed and as it was probably meant. */
-  readonly parsed: string;
-  readonly suggested: string;
+  readonly parsed: Grouping;
+  readonly suggested: Grouping;
 }
 
 /** The text of `whole`, with parentheses from the start of `first` to the end of `last`. */
-const withGroup = (whole: Expression, first: Expression, last: Expression = first): string =>
+const withGroup = (whole: Expression, first: Expression, last: Expression = first): Grouping =>
   grouped(whole.span, first.span.start, last.span.end);
 
 /** `a ∪ b ∩ c`. In most languages that accept it, `∩` binds more tightly. */
@@ -39,12 +39,10 @@ function joinedImplications(node: Expression): Misreading | undefined {
   const middle = node.right.left;
   if (middle.kind !== "junction" || middle.operator !== "and" || middle.leading) return undefined;
   const [conclusion, premise] = [middle.items.at(-2)!, middle.items.at(-1)!];
-  const part = (first: Expression, last: Expression): string =>
-    excerpt(node.span.source, first.span.start, last.span.end);
   return {
     problem: `the first \`${node.symbol}\` extends over the \`${middle.symbol}\``,
     parsed: withGroup(node, node.right),
-    suggested: `(${part(node, conclusion)}) ${middle.symbol} (${part(premise, node)})`,
+    suggested: grouped(node.span, node.span.start, conclusion.span.end, premise.span.start, node.span.end),
   };
 }
 
@@ -93,7 +91,7 @@ function clausesOf(node: Expression): readonly Expression[] {
 
 /**
  * The formulas directly in `node`: a define, a property, a guard, or a condition such as that of an `assert`. An
- * implication in a goal has its own warning, `implication-as-goal`.
+ * implication in a goal has its own error, `implication-as-goal`.
  */
 function formulasIn(node: Declaration | Statement | RunStep): readonly Expression[] {
   if (node.kind === "define") return [node.value];
@@ -159,8 +157,8 @@ function dividedTerm(node: Expression): Misreading | undefined {
   };
 }
 
-/** The warnings for `file`, except for expressions that already have one about their layout. */
-export function precedenceWarningsOf(file: File): readonly Diagnostic[] {
+/** The errors for `file`, except for expressions that already have one about their layout. */
+export function misleadingPrecedences(file: File): readonly Diagnostic[] {
   const nodes = nodesIn(file.units);
   const clauses = new Set(
     (nodes as readonly unknown[] as readonly Declaration[]).flatMap(formulasIn).flatMap(clausesOf),
@@ -174,13 +172,15 @@ export function precedenceWarningsOf(file: File): readonly Diagnostic[] {
       extendedElse(node) ??
       dividedTerm(node) ??
       (clauses.has(node) ? quantifiedPremise(node) : undefined);
-    if (!found || file.warnings?.some(({ span }) => encloses(node.span, span!))) return [];
+    if (!found || file.misleadingLayouts?.some(({ span }) => encloses(node.span, span!))) return [];
     return [
       {
         rule: "misleading-precedence",
         span: node.span,
-        message: `${found.problem}, so the expression means \`${found.parsed}\``,
-        hint: `if you mean \`${found.suggested}\`, write those parentheses. To keep the meaning, write the ones above`,
+        message: `${found.problem}, so the expression means \`${found.parsed.text}\``,
+        hint: `if you mean \`${found.suggested.text}\`, write those parentheses. To keep the meaning, write the ones above`,
+        fix: found.suggested.fix,
+        otherFix: found.parsed.fix,
       },
     ];
   });

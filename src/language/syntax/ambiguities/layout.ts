@@ -1,5 +1,5 @@
 /**
- * Warns where the lines of a valid expression suggest another grouping than the parsed one. Each warning shows both
+ * Finds where the lines of a valid expression suggest another grouping than the parsed one. Each error shows both
  * groupings. The printer never produces such a layout.
  */
 import { type Diagnostic, type Source, type Span, spanText } from "../../../base/source/index.ts";
@@ -8,7 +8,7 @@ import { level, operatorForSpelling } from "../lexer/operators.ts";
 import type { Expression, Unit } from "../tree/index.ts";
 import { childrenOf } from "../tree/walk.ts";
 import { usesBoundName } from "./bound-uses.ts";
-import { excerpt, grouped } from "./excerpt.ts";
+import { excerpt, type Grouping, grouped } from "./excerpt.ts";
 
 /** A construct whose last part, `body`, has no closing token. */
 interface OpenConstruct {
@@ -56,8 +56,8 @@ function openingKeyword(node: Expression, child: Expression): string | undefined
 }
 
 class LayoutChecker {
-  /** At most one warning for each construct. */
-  readonly warnings = new Map<Expression, Diagnostic>();
+  /** At most one error for each construct. */
+  readonly errors = new Map<Expression, Diagnostic>();
   readonly #source: Source;
   readonly #columns: Columns;
 
@@ -205,21 +205,23 @@ class LayoutChecker {
   #report(
     owner: Expression,
     span: Span,
-    texts: Record<"problem" | "parsed" | "suggested" | "confirmation", string>,
+    texts: Record<"problem" | "confirmation", string> & Record<"parsed" | "suggested", Grouping>,
   ): void {
-    if (this.warnings.has(owner)) return;
-    this.warnings.set(owner, {
+    if (this.errors.has(owner)) return;
+    this.errors.set(owner, {
       rule: "misleading-layout",
       span,
-      message: `${texts.problem}, so the expression means \`${texts.parsed}\``,
-      hint: `the layout suggests \`${texts.suggested}\`. Write the parentheses that you mean or, to keep the meaning, ${texts.confirmation}`,
+      message: `${texts.problem}, so the expression means \`${texts.parsed.text}\``,
+      hint: `the layout suggests \`${texts.suggested.text}\`. Write the parentheses that you mean or, to keep the meaning, ${texts.confirmation}`,
+      fix: texts.suggested.fix,
+      otherFix: texts.parsed.fix,
     });
   }
 }
 
-/** The warnings for `units`, which must have no syntax errors. */
-export function layoutWarningsOf(source: Source, units: readonly Unit[]): readonly Diagnostic[] {
+/** The errors for `units`, which must have no syntax errors. */
+export function misleadingLayouts(source: Source, units: readonly Unit[]): readonly Diagnostic[] {
   const checker = new LayoutChecker(source);
   for (const node of childrenOf(units)) checker.visit(node as Expression, []);
-  return [...checker.warnings.values()];
+  return [...checker.errors.values()];
 }

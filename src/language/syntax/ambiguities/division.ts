@@ -1,5 +1,5 @@
 /**
- * Warns about `N // 2`, which is integer division in Python, but `N` and a comment here. A comment is reported if it
+ * Finds `N // 2`, which is integer division in Python, but `N` and a comment here. A comment is reported if it
  * follows an operand that may be an integer, and consists of arithmetic on numbers and declared names.
  */
 import { type Diagnostic, replace } from "../../../base/source/index.ts";
@@ -112,10 +112,10 @@ function dividendOf(
 }
 
 /**
- * The warnings for `file`. `files` are those whose names it may use, including itself. Without them, a capitalized name
+ * The errors for `file`. `files` are those whose names it may use, including itself. Without them, a capitalized name
  * is taken for an imported parameter if the file has imports.
  */
-export function divisionWarningsOf(file: File, files?: readonly File[]): readonly Diagnostic[] {
+export function commentsLikeDivisions(file: File, files?: readonly File[]): readonly Diagnostic[] {
   const { source } = file.span;
   const candidates = new Map<number, { comment: Comment; divisor: Divisor; nodes: Expression[] }>();
   for (const comment of file.comments) {
@@ -147,6 +147,7 @@ export function divisionWarningsOf(file: File, files?: readonly File[]): readonl
         message: `\`//\` starts a comment, so \`${left} // ${divisor.text}\` means \`${left}\``,
         hint: `to divide, write \`${left} div ${divisor.text}\`. If this is a comment, reword it, as in \`// that is, ${divisor.text}\``,
         fix: suffix.test(comment.text.trim()) ? undefined : replace(slashes, "div"),
+        otherFix: replace(slashes, "// that is,"),
       },
     ];
   });

@@ -1,7 +1,8 @@
-/** Tests the warnings about text that is parsed otherwise than it appears, and that formatting never hides them. */
+/** Tests the errors for text that is parsed otherwise than it appears, and that formatting never hides them. */
 import { describe, expect, it } from "vitest";
+import { applyEdits, type Diagnostic } from "../../../../src/base/source/index.ts";
 import { type File, format, print } from "../../../../src/language/syntax/index.ts";
-import { divisionWarningsOf, precedenceWarningsOf } from "../../../../src/language/syntax/tree.ts";
+import { commentsLikeDivisions, misleadingPrecedences } from "../../../../src/language/syntax/tree.ts";
 import { parseCleanly } from "../../../unit/language/syntax/compare.ts";
 
 /** Each kind of place for a formula, which starts at `$`. */
@@ -14,6 +15,13 @@ const places = [
   "action go { if f($) { } }",
   "run r { expect $ }",
 ];
+
+/** Expects that the two fixes of an error write the parentheses of these meanings. */
+function expectFixes(file: File, { fix, otherFix }: Diagnostic, suggested: string, parsed: string): void {
+  const compact = (text: string): string => text.replace(/\/\/.*|\s/g, "");
+  expect(compact(applyEdits(file.span.source.text, fix!.edits))).toContain(compact(suggested));
+  expect(compact(applyEdits(file.span.source.text, otherFix!.edits))).toContain(compact(parsed));
+}
 
 function placed(place: string, formula: string): File {
   const margin = /(.*)\$/.exec(place)![1]!.replace(/\S/g, " ");
@@ -48,11 +56,12 @@ describe("a layout", () => {
   ])("is misleading in %j", (formula, parsed, suggested) => {
     for (const place of places) {
       const file = placed(place, formula);
-      expect(file.warnings, place).toMatchObject([
+      expect(file.misleadingLayouts, place).toMatchObject([
         { message: expect.stringContaining(`\`${parsed}\``), hint: expect.stringContaining(`\`${suggested}\``) },
       ]);
       expect(format(file).value).toBeUndefined();
-      for (const meant of [parsed, suggested]) expect(placed(place, meant).warnings).toBeUndefined();
+      expectFixes(file, file.misleadingLayouts![0]!, suggested, parsed);
+      for (const meant of [parsed, suggested]) expect(placed(place, meant).misleadingLayouts).toBeUndefined();
     }
   });
 
@@ -102,8 +111,8 @@ describe("a layout", () => {
     [" forall i in S: f(i) and\n  g(i)", 0],
     [" forall i in S:\n  a\n  and b", 0],
     [" forall i in S:\n  and a\n  and ((b => c) <=> d)", 0],
-  ])("of %j after a declaration's name has %i warnings", (formula, count) => {
-    expect(parseCleanly(`model M\ninvariant I:${formula}`).warnings ?? []).toHaveLength(count);
+  ])("of %j after a declaration's name has %i errors", (formula, count) => {
+    expect(parseCleanly(`model M\ninvariant I:${formula}`).misleadingLayouts ?? []).toHaveLength(count);
   });
 });
 
@@ -132,10 +141,11 @@ describe("precedence", () => {
   ])("is misleading in %j, also after formatting", (formula, parsed, suggested) => {
     const file = property(formula);
     for (const one of [file, parseCleanly(format(file).value!)])
-      expect(precedenceWarningsOf(one)).toMatchObject([
+      expect(misleadingPrecedences(one)).toMatchObject([
         { message: expect.stringContaining(`\`${parsed}\``), hint: expect.stringContaining(`\`${suggested}\``) },
       ]);
-    for (const meant of [parsed, suggested]) expect(precedenceWarningsOf(property(meant))).toEqual([]);
+    expectFixes(file, misleadingPrecedences(file)[0]!, suggested, parsed);
+    for (const meant of [parsed, suggested]) expect(misleadingPrecedences(property(meant))).toEqual([]);
   });
 
   it.each([
@@ -157,7 +167,7 @@ describe("precedence", () => {
     "¬∃ i ∈ S: f(i) ∧ ∀ j ∈ T(i): g(j)",
     "∃ i ∈ S: f(i) ∧ ∃ j ∈ S: g(j)",
   ])("is clear in %j", (formula) => {
-    expect(precedenceWarningsOf(property(formula))).toEqual([]);
+    expect(misleadingPrecedences(property(formula))).toEqual([]);
   });
 
   it.each([
@@ -171,17 +181,17 @@ describe("precedence", () => {
     "loop invariant L in a for k: $",
     "run r { expect $ }",
   ])("of `exists` over `=>` is misleading in %j", (place) => {
-    expect(precedenceWarningsOf(placed(place, "∃ i ∈ S: f(i) → b"))).toHaveLength(1);
+    expect(misleadingPrecedences(placed(place, "∃ i ∈ S: f(i) → b"))).toHaveLength(1);
   });
 
   it("is not reported together with the layout of the same expression", () => {
     const file = property("a => b and\nc => d");
-    expect(file.warnings).toBeDefined();
-    expect(precedenceWarningsOf(file)).toEqual([]);
+    expect(file.misleadingLayouts).toBeDefined();
+    expect(misleadingPrecedences(file)).toEqual([]);
   });
 
   it("does not apply to an `if` statement", () => {
-    expect(precedenceWarningsOf(parseCleanly("model M\naction go { if a { } if b { } else { } }"))).toEqual([]);
+    expect(misleadingPrecedences(parseCleanly("model M\naction go { if a { } if b { } else { } }"))).toEqual([]);
   });
 });
 
@@ -211,8 +221,8 @@ describe("a comment", () => {
     ["define q = max(1, N // 2\n)", "N div 2"],
   ])("looks like a division in %j", (line, suggested) => {
     const file = parseCleanly(header + line);
-    expect(divisionWarningsOf(file)).toMatchObject([{ hint: expect.stringContaining(`\`${suggested}\``) }]);
-    expect(divisionWarningsOf(parseCleanly(format(file).value ?? header + line))).toHaveLength(1);
+    expect(commentsLikeDivisions(file)).toMatchObject([{ hint: expect.stringContaining(`\`${suggested}\``) }]);
+    expect(commentsLikeDivisions(parseCleanly(format(file).value ?? header + line))).toHaveLength(1);
   });
 
   it.each([
@@ -238,7 +248,7 @@ describe("a comment", () => {
     "define q = On // 2",
     "define q = x // S",
   ])("is ordinary in %j", (line) => {
-    expect(divisionWarningsOf(parseCleanly(header + line))).toEqual([]);
+    expect(commentsLikeDivisions(parseCleanly(header + line))).toEqual([]);
   });
 });
 
