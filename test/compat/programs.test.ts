@@ -7,7 +7,7 @@
  * starters     what `new first`, `new protocol second` and `new system third` wrote
  * tutorials    the files of each tutorial, with its bugs fixed. Only the log `before-fix.jsonl` must be rejected
  */
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
 import { describe, expect, it } from "vitest";
@@ -34,6 +34,10 @@ it("compiles and runs the TypeScript programs", { tags: "slow" }, () => {
   const folder = project.folderOf(`${newestRelease}/commands`);
   const files = readdirSync(folder).flatMap((name) => (name.endsWith(".mts") ? join(folder, name) : []));
   expect(files).not.toEqual([]);
+  // The upgrade step for a program that reads the result of a failing check.
+  const library = join(folder, "library.mts");
+  const upgraded = "const broken: CheckResult = await check(text).catch((error) => error.result);";
+  writeFileSync(library, readFileSync(library, "utf8").replace("const broken = await check(text);", upgraded));
   const compiled = ts.createProgram(files, {
     strict: true,
     skipLibCheck: true,

@@ -8,8 +8,8 @@ import { describe, expect, it } from "vitest";
 import { digestOfSources } from "../../src/checker/driver/index.ts";
 import { createLibrary } from "../../src/host/files.ts";
 import { disk } from "../../src/host/host.ts";
-import { check } from "../../src/index.ts";
 import { lower, releasedPrograms } from "../../src/language/ir/index.ts";
+import { checkResult as check } from "../check-result.ts";
 import { createSession } from "../e2e/docs/session.ts";
 import { copyOfFixture, fixtures } from "./fixtures.ts";
 

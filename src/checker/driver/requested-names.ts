@@ -1,6 +1,6 @@
 /**
  * Resolves the names that the user asks for against several models. Each name applies to the models that have it, and
- * the others are skipped with a warning. A name that no model has is an error.
+ * the others are skipped with a note. A name that no model has is an error.
  */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import type { Program } from "../../language/ir/index.ts";
@@ -129,5 +129,6 @@ export const skippedWarning = ({
 }: SkippedModel): Diagnostic => ({
   rule,
   span,
+  severity: "note",
   message: `${message}; ${isPartial ? "checking the others" : `skipping ${model}`}`,
 });

@@ -2,7 +2,7 @@
  * Runs the selected checks in turn, and makes every decision about them: how each is searched, which warnings it has,
  * and what a limit or a failed audit means for the verdict.
  */
-import { asNote, type Diagnostic, diagnosticKey } from "../../base/source/index.ts";
+import { asNote, type Diagnostic, diagnosticKey, severityOf } from "../../base/source/index.ts";
 import { groupBy } from "../../base/support/index.ts";
 import {
   type CheckerSupervisor,
@@ -320,7 +320,11 @@ class CheckPlan {
       );
       const holding = checks
         .flatMap((check) => this.#holding.get(check) ?? [])
-        .map((job) => ({ job, warnings: warningsOfCheck(warnings.all, job) }));
+        // A weak property is left out if a warning already says so, but a note must not hide it.
+        .map((job) => ({
+          job,
+          warnings: warningsOfCheck(warnings.all, job).filter((one) => severityOf(one) !== "note"),
+        }));
       if (holding.length === 0) {
         omit(checks.filter(isJob), "it expects a violation; select a configuration that holds");
         continue;

@@ -16,7 +16,8 @@ it("rejects with the command line's diagnostic if the engine cannot compile the 
   });
 });
 
-it("gives a verdict if the engine compiles the model all the same", async () => {
-  const result = await checkWith("type T = Set<1..40, 1> invariant P: { t: x for t in T }[{3}] < 2");
-  expect(result.verdict).toBe("violated");
+it("rejects what the command refuses, even if the engine could compile it", async () => {
+  await expect(checkWith("type T = Set<1..40, 1> invariant P: { t: x for t in T }[{3}] < 2")).rejects.toMatchObject({
+    diagnostics: [{ rule: "uncounted-values" }],
+  });
 });

@@ -12,10 +12,7 @@ const example = new URL("../../../examples/lock/index.mjs", import.meta.url);
 const lock: Protocol = { ...(await import(example.href)).default, model: new URL("lock.spec", example) };
 const counter = { file: "m.spec", text: "model M state x: 0..9 = 0 action up { x := (x + 1) mod 10 }" };
 const calls = {
-  async check(options: object) {
-    const { report } = await check(counter, { workers: 1, ...options });
-    if (report) throw new Error(report);
-  },
+  check: (options: object) => check(counter, { workers: 1, ...options }),
   lockstep: (options: object) => lockstep(lock, {}, options),
   simulate: (options: object) => simulate(lock, { seeds: 1, sizes: [], ...options }),
   explore: (options: object) =>

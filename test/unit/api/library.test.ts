@@ -5,6 +5,7 @@
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { check, load, type ModelState } from "../../../src/index.ts";
+import { resultOf } from "../../outcome.ts";
 
 const model = {
   file: "counter.spec",
@@ -44,24 +45,25 @@ terminal when True
 };
 
 describe("check", () => {
-  it("returns a violation as data, with a trace and a report", async () => {
-    const result = await check(model);
+  it("rejects with a violation as data, with a trace and a report", async () => {
+    await expect(check(model)).rejects.toThrow("invariant Small violated");
+    const result = await resultOf(check(model));
     expect(result).toMatchObject({ verdict: "violated", property: "Small", config: "default", within: "Most=3" });
     expect(result.trace?.steps.at(-1)?.next.nodes).toMatchObject({ p1: { x: 4 } });
     expect(result.report).toContain("✗ invariant Small violated    2 steps, shortest    counter.spec:7");
     expect(JSON.parse(JSON.stringify(result))).toEqual(result);
   });
 
-  it("returns a report whenever a test should fail", async () => {
+  it("has a report whenever it fails", async () => {
     expect((await check(model, { set: { Most: 2 } })).report).toBe("");
-    const limited = await check(model, { set: { Most: 2 }, maxStates: 2 });
+    const limited = await resultOf(check(model, { set: { Most: 2 }, maxStates: 2 }));
     expect([limited.verdict, limited.limit, limited.report]).toEqual([
       "inconclusive",
       "states",
       expect.stringMatching(/^\?/),
     ]);
     const counted = { ...model, text: `${model.text}check default { Most = 2 } expect states 1\n` };
-    expect((await check(counted)).report).toContain("expected states 1; found holds, states 16");
+    await expect(check(counted)).rejects.toThrow("expected states 1; found holds, states 16");
   });
 
   it("rejects with the command line's message, and the same diagnostics as data", async () => {

@@ -69,9 +69,10 @@ export async function checkTheories(
     hasModels || limit || diagnostics.length + table.warnings.length > 0
       ? "on the axiom table"
       : "on theories without models";
-  context.warn(optionErrors("check", request.given, { input }));
+  const ignored = [...optionErrors("check", request.given, { input })];
   if (request.json && request.format && request.format !== "json")
-    context.warn([replacedError(`--format ${request.format}`, "--json")]);
+    ignored.push(replacedError(`--format ${request.format}`, "--json"));
+  if (ignored.length > 0) return concludeWithErrors(reports, context, ignored);
   if (!reports.json) printTable(rows, request, context);
   // A model repeats the warnings of its theories.
   const ofTheories = uniqueDiagnostics(theories.flatMap(({ warnings }) => warnings));

@@ -33,7 +33,7 @@ const reportFormats = {
 
 type FormatName = keyof typeof reportFormats;
 
-const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
+export const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
 
 /** An output path per format, `--json`, `--quiet` and `--verbose`. */
 export interface ReportRequest extends Readonly<Partial<Record<FormatName, string>>> {

@@ -86,7 +86,8 @@ const blind = `${count} invariant Low: x < «3|4» ${ends}`;
 async function expectCaught(text: string, subject: string, ...args: string[]) {
   expect([11, 12, 13, 14, 75]).toContain((await run(text, ...args)).code);
   miscompile(text, args.includes("--symmetry"));
-  expect((await run(text, ...args, "--audit", "off")).code).toBe(0);
+  // The wrong engine may never take an action, and then warns of that.
+  expect([0, 15]).toContain((await run(text, ...args, "--audit", "off")).code);
   const { code, errors } = await run(text, ...args);
   expect([code, errors]).toEqual([70, expect.stringContaining(subject)]);
 }

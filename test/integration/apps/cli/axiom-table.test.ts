@@ -46,11 +46,11 @@ const models = {
 
 describe.each(["compiled", "interpreter"])("with the engine %s", (engine) => {
   it.each<[keyof typeof models, string, number, string]>([
-    ["vacuous", "spec", 0, "holds vacuously"],
-    ["vacuous", "spec --strict --json", 15, "empty-implication"],
-    ["repeated", "spec --strict", 15, "no-effect"],
-    ["antecedent", "spec --strict", 15, "holds vacuously"],
-    ["idle", "spec --strict", 0, "✓ M"],
+    ["vacuous", "spec", 15, "holds vacuously"],
+    ["vacuous", "spec --json", 15, "empty-implication"],
+    ["repeated", "spec", 15, "no-effect"],
+    ["antecedent", "spec", 15, "holds vacuously"],
+    ["idle", "spec", 0, "✓ M"],
     ["inherits", "spec --all", 12, "M: violated in 3 steps"],
     ["inherits", "spec/rising.spec", 12, "M: violated in 3 steps"],
     ["inheritsSound", "spec --all --strict", 0, "Bounded  ✓ M"],

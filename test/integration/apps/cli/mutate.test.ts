@@ -493,7 +493,10 @@ describe("lockstep-ignore", () => {
     const plain = await runLine("m.spec --strict --all --engine interpreter", { "m.spec": text });
     expect([plain.exit, plain.output.includes("unused-ignore")]).toEqual([0, false]);
     const { exit, json } = await run(text, "--strict");
-    expect([exit, json.results[0].warnings]).toMatchObject([0, [{ rule: "unused-ignore" }, { rule: "unused-ignore" }]]);
+    expect([exit, json.results[0].warnings]).toMatchObject([
+      15,
+      [{ rule: "unused-ignore" }, { rule: "unused-ignore" }],
+    ]);
   });
 });
 

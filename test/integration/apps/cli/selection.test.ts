@@ -55,7 +55,7 @@ describe.each(["compiled", "interpreter"])("with the engine %s", (engine) => {
     ["one.spec two.spec --model One --model Slow --strict", 0, "2 configurations checked"],
     ["two.spec --only Low --only Positive", 12, "again  check two.spec --only Low\n"],
     ["two.spec --only Positive", 0, "skipping Fast"],
-    ["two.spec --only Positive --strict", 15, "skipping Fast"],
+    ["two.spec --only Positive --strict", 0, "skipping Fast"],
     ["deep.spec --all", 1, "1 scenario failed"],
     ["both.spec --all", 0, "as expected"],
     ["assertion.spec --all", 1, "found an assertion fails"],

@@ -1,4 +1,4 @@
-/** Tests which unused parts a run with several configurations reports, and the ways of calling a case impossible. */
+/** Tests which unused parts of a model with several configurations are reported, and the ways of calling a case impossible. */
 import { expect, it } from "vitest";
 import { runLine } from "./option-effects.ts";
 
@@ -14,12 +14,12 @@ terminal when True
 const standard = "check default { } expect holds\n";
 
 async function warningsOf(text, flags = "--all") {
-  const { exit, output, errors } = await runLine(`m.spec ${flags} --strict --json`, { "m.spec": text });
+  const { exit, output, errors } = await runLine(`m.spec ${flags} --json`, { "m.spec": text });
   const { results, families = [] } = JSON.parse(output);
   const found = [...results, ...families].flatMap(({ config, warnings = [] }) =>
-    warnings.map(({ rule }) => `${config} ${rule}`),
+    warnings.map(({ rule, severity }) => `${config} ${rule}${severity === "note" ? " (note)" : ""}`),
   );
-  expect(exit, errors).toBe(found.length > 0 ? 15 : 0);
+  expect(exit, errors).toBe(found.some((one) => !one.endsWith("(note)")) ? 15 : 0);
   return found;
 }
 
@@ -33,16 +33,17 @@ it.each([
   ],
 ])("a part is used if %s uses it", async (_name, checks) => {
   const properties = "invariant Top: n = 2 => Max = n\nproperty Ends: n = 2 leadsto n = 0\nfair weak down\n";
-  expect(await warningsOf(counter + properties + checks)).toEqual([]);
+  for (const flags of ["--all", ""]) expect(await warningsOf(counter + properties + checks, flags)).toEqual([]);
 });
 
 it.each([
   ["expects a violation", "invariant Low: n < 2\ncheck bug { Max = 2 } expect violates Low"],
   ["disables the action", "check off { Max = 2, On = False } expect holds"],
-  ["is not part of the run", "check deep { Max = 2 } expect holds"],
+  ["is named `deep`", "check deep { Max = 2 } expect holds"],
   ["belongs to another model", "model Other from Counter\ncheck default { Max = 2 } expect holds"],
 ])("a configuration that %s excuses nothing", async (_name, other) => {
-  expect(await warningsOf(counter + standard + other)).toEqual(["default never-enabled"]);
+  for (const flags of ["--all", ""])
+    expect(await warningsOf(counter + standard + other, flags)).toEqual(["default never-enabled"]);
 });
 
 it.each([
@@ -51,23 +52,45 @@ it.each([
   ["disables the temporal property", "property Ends: Max = 1 => (n = 2 leadsto n = 0)", "{ Max = 2 }"],
 ])("a configuration that %s does not excuse its premise", async (_name, property, other) => {
   const text = `${counter}${property}\n${standard}check two ${other} expect holds`;
-  expect(await warningsOf(text)).toEqual(["default empty-implication"]);
+  for (const flags of ["--all", ""]) expect(await warningsOf(text, flags)).toEqual(["default empty-implication"]);
 });
 
-it("a configuration that a limit stops excuses nothing", async () => {
-  const text = `${counter}state m: 0..99 = 0\naction more when Max = 2 and m < 99 { m += 1 }\n${standard}check two { Max = 2 } expect holds`;
-  const { exit, output } = await runLine("m.spec --all --max-states 50", { "m.spec": text });
-  expect([exit, output]).toEqual([3, expect.stringContaining("down is never enabled")]);
+const late = `${counter}state m: 0..20000 = 0
+action more when Max = 2 and m < 20000 { m += 1 }
+action last when m = 20000 { m := 0 }
+${standard}check two { Max = 2 } expect holds`;
+
+it("searches another configuration for as long as it takes to find a use", async () => {
+  expect(await warningsOf(late, "")).toEqual([]);
+});
+
+it.each(["--max-states 50", "--max-depth 50"])("is undecided if %s stops that search first", async (limit) => {
+  const { exit, output } = await runLine(`m.spec ${limit}`, { "m.spec": late });
+  expect(exit).toBe(3);
+  expect(output).toContain("undecided: unused parts in other configurations");
+  expect(output.match(/\w+ is never enabled/g)).toEqual(["last is never enabled"]);
+});
+
+it("a configuration that breaks an invariant with its premise does not excuse that", async () => {
+  const text = `${counter}invariant Top: n = 2 => Max = 1\n${standard}check two { Max = 2 } expect holds`;
+  expect(await warningsOf(text, "")).toContain("default empty-implication");
+});
+
+it("looks for a use of what a whole family leaves unused", async () => {
+  const text = `${counter}check sizes for Max in 0..1 { } expect holds\ncheck default { Max = 2 } expect holds`;
+  expect(await warningsOf(text)).toEqual([]);
+  expect(await warningsOf(text, "-c sizes")).toEqual(["sizes never-enabled (note)"]);
 });
 
 it("prints once what no configuration uses", async () => {
   const text = `${counter}${standard}check same { Max = 1 } expect holds`;
   expect(await warningsOf(text)).toEqual(["default never-enabled", "same never-enabled"]);
-  const { output } = await runLine("m.spec --all --strict --quiet", { "m.spec": text });
-  expect(output.match(/warning\[|found .*|because of .*/g)).toEqual([
+  const { output } = await runLine("m.spec --all --quiet", { "m.spec": text });
+  expect(output.match(/warning\[|not fully tested|\d+ warnings? to fix/g)).toEqual([
+    "not fully tested",
     "warning[",
-    "found    in Counter, Counter (same)",
-    "because of 1 warning",
+    "not fully tested",
+    "1 warning to fix",
   ]);
 });
 
@@ -85,7 +108,7 @@ process A as a { action ask { send Ping to b } }
 process B as b { on Ping { } }
 fault loss { total: 1 }
 ${standard}check none { Room = 0 } expect holds`;
-  expect(await warningsOf(text, "-c none")).toContain("none no-effect");
+  expect(await warningsOf(text, "-c none")).toContain("none no-effect (note)");
   expect(await warningsOf(text.replace("Room = 0", "Room = 0, loss.total = 2"))).toEqual(["none no-effect"]);
   expect(await warningsOf(text)).toEqual([]);
 });

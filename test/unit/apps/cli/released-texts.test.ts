@@ -76,7 +76,7 @@ describe.each([
     const session = await saved(path);
     upgrade(session, text);
     expect(await replay(session, "--quiet")).toMatchObject({ code: 0, text: earlierText });
-    expect(await replay(session, "--json", "--strict")).toMatchObject({ code: 15, output: earlierText });
+    expect(await replay(session, "--json", "--strict")).toMatchObject({ code: 0, output: earlierText });
     expect(await session.run(["eval", path, "n", "--trace", "t.json"])).toMatchObject({
       output: "4\n",
       text: earlierText,
