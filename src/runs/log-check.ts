@@ -1,32 +1,130 @@
-/** Reads a model and checks logs against it, for the command `conform` and for the library function. */
+/** The plan of `conform`: loads a model and a mapping, checks logs against them, and judges the result. */
 
-import type { Diagnostic } from "../base/source/index.ts";
-import type { Supervisor } from "../base/support/index.ts";
+import { type Diagnostic, warningsForConformance } from "../base/source/index.ts";
+import { Cancelled, type Environment, Supervisor } from "../base/support/index.ts";
+import { parseSettings } from "../checker/driver/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import { freeMemory } from "../host/free-memory.ts";
+import type { Host } from "../host/host.ts";
 import { MemoryGuard } from "../host/memory-guard.ts";
 import { type InputHost, openInput } from "../host/open-input.ts";
 import { link, lower } from "../language/ir/index.ts";
 import type { Setting } from "../language/syntax/index.ts";
-import type { LogReport } from "../output/report/traces/index.ts";
-import { type ConformanceRequest, conform, defaultLimits, type Stop } from "../traces/logs/index.ts";
+import {
+  checkedDiagnostic,
+  createPaint,
+  type JudgedWarnings,
+  judgeWarnings,
+  type WarningCollector,
+} from "../output/report/index.ts";
+import { type LogReport, type LogSummary, logSummary } from "../output/report/traces/index.ts";
+import { type ConformanceRequest, conform, defaultLimits, readMapping, type Stop } from "../traces/logs/index.ts";
 import { conformKeys, defaultStepsPerKey, type LogFile } from "../traces/logs/keys/index.ts";
+import { maskedSummary, maskOfLogs } from "./masking.ts";
 
-export type MappedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping">;
+type MappedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping">;
+type LogHost = Environment & Files & InputHost & Pick<Host, "withDeadline" | "tuneForConformance">;
+type LoadedMapping = { readonly value: unknown } | { readonly diagnostic: Diagnostic };
 
 export interface LogOptions {
+  /** As in `--set` and `--fault`. */
+  readonly set: readonly string[];
+  readonly fault: readonly string[];
+  readonly grow?: readonly string[];
   readonly maxStates?: number;
   readonly maxTime?: number;
   readonly gap?: number;
   readonly work?: number;
   readonly advise?: boolean;
   readonly strict?: boolean;
+}
+
+interface LogRequest extends LogOptions {
+  /** The path of the model. */
+  readonly model: string;
+  /** Each is a path to open, or is already in memory. */
+  readonly logs: readonly (string | LogFile)[];
+  /** `load` runs under the time limit. */
+  readonly mapping:
+    | { readonly value: unknown }
+    | { load(cancellable: Supervisor["cancellable"]): Promise<LoadedMapping> };
   readonly movesToKeep?: number | undefined;
 }
 
+/** Nothing could be checked. `isInFile` is set for errors in the text of the model. */
 interface Refused {
   readonly kind: "refused";
   readonly diagnostics: readonly Diagnostic[];
+  readonly isInFile?: boolean;
+}
+
+interface LogRun {
+  readonly kind: "checked";
+  readonly report: LogReport;
+  /** With secrets masked. */
+  readonly summary: LogSummary;
+  readonly judged: JudgedWarnings;
+}
+
+/** Adds the messages about the model and the logs to `warnings`, and judges them together with those that it has. */
+export async function runConform(
+  request: LogRequest,
+  host: LogHost,
+  warnings: WarningCollector,
+): Promise<LogRun | Refused> {
+  const started = host.now();
+  const model = await loadModel(request, host, warnings);
+  const watch = new Supervisor(host, { maxTime: request.maxTime, started });
+  host.tuneForConformance?.();
+  const checking = "kind" in model ? Promise.resolve(model) : checkLogs(model, request, watch, host);
+  const outcome = await checking.finally(() => watch.end());
+  if (outcome.kind === "refused") return outcome;
+  const report = { ...outcome, failing: judgeWarnings([], warnings.all, request).failing };
+  const summary = maskedSummary(logSummary(report), maskOfLogs(report));
+  const details = () => summary.text(createPaint(false), 100);
+  warnings.add(summary.warnings.map((warning) => ({ ...warning, details })));
+  const errors = summary.errors.map((error) => checkedDiagnostic(error, summary.errorCode));
+  const judged = judgeWarnings([...errors, ...summary.checks], warnings.all, request);
+  return { kind: "checked", report, summary, judged };
+}
+
+const pathsOf = ({ logs }: LogRequest): readonly string[] =>
+  logs.map((log) => (typeof log === "string" ? log : log.path));
+
+async function loadModel(
+  request: LogRequest,
+  host: LogHost,
+  warnings: WarningCollector,
+): Promise<MappedModel | Refused | LogReport> {
+  const refused = (diagnostics: readonly Diagnostic[]): Refused => ({ kind: "refused", diagnostics });
+  const stopped = (limit: Stop["limit"]) => stoppedEarly({ limit, phase: "loading" }, request.model, request);
+  const { value: settings, diagnostics: wrongSettings } = parseSettings(request.set, request.fault);
+  if (!settings) return refused(wrongSettings);
+  // A mapping may loop in code that cannot be cancelled. `withDeadline` stops that at Ctrl-C, unless there is a handler.
+  const watch = new Supervisor({ ...host, onInterrupt: () => () => {} }, { maxTime: request.maxTime });
+  try {
+    const read = watch.cancellable(() => readLogModel(request.model, settings, host));
+    if ("diagnostics" in read) return { kind: "refused", ...read };
+    watch.throwIfStopped();
+    const { mapping: given } = request;
+    const load = async () => ("load" in given ? given.load(watch.cancellable) : given);
+    const done =
+      "load" in given && host.withDeadline
+        ? await host.withDeadline(load, (watch.secondsLeft ?? Infinity) * 1000)
+        : { value: await load() };
+    if ("ended" in done) return stopped(done.ended);
+    if ("diagnostic" in done.value) return refused([done.value.diagnostic]);
+    const { model, ...linked } = read;
+    const { mapping, diagnostics } = readMapping(done.value.value, model, request.grow);
+    if (!mapping) return refused(diagnostics);
+    warnings.add(warningsForConformance(model.warnings));
+    return { ...linked, mapping };
+  } catch (problem) {
+    if (problem instanceof Cancelled) return stopped(problem.limit);
+    throw problem;
+  } finally {
+    watch.end();
+  }
 }
 
 /** Reads the only model of a file. `isInFile` distinguishes errors in its text from errors in the request. */
@@ -47,31 +145,29 @@ export function readLogModel(path: string, settings: readonly Setting[], files: 
   return model ? { program, unit, settings, model } : failed(diagnostics);
 }
 
-export const stoppedEarly = (stop: Stop, model: string, paths: readonly string[], maxTime?: number): LogReport => ({
+const stoppedEarly = (stop: Stop, model: string, request: LogRequest): LogReport => ({
   kind: "stopped",
   stop,
   diagnostics: [],
   isContradictory: false,
   model,
-  paths,
-  maxTime,
+  paths: pathsOf(request),
+  maxTime: request.maxTime,
 });
 
-/** Each log is a path to open, or is already in memory. */
-export async function checkLogs(
+async function checkLogs(
   model: MappedModel,
-  logs: readonly (string | LogFile)[],
-  options: LogOptions,
+  options: LogRequest,
   watch: Supervisor,
   host: InputHost,
 ): Promise<LogReport | Refused> {
   const { mapping } = model;
-  const { maxTime, maxStates, work, gap = defaultLimits.gap, advise = false, strict, movesToKeep } = options;
-  const paths = logs.map((log) => (typeof log === "string" ? log : log.path));
+  const { logs, maxTime, maxStates, work, gap = defaultLimits.gap, advise = false, movesToKeep } = options;
+  const paths = pathsOf(options);
   const misuse = usageError(model, paths, options);
   if (misuse) return { kind: "refused", diagnostics: [{ rule: "usage", ...misuse }] };
   const name = model.unit.name.text;
-  const stopped = () => stoppedEarly({ limit: watch.poll() ?? "time", phase: "reading" }, name, paths, maxTime);
+  const stopped = () => stoppedEarly({ limit: watch.poll() ?? "time", phase: "reading" }, name, options);
   const files: (LogFile & { readonly close?: () => void })[] = [];
   try {
     for (const log of logs) {
@@ -105,13 +201,12 @@ export async function checkLogs(
           path,
           open,
           advise,
-          strict,
           seekRemedies: true,
           clock: () => watch.seconds,
           movesToKeep,
         });
-    if (outcome.kind === "held") return { ...outcome, kind: "log", path, mapping, maxTime, strict };
-    if (outcome.kind === "keys") return { ...outcome, paths, mapping, maxTime, strict };
+    if (outcome.kind === "held") return { ...outcome, kind: "log", path, mapping, maxTime };
+    if (outcome.kind === "keys") return { ...outcome, paths, mapping, maxTime };
     return outcome.kind === "stopped" ? { ...outcome, model: name, paths, maxTime } : outcome;
   } finally {
     for (const file of files) file.close?.();
@@ -121,7 +216,7 @@ export async function checkLogs(
 function usageError(
   { mapping }: MappedModel,
   paths: readonly string[],
-  { advise, work }: LogOptions,
+  { advise, work }: LogRequest,
 ): Pick<Diagnostic, "message" | "hint"> | undefined {
   if (paths.length === 0) return { message: "no log was given" };
   if (paths.indexOf("-") !== paths.lastIndexOf("-")) return { message: "the standard input can be read only once" };

@@ -56,14 +56,16 @@ export function maskedHistory(report: HistoryReport, mask: SecretMask): HistoryR
   const { result, firstValue, notes } = report;
   const clients = new Map<string, string>();
   const maskClient = (client: string) => cached(clients, client, () => mask.text(client));
-  const warnings = report.warnings?.map((one) => maskedDiagnostic(one, mask));
+  const [warnings, doubts] = [report.warnings, report.doubts].map((all) =>
+    all?.map((one) => maskedDiagnostic(one, mask)),
+  );
   // A linearization is as long as the history, and a report shows only the client and the text of its operations.
   const partitions = result.partitions.map(({ order, ...rest }) => ({
     ...mask.data(rest),
     order: order.map((operation) => ({ ...operation, client: maskClient(operation.client) })),
   }));
   const masked = { ...result, partitions, misfits: mask.data(result.misfits) };
-  return { ...report, ...mask.data({ firstValue, notes }), result: masked, warnings };
+  return { ...report, ...mask.data({ firstValue, notes }), result: masked, warnings, doubts };
 }
 
 export function maskOfLogs(report: LogReport): SecretMask {

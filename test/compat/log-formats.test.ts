@@ -8,7 +8,7 @@ it("reads a log in the format lockstep/2", async () => {
   const files = ["counter.spec", "2.jsonl"];
   for (const name of files)
     session.files.set(name, readFileSync(`test/compat/fixtures/a7a83108/log-format/${name}`, "utf8"));
-  const { code, text } = await session.run(["conform", ...files, "--strict"]);
+  const { code, text } = await session.run(["conform", ...files]);
   expect(code, text).toBe(0);
   expect(text).toContain("MaxCount");
   expect(text).not.toContain("guessed");

@@ -1,8 +1,7 @@
 /**
  * Every stored log is read whole, and a correct one conforms, given the declarations that the upgrade page names.
  *
- * The logs that Lockstep wrote are in `written`. They have a `grow`, so no sizes are guessed, and must not get the
- * warning of a search without the rule for requests. The logs and histories that users wrote are in the `commands.json`
+ * The logs that Lockstep wrote are in `written`. They have a `grow`, and must get no warning. The logs and histories that users wrote are in the `commands.json`
  * of `RELEASE/logs`, which also checks some of the others without any declaration.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -27,8 +26,6 @@ interface Log {
   readonly sequences?: readonly (readonly string[])[];
   /** The `--fault` that turns on a fault which the log records. */
   readonly fault?: string;
-  /** The rules of its warnings. Default: none. */
-  readonly warnings?: readonly string[];
 }
 
 const logOf = (protocol: string, path: string, model = protocol): Log => ({ path, model, protocol });
@@ -50,8 +47,6 @@ const written: readonly Log[] = [
   {
     ...logOf("gateway", "e7064343/data-services/gateway.jsonl"),
     sequences: [["request:", "request", "dispatch"]],
-    // No node can log the messages that the network lost.
-    warnings: ["assumed"],
   },
   logOf("jobs", "e7064343/data-services/jobs.jsonl"),
   logOf("recovery", "e7064343/data-services/recovery.jsonl"),
@@ -102,7 +97,7 @@ export const mapping = { grow: protocol.grow, sequences };`;
 
 for (const log of written)
   it(`${log.path} is read whole, and conforms`, slowIf(!quick.test(log.path)), async () => {
-    const { path, model, fault, warnings = [] } = log;
+    const { path, model, fault } = log;
     const folder = project.folderOf(isFile(path) ? dirname(path) : path);
     const name = isFile(path) ? basename(path) : "merged.jsonl";
     const parts = isFile(path) ? [path] : partsOf(path).map((part) => `${path}/${part}`);
@@ -116,7 +111,7 @@ for (const log of written)
     const events = parts.reduce((sum, part) => sum + eventsIn(part), 0);
     const input = { skipped: 0, damaged: 0 };
     expect(results, output).toMatchObject([{ verdict: "accepted", whole: true, input, events, explained: events }]);
-    expect([exit, (results[0].warnings ?? []).map(({ rule }) => rule)]).toEqual([0, warnings]);
+    expect([exit, results[0].warnings]).toEqual([0, undefined]);
   });
 
 describe.each(releasesWith("logs/commands.json"))("the logs of %s", (release) => {
@@ -124,6 +119,14 @@ describe.each(releasesWith("logs/commands.json"))("the logs of %s", (release) =>
     it(command.line, slowIf(command.line.includes("node_modules")), () =>
       expectAsRecorded(project, `${release}/logs`, command),
     );
+});
+
+it("accepts a stored log with an unlogged restart, once its mapping allows that", async () => {
+  const folder = project.folderOf("fca27e01/logs");
+  const text = 'import { mapping } from "./session.map.mjs"; export default { ...mapping, loggedFaults: false };';
+  writeFileSync(join(folder, "faults.mjs"), text);
+  const args = ["conform", "session.spec", "session.jsonl", "--map", "faults.mjs"];
+  expect(await project.run(folder, args)).toMatchObject({ code: 0 });
 });
 
 it("leaves out no stored log", () => {

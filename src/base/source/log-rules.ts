@@ -20,7 +20,7 @@ export const logRules = {
   assumed: {
     title: "A log conforms only with an assumption",
     explanation:
-      "The log conforms only with a fault that no line shows, in another order, or with a lost or copied line. That is a failure under `--strict`. If the assumption cannot be true, exclude it in the mapping with `loggedFaults`, `ordered` or `repeats`, to see the violation that it hides.",
+      "The log conforms only with a fault that no line shows, with a line that is taken for a copy, or with times that go backwards, and nothing declares that. If it can happen, add the `accept` line to the mapping or the header. If it cannot, write `loggedFaults: true` or `repeats: false`, to see the violation that the assumption hides.",
   },
   "no-events": {
     title: "No line of a log file is an event",
@@ -40,7 +40,7 @@ export const logRules = {
   "unchecked-log-data": {
     title: "Part of a log was not compared with the model",
     explanation:
-      "The log has a name or a field that had no effect on the verdict, such as a misspelt variable in its header, or the `set` of a step that never ends. The check may be weaker than intended. Correct or remove what the warning names. If a variable is deliberately not in the model, ignore it in the mapping. With `--strict`, the warning is a failure.",
+      "The log has a name or a field that had no effect on the verdict, such as a misspelt variable in its header, or the `set` of a step that never ends. The check may be weaker than intended. Correct or remove what the message names. If a variable is deliberately not in the model, ignore it in the mapping.",
   },
   "input-limit": {
     title: "A log or history exceeds an input limit",

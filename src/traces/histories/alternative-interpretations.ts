@@ -6,7 +6,7 @@ import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { HistoryFile } from "./history-file.ts";
 import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./interpret.ts";
 import { isolationLevels, isWeakIsolation } from "./isolation-levels.ts";
-import { type Clock, inTimeOrder, reversesSession, withSequentialClients } from "./time-order.ts";
+import { type Clock, inTimeOrder, reversesSession } from "./time-order.ts";
 
 export interface AlternativeInterpretation extends InterpretedHistory {
   /** Returns the error to report if this interpretation's verdict differs from the primary one. */
@@ -82,28 +82,6 @@ export function findAlternatives(
 }
 
 /** An interpretation that allows fewer orders than the primary one. Its violation is only a warning. */
-export interface StricterInterpretation extends InterpretedHistory {
-  readonly warning: Diagnostic;
-}
-
-/** With a coarse clock, a client's consecutive intervals touch, and the primary interpretation lets them swap. */
-export function findStricter(
-  { path, file, choices, spanAt }: PrimaryInterpretation,
-  options: HistoryOptions,
-): StricterInterpretation | undefined {
-  if (!isolationLevels[options.isolation ?? "strict-serializable"].order) return undefined;
-  const operations = withSequentialClients(file.history.operations);
-  const other = operations && interpret(path, operations, choices, options);
-  if (!other || !("specification" in other)) return undefined;
-  const warning: Diagnostic = {
-    rule: "history-unchecked",
-    span: spanAt(other.operations.find(({ chain }) => chain !== undefined)!.firstLine),
-    message: "the history passes only because consecutive operations of one client touch, and so count as concurrent",
-    hint: "record `Call` and `Return` with a finer clock or a shared counter; give concurrent callers different `ClientId`s",
-  };
-  return { ...other, warning };
-}
-
 /** An ambiguity that allows the history to be read with different choices. */
 interface Ambiguity {
   readonly choices: Choices;

@@ -30,11 +30,11 @@ export function withoutGuessedResults(
 }
 
 export function unclearResultDoubt(
-  { operation, problem, hint, isInResult }: InvalidOperation,
+  { operation, problem, hint, accept, isInResult }: InvalidOperation,
   options: EventOptions,
 ): Doubt {
-  if (!isInResult) return { line: operation.firstLine, problem, hint };
+  if (!isInResult) return { line: operation.firstLine, problem, hint, accept };
   const field = guessedFieldOf(operation, options);
   const remedy = field ? `if \`${field}\` is not the result, pass \`--ignore-field ${field}\`; ${hint}` : hint;
-  return { line: operation.lastLine!, problem, hint: remedy };
+  return { line: operation.lastLine!, problem, hint: remedy, accept };
 }

@@ -5,12 +5,7 @@
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { groupBy } from "../../base/support/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
-import {
-  type AlternativeInterpretation,
-  findAlternatives,
-  findStricter,
-  type StricterInterpretation,
-} from "./alternative-interpretations.ts";
+import { type AlternativeInterpretation, findAlternatives } from "./alternative-interpretations.ts";
 import { guessedFieldOf, unclearResultDoubt, withoutGuessedResults } from "./guessed-results.ts";
 import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-file.ts";
 import { detectKeys } from "./independent-keys.ts";
@@ -26,7 +21,6 @@ export interface HistoryInput extends HistoryFile {
   /** The primary interpretation. Undefined if errors leave nothing to check. */
   readonly about?: InterpretedHistory;
   readonly alternatives: readonly AlternativeInterpretation[];
-  readonly stricter?: StricterInterpretation;
   /** The history was cut at an unsupported operation, so the object or the interpretation may be wrong. */
   readonly hasInvalidOperations: boolean;
   /** The number of pairs of operations whose order equal timestamps leave open. */
@@ -116,11 +110,12 @@ export function prepareHistory(
     ...(interpretation.object?.isOnePerKey === false ? [] : nullKey(interpretation.operations)),
   ];
   const warnings = doubts.slice(0, maxErrors).map(
-    ({ line, problem, hint }): Diagnostic => ({
+    ({ line, problem, hint, accept }): Diagnostic => ({
       rule: "history-unchecked",
       span: spanAt(line),
       message: problem,
       hint,
+      accept,
     }),
   );
   input = { ...input, warnings, notes: [...notes, ...ignoredFieldsNote("results", [...unchecked])] };
@@ -132,10 +127,9 @@ export function prepareHistory(
   const primary = { path, file, interpretation, choices, mayHaveKeys: detected === "possible", spanAt };
   const others = findAlternatives(primary, options);
   if (!Array.isArray(others)) return refused(others);
-  const stricter = findStricter(primary, { ...options, specify: specifyOnce });
   const usesTimes = choices.clock === "time" && !isWeakIsolation(options.isolation);
   const ties = usesTimes ? countTies(interpretation.operations, interpretation.object?.isOnePerKey ?? true) : 0;
-  return { ...input, about: interpretation, alternatives: others, stricter, ties };
+  return { ...input, about: interpretation, alternatives: others, ties };
 }
 
 /**

@@ -8,11 +8,11 @@ import type { Datum } from "./datum.ts";
 import { expandDrains, validateDrain } from "./drain.ts";
 import type { EventOptions } from "./history-event.ts";
 import { splitKeys } from "./independent-keys.ts";
-import { type Isolation, isWeakIsolation } from "./isolation-levels.ts";
+import { type Isolation, isolationLevels, isWeakIsolation } from "./isolation-levels.ts";
 import { withoutNilReads } from "./nil-reads.ts";
 import type { InvalidOperation, Operation } from "./operation.ts";
 import { type Conventions, isEffect, type SequentialObject, type Specification } from "./sequential-object.ts";
-import { inTimeOrder } from "./time-order.ts";
+import { inTimeOrder, withSequentialClients } from "./time-order.ts";
 import { normalizeTransactions, validateTransaction } from "./transactions.ts";
 import { unsupportedWorkload } from "./workloads.ts";
 
@@ -61,7 +61,12 @@ export function interpret(
 ): Outcome {
   let operations = logged;
   if (choices.clock) {
-    const ordered = inTimeOrder(operations, choices.clock, options.checkpoint);
+    const { order } = isolationLevels[options.isolation ?? "strict-serializable"];
+    const ordered = inTimeOrder(
+      (order && withSequentialClients(operations)) || operations,
+      choices.clock,
+      options.checkpoint,
+    );
     const hint = logged.some(({ isInterval }) => isInterval)
       ? "give each operation its times; if it never returned, omit `Return`"
       : "`--order lines` ignores timestamps";

@@ -36,6 +36,8 @@ export interface Operation {
   readonly isJepsen?: boolean;
   /** True if one record holds the whole operation, so that only its times order it. */
   readonly isInterval?: boolean;
+  /** Set on such an operation if its client's intervals touch and never overlap, so that they are in order. */
+  readonly isSequential?: boolean;
   readonly outcome: OperationOutcome;
   /**
    * The positions of the invocation and completion among all events of the history. `end` is `Infinity` if there is no
@@ -62,6 +64,8 @@ export type Time = number | bigint;
 export interface Problem {
   readonly problem: string;
   readonly hint?: string;
+  /** The flag that makes it harmless, if it is only a doubt. */
+  readonly accept?: string;
   /** The problem is in the completion, not in the invocation. */
   readonly isInResult?: boolean;
 }
@@ -71,8 +75,8 @@ export interface InvalidOperation extends Problem {
   readonly operation: Operation;
 }
 
-/** Something in a history that is not checked, although it may matter. It is reported as a warning. */
-export interface Doubt extends Pick<Problem, "problem" | "hint"> {
+/** Something in a history that is not checked, although it may matter. Without `accept`, the history is undecided. */
+export interface Doubt extends Pick<Problem, "problem" | "hint" | "accept"> {
   /** The first line that shows it. */
   readonly line: number;
 }

@@ -1,5 +1,6 @@
 /** Recognizes the fields of a record that its format does not have, but that may stand in for an argument or a result. */
 
+import { shellQuote } from "../../base/options/index.ts";
 import { type Datum, wordOf } from "./datum.ts";
 import type { Doubt } from "./operation.ts";
 import { isMetadata, isPresenceFlag, isSuccessFlag, isValueField } from "./result-words.ts";
@@ -57,4 +58,5 @@ export const strayFieldDoubt = (field: string, line: number): Doubt => ({
   line,
   problem: `the field \`${field}\` is not checked, although it may be an argument or a result`,
   hint: `log an argument with the others; \`--result-field ${field}\` reads a missing result from this field, and \`--ignore-field ${field}\` drops it`,
+  accept: `--ignore-field ${shellQuote(field)}`,
 });

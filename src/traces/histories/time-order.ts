@@ -57,6 +57,7 @@ export class TimeCheck {
         line: conflict.line,
         problem: `this line's timestamp has an unknown format and is not checked, but seems earlier than that of line ${conflict.earlierLine}`,
         hint: "log numbers or ISO 8601 times; `--order lines` ignores timestamps",
+        accept: "--order lines",
       }
     );
   }
@@ -109,7 +110,7 @@ export function inTimeOrder(
 
   const lastOfClient = new Map<string, number>();
   for (const [at, operation] of operations.entries()) {
-    if (operation.outcome !== "ok" || operation.isInterval) continue;
+    if (operation.outcome !== "ok" || (operation.isInterval && !operation.isSequential)) continue;
     const before = lastOfClient.get(operation.client);
     lastOfClient.set(operation.client, at);
     if (before === undefined || operations[before]!.end > operation.begin) continue;
@@ -137,7 +138,7 @@ export function withSequentialClients(operations: readonly Operation[]): readonl
     const gaps = session.slice(1).map((one, at) => compare(one.beginTime, session[at]!.endTime));
     if (gaps.includes(-1) || !gaps.includes(0)) continue;
     hasTouching = true;
-    for (const one of session) one.isInterval = false;
+    for (const one of session) one.isSequential = true;
   }
   return hasTouching ? listed : undefined;
 }

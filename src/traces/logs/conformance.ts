@@ -135,7 +135,7 @@ interface Round {
 
 function decide(round: Round): ConformanceOutcome {
   const { request, survey, fitted, progress } = round;
-  const finished = rejectedWithAnyFaults(round, searchWithRequests(round));
+  const finished = rejectedWithAnyFaults(round, searchWithGaps(round));
   const { attempt } = finished;
   avoidViolation(round, finished);
   progress.decided = finished;
@@ -279,16 +279,6 @@ function searchAndCheck(
 
 const conforms = ({ attempt, pass }: FinishedPass): boolean =>
   attempt.result.verdict === "accepted" && !pass.path.hasViolation && pass.path.suspected.length === 0;
-
-/** Searches with the rule for requests. Unless the check is strict, a log that fails is tried again without it. */
-function searchWithRequests(round: Round): FinishedPass {
-  const { requests, strict } = round.request;
-  const finished = searchWithGaps(round);
-  if (strict || conforms(finished) || !requests?.looseEvent || requests.isRelaxed) return finished;
-  requests.isRelaxed = true;
-  round.progress.retract();
-  return searchWithGaps(round);
-}
 
 /** A violation that may be due to the guess for a gap counts only if no other guess avoids it. */
 function searchWithGaps(round: Round): FinishedPass {

@@ -12,7 +12,7 @@ export { boundingParameters } from "./guessed-sizes/guessed-parameters.ts";
 export { dependedOnLimit } from "./guessed-sizes/readings.ts";
 export type { Item } from "./log/items.ts";
 export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
-export { declarationHint, looseMatchText } from "./logged-requests.ts";
+export { declarationHint } from "./logged-requests.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export { extendedMembers } from "./model/further-members.ts";
 export { largerSizes, triedInVainText, valuesIn } from "./model/larger-sizes.ts";

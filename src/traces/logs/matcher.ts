@@ -152,7 +152,7 @@ export class Matcher {
         const comparison = new Comparison(this.machine, this.values, self, ignored, false);
         const targets = comparison.targets(parsed.set, parsed.unchanged, state);
         const { sequences } = this.#inputs!;
-        const event = { line: item.line, input, targets, sequences, state, isCut: parsed.followUps?.isCut === true };
+        const event = { input, targets, sequences, state, isCut: parsed.followUps?.isCut === true };
         return this.requests!.match(event, (rule) =>
           this.#explain(parsed, self, state, received, explained, ignored, rule),
         );
@@ -204,7 +204,7 @@ export class Matcher {
   }
 
   #inputOf(parsed: ParsedEvent, node: string): StepInput | undefined {
-    return this.requests?.isRelaxed === false ? this.#inputs?.inputOf(parsed, node, this.values) : undefined;
+    return this.requests && this.#inputs?.inputOf(parsed, node, this.values);
   }
 
   /** The short way for an event with nothing to compare: every step of its action explains it. */

@@ -4,7 +4,6 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import type { Sequences } from "../matching/index.ts";
 import type { Advice } from "./advisor.ts";
 import type { Survey } from "./log/survey.ts";
-import type { LooseEvent } from "./logged-requests.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import type { PathReport } from "./path-check.ts";
 import type { LogSearch } from "./prepare-search.ts";
@@ -34,8 +33,6 @@ export interface Conformance {
   readonly path: PathReport;
   /** Why all interleavings had to be searched. Undefined if one order was proven sufficient. */
   readonly notLocal?: string;
-  /** Set if the log is accepted only without the rule for requests. */
-  readonly looseEvent?: LooseEvent | undefined;
   /** The undeclared matches that the input's name does not imply. */
   readonly sequences: Sequences;
   readonly advice?: Advice;

@@ -54,8 +54,6 @@ export interface InvariantReport {
 /** What the replays of a log's accepted paths have found. */
 export interface ReplayFindings {
   readonly guessWarnings: readonly GuessWarning[];
-  /** Whether a path was too long for one of the tests of guessed sizes. */
-  readonly isGuessUntested: boolean;
   readonly omittedArguments: readonly string[];
 }
 
@@ -230,7 +228,6 @@ export class PathCheck {
       isComplete,
       gaps,
       guessWarnings: this.#guessWarning ? [this.#guessWarning] : [],
-      isGuessUntested: this.#guessedRun?.isTooLong === true,
       omittedArguments: this.#omitted.all,
       faults: [...this.#faults.all, ...this.#faults.unnoticedResets],
       invariants: this.#tracked.map(({ property, states, work, suspicion, ending }) => ({

@@ -37,8 +37,6 @@ export interface ConformanceRequest {
   readonly mapping: Mapping;
   readonly limits: Limits;
   readonly advise: boolean;
-  /** Whether a step that breaks the rule for requests is rejected. Otherwise it is accepted, as a `looseEvent`. */
-  readonly strict?: boolean | undefined;
   /** Set by `conform` for all searches of one check. */
   readonly requests?: LoggedRequests;
   /** Whether to search for changes that would make a rejected log pass. */

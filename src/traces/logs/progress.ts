@@ -71,10 +71,6 @@ export class Progress {
     const { requests } = attempt.moves.context.matcher;
     return {
       survey,
-      looseEvent:
-        requests?.isRelaxed && attempt.result.verdict === "accepted" && !path.hasViolation
-          ? requests.looseEvent
-          : undefined,
       sequences: [...(requests?.sequences.values() ?? [])],
       damage: damage.diagnostics,
       damageCount: damage.count,

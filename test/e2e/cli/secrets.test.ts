@@ -285,7 +285,9 @@ it.each([
 it("does not list the field names of a skipped record", async () => {
   const log = { lines: [{ op: "pay" }, { [token]: 1 }, { op: "pay" }] };
   const read = ({ op }) => (op === "pay" ? { action: op } : undefined);
-  const result = await conform({ file: "payment.spec", text: payment }, log, { mapping: { read } });
+  const result = await conform({ file: "payment.spec", text: payment }, log, { mapping: { read } }).catch(
+    (error) => error.result,
+  );
   expect(result.report).toContain("1  (JSON record)");
   expect(JSON.stringify(result)).not.toMatch(leak);
 });

@@ -111,7 +111,7 @@ export function etcdTests(sample: Sample): void {
     writeFileSync(file, edit(stdout.split("\n")).join("\n"));
     return {
       log: stdout,
-      ...(await check("conform", model, file, "--map", path.join(unchanged, "run.map.mjs"), "--strict")),
+      ...(await check("conform", model, file, "--map", path.join(unchanged, "run.map.mjs"))),
     };
   }
 

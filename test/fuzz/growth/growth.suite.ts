@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { conform } from "../../../src/index.ts";
+import { conformResult } from "../../conform-result.ts";
 import type { Sample } from "../../sample.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
 import { logOf } from "../../unit/traces/logs/command-run.ts";
@@ -27,7 +27,7 @@ const lineOf = ({ action, c, after }: Event, shown: Shown) => ({
 
 const byKey: Check = async (model, runs, shown) => {
   const lines = runs.flatMap((run, key) => run.map((event) => ({ key: `k${key}`, ...lineOf(event, shown) })));
-  const { failures, undecided } = await conform(
+  const { failures, undecided } = await conformResult(
     model,
     { lines },
     { grow, mapping: { read: (line) => line, repeats: false } },
@@ -50,7 +50,7 @@ const ofNodes = oneByOne(async (model, run, shown) => {
     .trim()
     .split("\n");
   // If the fitter reaches sizes that are invalid, a log of nodes gets an error instead of a verdict.
-  const result = await conform(model, { lines }, { grow }).catch((error) => {
+  const result = await conformResult(model, { lines }, { grow }).catch((error) => {
     expect(error.message).toMatch(/error\[/);
   });
   return result?.verdict === "accepted";

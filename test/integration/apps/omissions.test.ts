@@ -74,7 +74,7 @@ describe.each(sources)("an omission from $name", (source) => {
   if (reaches.includes("conform"))
     it("in a service's own log", async () => {
       const { spec, service, mapping } = projectOf(source);
-      const args = ["conform", spec, service, "--map", mapping, "--strict"];
+      const args = ["conform", spec, service, "--map", mapping];
       expect(await printed(args)).toContain(text);
       const { exit, notChecked } = JSON.parse((await observe([...args, "--json"], hostOf())).output);
       expect([exit, notChecked.map(({ name, reason }) => `${name}: ${reason}`).join()]).toEqual([

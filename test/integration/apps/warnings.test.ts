@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { conform } from "../../../src/index.ts";
+import { conformResult } from "../../conform-result.ts";
 import { slowIf } from "../../tiers.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { observe } from "./cli/jobs/fake-queue.ts";
@@ -109,7 +109,7 @@ it("`explore` obeys the `strict` of a system, without the flag", async () => {
   expect([exit, errors]).toEqual([15, expect.stringContaining("misleading-precedence")]);
 });
 
-it("a strict `conform()` does not accept an unpaid shipment because of a misleading invariant", async () => {
+it("`conform()` does not accept an unpaid shipment because of a misleading invariant", async () => {
   const text = `model Order
 state status: Pending | Paid | Shipped = Pending
 state charged: Bool = False
@@ -117,7 +117,7 @@ action pay when status = Pending { status := Paid; charged := True }
 action ship when status != Shipped { status := Shipped }
 invariant Charged: status = Paid => charged and status = Shipped => charged`;
   const mapping = { read: ({ event }) => ({ key: "o1", action: event }) };
-  const result = await conform({ file: "order.spec", text }, { lines: [{ event: "ship" }] }, { mapping, strict: true });
+  const result = await conformResult({ file: "order.spec", text }, { lines: [{ event: "ship" }] }, { mapping });
   expect(result).toMatchObject({ verdict: "unknown", warnings: [{ rule: "misleading-precedence", line: 6 }] });
   expect(result.report).toContain("warning[misleading-precedence]");
 });

@@ -1,8 +1,9 @@
 /** Tests that a library call does not silently lose a part of what the caller or the definition asks for. */
 import { afterEach, expect, it, vi } from "vitest";
 import { Cancelled, Supervisor } from "../../../src/base/support/index.ts";
-import { conform, explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
+import { explore, load, lockstep, prove, simulate } from "../../../src/index.ts";
 import { checkResult as check } from "../../check-result.ts";
+import { conformResult } from "../../conform-result.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -89,8 +90,8 @@ it("warns of the properties of a model that a call ignores", async () => {
   await expect(check({ file, set: { Max: 9 } }, { strict: true })).rejects.toThrow("`set` in the model is ignored");
   const options = { mapping: { read: (line) => line }, strict: true };
   const lines = [{ key: "k", node: "server", action: "add" }];
-  expect((await conform({ file }, { lines }, options)).report).toBe("");
-  await expect(conform({ file, config: "small" }, { lines }, options)).rejects.toThrow("`config` in the model");
+  expect((await conformResult({ file }, { lines }, options)).report).toBe("");
+  await expect(conformResult({ file, config: "small" }, { lines }, options)).rejects.toThrow("`config` in the model");
 });
 
 it("warns if `simulate` gets its options where `lockstep` takes them", async () => {

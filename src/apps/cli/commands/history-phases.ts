@@ -83,8 +83,6 @@ function reasonOf(limit: keyof typeof reasons, phase?: string): string {
 const stepsPerSlice = 16_384;
 /** The number of operations between two measurements of the memory. */
 const operationsPerMeasurement = 256;
-/** The least budget of a search whose only result is a warning. */
-const minConfigurationsToWarn = 200_000;
 
 export async function decideHistory(path: string, settings: HistorySettings, host: Host): Promise<Decision> {
   const watch = new Supervisor(withProgressLine(host, path, Boolean(settings.quiet || settings.json)), settings);
@@ -189,7 +187,8 @@ class Phases {
       seconds: watch.seconds,
       cutAt: input.cutAt,
       input: input.input,
-      warnings: input.warnings,
+      warnings: input.warnings?.filter(({ accept }) => accept !== undefined),
+      doubts: input.warnings?.filter(({ accept }) => accept === undefined),
       ties: input.ties,
       notes: [
         ...input.notes,
@@ -200,12 +199,7 @@ class Phases {
       isInterrupted: watch.limit === "interrupted",
       ...more,
     });
-    if (deciding.verdict === "linearizable") {
-      const { stricter, warnings = [] } = input;
-      const budget = Math.max(minConfigurationsToWarn, 10 * check.configurations);
-      const isDoubtful = stricter && (await this.#check(stricter, options, budget)).verdict === "violated";
-      return { diagnostics, explanation: reportOf(isDoubtful ? { warnings: [...warnings, stricter.warning] } : {}) };
-    }
+    if (deciding.verdict === "linearizable") return { diagnostics, explanation: reportOf() };
     if (deciding.verdict === "unknown") {
       const limit =
         deciding.check.verdict === "violated"
@@ -252,8 +246,8 @@ class Phases {
   async #check(
     { operations, specification, object, graph }: InterpretedHistory,
     options: HistoryOptions,
-    maxConfigurations = this.#settings.maxStates,
   ): Promise<Attempt> {
+    const { maxStates: maxConfigurations } = this.#settings;
     const { isolation = "strict-serializable" } = options;
     if (graph) {
       const check = await this.#search(operations, { graph, isolation, maxConfigurations });

@@ -3,6 +3,7 @@
  * output; `history-phases.ts` does the work.
  */
 
+import { warningsForConformance } from "../../../base/source/index.ts";
 import { saveOutput } from "../../../host/outputs.ts";
 import { maskedDiagnostic } from "../../../host/secrets.ts";
 import {
@@ -11,6 +12,7 @@ import {
   createPaint,
   type ExitCode,
   exitCodes,
+  judgeWarnings,
   verdictMark,
 } from "../../../output/report/index.ts";
 import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/traces/index.ts";
@@ -28,7 +30,6 @@ interface HistoryRequest extends HistorySettings, ReportRequest, PictureRequest 
   readonly svg?: string;
 }
 
-/** Collects the values of an option that can be repeated or given as a comma-separated list. */
 export const history: Subcommand = {
   declare(command, call) {
     command
@@ -47,7 +48,12 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
   const { host, paint, width, print, printLine, printDiagnostics } = context;
   const { stopped, ...decision } = await decideHistory(path, request, host);
   const mask = context.mask();
-  const explanation = decision.explanation && maskedHistory(decision.explanation, mask);
+  const masked = decision.explanation && maskedHistory(decision.explanation, mask);
+  const warnings = masked
+    ? [...warningsForConformance(objectWarnings(request.object, host)), ...(masked.warnings ?? [])]
+    : [];
+  const hasFailingWarning = judgeWarnings([], warnings, request).failing.length > 0;
+  const explanation = masked && { ...masked, hasFailingWarning };
   const diagnostics = decision.diagnostics.map((one) => maskedDiagnostic(one, mask));
   printDiagnostics(diagnostics);
   const errors = [...diagnostics];
@@ -66,10 +72,9 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     if (!request.json) printLine(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${reason}`);
   }
   if (explanation) {
-    const warnings = [...objectWarnings(request.object, host), ...(explanation.warnings ?? [])];
     context.warn(warnings, !request.json && !request.quiet);
     context.listener?.({ kind: "history", explanation });
-    if (!request.json && !(request.quiet && allHold(checks)))
+    if (!request.json && !(request.quiet && allHold(checks) && !hasFailingWarning))
       print(historyText(explanation, paint, width, request.verbose));
     if (request.svg !== undefined) {
       const failure = saveOutput("svg", historyTimeline(explanation), request.svg, host);

@@ -24,7 +24,7 @@ export type { KeyFailures } from "./logs/keys-json.ts";
 export { keysContent } from "./logs/keys-text.ts";
 export { type LogReport, type LogSummary, logSummary } from "./logs/log-summary.ts";
 export { loggedNameLines, reasonLines } from "./logs/reasons.ts";
+export type { LogWarningItem } from "./logs/remarks.ts";
 export { conformanceContent, conformanceText } from "./logs/trace.ts";
 export { logChecks, logVerdict } from "./logs/trace-checks.ts";
 export { type ConformanceReport, itemName } from "./logs/trace-lines.ts";
-export type { LogWarningItem } from "./logs/warnings.ts";

@@ -2,6 +2,7 @@
  * Interprets the logged result of an operation. A result is accepted only if its meaning is clear: it has the shape
  * that the operation returns, it is a reply that wraps such a value, or it reports success or refusal in common words.
  */
+import { shellQuote } from "../../../base/options/index.ts";
 import { showType, type Type, type TypedOperation } from "../../../language/ir/index.ts";
 import { type Datum, type Fields, formatDatum, integerOf, isFields, isList, sameDatum } from "../datum.ts";
 import type { InvalidOperation, Operation, Problem } from "../operation.ts";
@@ -146,7 +147,11 @@ export function meaningOfResult(
     const hint = `\`--ignore-result ${name}\` treats every result as success. Log an operation that did not take effect as \`fail\``;
     if (!isAcknowledgement(logged, result, context)) return unclear("but it returns nothing", hint);
     if (!context.unclearResults.has(name) && !reportsOnlySuccess(logged, result, context))
-      context.unclearResults.set(name, { operation: logged, ...unclear("which is only taken for success", hint) });
+      context.unclearResults.set(name, {
+        operation: logged,
+        ...unclear("which is only taken for success", hint),
+        accept: `--ignore-result ${shellQuote(name)}`,
+      });
     return {};
   }
   if (isAttempt) {
@@ -256,6 +261,7 @@ function ignorePayloadOfMiss(logged: Operation, payload: Reply["payload"], conte
       operation: logged,
       problem: `\`${name}\` reports that it found nothing, so its \`${field}\` of ${formatDatum(value)} is not checked`,
       hint: `log no \`${field}\` in that case; \`--result-field ${field}\` reads only this field`,
+      accept: `--ignore-field ${shellQuote(field)}`,
       isInResult: true,
     });
   }

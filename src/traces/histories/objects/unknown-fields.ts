@@ -1,4 +1,5 @@
 /** Reports the fields of logged records and variants that the object's types lack. The conversion drops them. */
+import { shellQuote } from "../../../base/options/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import type { Datum } from "../datum.ts";
 import type { Operation } from "../operation.ts";
@@ -26,6 +27,7 @@ export function reportUnknownFields(
           operation,
           problem: `the type of ${isInResult ? "the result" : "an argument"} of \`${name}\` has no field \`${field}\`, so it is not checked`,
           hint: `use the same field names in the object and the history; \`--ignore-field ${field}\` drops it`,
+          accept: `--ignore-field ${shellQuote(field)}`,
           isInResult,
         });
     }

@@ -60,6 +60,8 @@ export class EventOrder {
   readonly possibleCopies = new Set<KeyEvent>();
   /** Whether the times put two lines of one file in the opposite order, without `ordered`. */
   readonly invertsLines: boolean;
+  /** Whether two different lines have the same version. */
+  readonly hasSharedVersion: boolean;
   /** The ranks that differ from the event's own time. */
   readonly #raised: ReadonlyMap<KeyEvent, number> | undefined;
   /** For each index, those of the events directly before it. An event with copies may be in several sequences. */
@@ -98,6 +100,7 @@ export class EventOrder {
       sequence === undefined
         ? this.events.map((_, index) => (this.#continuesLine(index) ? [index - 1] : noIndexes))
         : this.#linkSequences(logged);
+    this.hasSharedVersion = this.#findSharedVersion();
     this.invertsLines =
       this.by === "time" &&
       sequence === undefined &&
@@ -136,8 +139,12 @@ export class EventOrder {
     });
   }
 
-  /** Whether two different lines have the same version, as they do after a lost update. */
-  get hasSharedVersion(): boolean {
+  /** The lag with which no time goes too far backwards for `firstDelayed`. */
+  get longestDelay(): number {
+    return [...(this.#raised ?? [])].reduce((most, [{ time }, rank]) => Math.max(most, rank - time!), 0);
+  }
+
+  #findSharedVersion(): boolean {
     const { events, by } = this;
     return (
       by === "version" &&

@@ -45,13 +45,15 @@ export class KeyResults {
   neededLag = 0;
   /** The conforming keys that were not checked in the order of their times: see `EventOrder.firstDelayed`. */
   readonly delayed = new Map<string, KeyEvent>();
+  /** The lag with which there would be no such key. */
+  longestDelay = 0;
   /** The keys that conform only in some of the orders that the logs leave open. */
   readonly interleaved: string[] = [];
   /** The conforming keys whose times put the lines of a file in another order. */
   readonly sortedByTime: string[] = [];
   /** The keys that conform only if their identical lines are copies. */
   readonly assumedCopies: string[] = [];
-  /** The conforming keys in which different lines have the same version. */
+  /** The conforming keys in which different lines have the same version, and at most one of them is a change. */
   readonly sharedVersions: string[] = [];
   /** The number of events that were ignored because their id or version shows that they are copies. */
   repeated = 0;

@@ -17,9 +17,7 @@ const maxPendingMoves = 256;
 /** By an initial state of the search. */
 const starts = new WeakMap<State, { readonly chosen: WitnessStart; readonly state: State | ReplayStop }>();
 
-export type KeyReplay =
-  | { readonly failure: string }
-  | { readonly warning: GuessWarning | undefined; readonly isTooLong: boolean };
+export type KeyReplay = { readonly failure: string } | { readonly warning: GuessWarning | undefined };
 
 export class KeyWitness {
   readonly #model: KeyModel;
@@ -45,8 +43,7 @@ export class KeyWitness {
   finish(omitted: OmittedArguments): KeyReplay {
     const end = this.#replayPending(omitted);
     if (this.#omitted) omitted.add(this.#omitted);
-    if (!isStop(end))
-      return { warning: this.#guessedRun?.finish(end), isTooLong: this.#guessedRun?.isTooLong === true };
+    if (!isStop(end)) return { warning: this.#guessedRun?.finish(end) };
     if (end.failure && isBoundsError(end.failure, this.#model.genuineErrors)) throw new OutOfBounds(end.failure);
     return { failure: replayFailureText(end, this.#line) };
   }

@@ -63,7 +63,7 @@ export interface Mapping {
   readonly lost?: number;
   /** Matches the lines that hold no event, although they look like damaged records, such as a shortened request body. */
   readonly noise?: RegExp;
-  /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
+  /** Whether a line that is identical to an earlier one may be a copy of it. A log that needs this must declare it. */
   readonly repeats?: boolean;
   /**
    * Declares that the lines of each file, or those of each `node` within a file, are in the order in which their events
@@ -71,8 +71,8 @@ export interface Mapping {
    */
   readonly ordered?: "file" | "node";
   /**
-   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any
-   * fault that the model declares, and the verdict lists those that it assumed.
+   * The kinds of fault that never happen without an event, or `true` for all. The search may assume any other fault
+   * that the model declares, so `false` allows all. A log that needs such a fault must declare this field.
    */
   readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
   /**
@@ -92,7 +92,7 @@ export interface Mapping {
   readonly silent?: Readonly<Record<string, string>>;
   /**
    * The actions that must occur in the log, or else the check is undecided. `true` stands for all actions and handlers
-   * that are not `silent`.
+   * that are not `silent`, and is the default if `read` skips any line.
    */
   readonly required?: boolean | readonly string[];
   /** The properties that are not to be checked on the log, each with a reason. */
@@ -105,7 +105,7 @@ export interface Mapping {
   readonly sequences?: readonly (readonly string[])[];
   /**
    * The parameters that may take larger values to fit the log. Every other number in the model is then a rule. By
-   * default, the log's header says which they are, or else they are guessed.
+   * default, the log's header says which they are, and otherwise a log that exceeds a size is undecided.
    */
   readonly grow?: readonly string[];
   /** The values at which growing parameters start (default: those of the model). */

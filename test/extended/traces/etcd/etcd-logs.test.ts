@@ -9,7 +9,8 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFailed } from "vitest";
 import { mapping } from "../../../../examples/etcd-logs/etcd.map.mjs";
-import { type ConformOptions, conform } from "../../../../src/index.ts";
+import type { ConformOptions } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { installedProject } from "../../../e2e/installed/package.ts";
 import { Cluster } from "./cluster.ts";
 import { type Logs, type Planted, plantDamages, withSplitVote } from "./damages.ts";
@@ -46,7 +47,7 @@ function runCommand(program: string, logs: Logs, ...options: readonly string[]) 
 }
 
 const check = (logs: Logs, options: ConformOptions) =>
-  conform(
+  conformResult(
     model,
     [...logs].map(([file, text]) => ({ file, text })),
     options,

@@ -5,7 +5,8 @@ import { join, resolve } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { disk } from "../../../../src/host/host.ts";
-import { conform, lockstep, type Protocol, rules, simulate } from "../../../../src/index.ts";
+import { lockstep, type Protocol, rules, simulate } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
@@ -271,10 +272,9 @@ describe("a log of steps", () => {
     ["the request is for post", { input: "postOrder", set: { status: "Sent" } }, ["pack", "post"]],
     ["another `id`", { input: "Pay", args: { payload: { id: 1 } }, set: { paid: [2] } }, ["pay"]],
   ])("reports: %s", async (why, event, items) => {
-    expect(await conform(model, log(event))).toMatchObject({ verdict: "accepted", warnings: [{ rule: "own-action" }] });
-    const { verdict, report } = await conform(model, log(event), { strict: true });
+    const { verdict, report } = await conformResult(model, log(event));
     expect([verdict, flat(report)]).toEqual(["rejected", expect.stringContaining(why)]);
-    const declared = await conform(model, log(event), { strict: true, mapping: { sequences: [items] } });
+    const declared = await conformResult(model, log(event), { mapping: { sequences: [items] } });
     expect(declared.verdict).toBe("accepted");
   });
 
@@ -284,7 +284,7 @@ describe("a log of steps", () => {
       { node: "shop", i: 2, input: "ship", args: { id: 1 } },
       { end: { shop: 2 } },
     ];
-    expect(flat((await conform(model, { lines }, { strict: true })).report)).toContain("ship counts");
+    expect(flat((await conformResult(model, { lines })).report)).toContain("ship counts");
   });
 
   it.each([
@@ -292,15 +292,17 @@ describe("a log of steps", () => {
     [["pack", "post"], "accepted"],
   ])("maps an input to %j", async (dispatch, verdict) => {
     const lines = log({ input: "dispatch", set: { status: "Sent" } });
-    expect(await conform(model, lines, { strict: true, mapping: { events: { dispatch } } })).toMatchObject({ verdict });
+    expect(await conformResult(model, lines, { mapping: { events: { dispatch } } })).toMatchObject({
+      verdict,
+    });
   });
 
   it.each([
     ["`amout` but no `amount`", log({ input: "deposit", args: { amout: 1 }, set: { balance: 2 } })],
     ["did you mean `ship`?", log(paysAndShips, { requests: { shop: ["pay", "shipp"] } })],
   ])("warns: %s", async (text, lines) => {
-    expect((await conform(model, lines)).warnings).toMatchObject([
-      { rule: "unchecked-log-data", message: expect.stringContaining(text) },
+    expect((await conformResult(model, lines)).checks.filter(({ rule }) => rule)).toMatchObject([
+      { rule: "unchecked-log-data", reason: expect.stringContaining(text) },
     ]);
   });
 
@@ -310,7 +312,7 @@ describe("a log of steps", () => {
       { node: "shop", i: 2, input: "retry", set: { balance: 2 } },
       { end: { shop: 2 } },
     ];
-    expect(flat((await conform(model, { lines }, { strict: true })).report)).toContain("deposit counts");
+    expect(flat((await conformResult(model, { lines })).report)).toContain("deposit counts");
   });
 
   it("applies the rule to top-level actions", async () => {
@@ -324,14 +326,14 @@ describe("a log of steps", () => {
       "model Shop\nstate stage: 0..2 = 0\naction pack { stage := 1 }\naction post when stage = 1 { stage := 2 }\n",
     );
     session.files.set("top.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
-    expect((await session.run(["conform", "top.spec", "top.jsonl", "--strict"])).text).toContain("begins with pack");
+    expect((await session.run(["conform", "top.spec", "top.jsonl"])).text).toContain("begins with pack");
   });
 
   it("lets the header list the requests, and names the matches of several actions", async () => {
     const session = createSession(300);
     const { lines } = log(paysAndShips, { requests: { shop: ["pay"] } });
     session.files.set("shop.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
-    const { code, text } = await session.run(["conform", model, "shop.jsonl", "--strict"]);
+    const { code, text } = await session.run(["conform", model, "shop.jsonl"]);
     expect([code, text]).toEqual([0, expect.stringContaining("inferred matches: pay: pay, ship")]);
   });
 });

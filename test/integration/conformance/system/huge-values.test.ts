@@ -1,7 +1,8 @@
 /** Tests that a huge error or value from the user's code gives a short report. */
 // @module-tag slow
 import { expect, it } from "vitest";
-import { conform, explore, lockstep, simulate } from "../../../../src/index.ts";
+import { explore, lockstep, simulate } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { counter, counterModel, definitionOf, failureOf, rejectionOf, toured } from "./systems.ts";
 
 const huge = "x".repeat(2e7);
@@ -20,7 +21,7 @@ it.each([
   [
     "a mapping",
     () =>
-      conform(modelOf(counterModel), { lines: [{}] }, { mapping: { read: fail } }).then(({ report }) =>
+      conformResult(modelOf(counterModel), { lines: [{}] }, { mapping: { read: fail } }).then(({ report }) =>
         throwing(new Error(report))(),
       ),
   ],

@@ -12,10 +12,10 @@ const staleRead = (call: number, key = "a") =>
 {"ClientId":2,"Input":{"op":"get","key":"${key}"},"Call":${call},"Output":null,"Return":4}\n`;
 const note = "the order of 1 pair of operations";
 
-it("names the open orders and the remedy in every output of a strict pass", async () => {
+it("names the open orders and the remedy in every output of a pass", async () => {
   const saved = { junit: "h.xml", sarif: "h.sarif", svg: "h.svg" };
   const flags = Object.entries(saved).flatMap(([format, file]) => [`--${format}`, file]);
-  const { exit, text, files } = await runHistory(staleRead(2), ["--strict", ...flags]);
+  const { exit, text, files } = await runHistory(staleRead(2), [...flags]);
   expect([exit, text]).toEqual([0, expect.stringMatching(`not checked: ${note}: .*shared counter`)]);
   for (const file of Object.values(saved)) expect(String(files.get(file)), file).toContain(note);
   const { output } = await runHistory(staleRead(2), ["--json"]);

@@ -35,7 +35,7 @@ const sessions = "--isolation strong-session-serializable";
 const onNodes = (reader: string) =>
   `{"node":"a","Input":{"op":"write","value":1},"Call":1,"Return":2}\n{"node":"${reader}","Input":"read","Call":3,"Return":4,"Output":1}\n`;
 
-const cases: readonly (readonly [title: string, history: string, strictExit: number, options?: string])[] = [
+const cases: readonly (readonly [title: string, history: string, expected: number, options?: string])[] = [
   ["sums as strings", adds('"1"', '"2"', '"3"'), 0],
   ["a repeated sum as a string", adds('"1"', '"2"', '"2"'), 12],
   ["a repeated sum", adds("1", "2", "2"), 12],
@@ -100,14 +100,14 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
   ["Jepsen's node", jepsenAdd(', :node "n1", :index 1'), 0],
   ["a result beside an interval", interval('"Response":5'), 15],
   ["a key beside an interval", interval('"Output":1,"Key":"a"'), 15],
-  ["a key of two types", calls(put(), get('"7"')), 15],
+  ["a key of two types", calls(put(), get('"7"')), 3],
   ["a key of one type", calls(put(), get("7")), 12],
   ["different keys of two types", calls(put(), get('"8"')), 0],
-  ["a keyword and a string as keys", op("write", "[:a 1]") + op("read", '["a" nil]'), 15],
-  ["a transaction's key of two types", lostWrite, 15],
-  ["the same, at a weaker level", lostWrite, 15, "--isolation serializable"],
-  ["an element of two types", op("add", "7") + op("contains", '"7"', "false"), 15],
-  ["a null key among other keys", calls(put(), get("null")), 15],
+  ["a keyword and a string as keys", op("write", "[:a 1]") + op("read", '["a" nil]'), 3],
+  ["a transaction's key of two types", lostWrite, 3],
+  ["the same, at a weaker level", lostWrite, 3, "--isolation serializable"],
+  ["an element of two types", op("add", "7") + op("contains", '"7"', "false"), 3],
+  ["a null key among other keys", calls(put(), get("null")), 3],
   ["a null key and no key", calls(['{"kind":"write","key":null,"value":1}'], ['{"kind":"read"}', "null"]), 12],
   ["only null keys", calls(get("null"), get("null")), 0],
   ["a transaction that reports its commit", taggedWrite("committed"), 0],
@@ -134,12 +134,12 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
     [`times like ${format} out of order`, timed(format, 3, 4, 1, 2), 15] as const,
   ]),
   ["the same, in line order", timed("08:00:0S", 3, 4, 1, 2), 0, "--order lines"],
-  ["a client that misses its own write at one instant", written + during(1, 20, 30, ...get("7")), 15],
-  ["the same, in reverse lines", during(1, 20, 20, ...get("7")) + written, 15],
+  ["a client that misses its own write at one instant", written + during(1, 20, 30, ...get("7")), 12],
+  ["the same, in reverse lines", during(1, 20, 20, ...get("7")) + written, 12],
   ["the same, by another client", written + during(2, 20, 30, ...get("7")), 0],
   ["the same, by a client with overlaps", written + written + during(1, 20, 30, ...get("7")), 0],
   ["a client that sees its own write at one instant", written + during(1, 20, 30, ...get("7", "1")), 0],
-  ["a session that touches", appendThenRead, 15, "--isolation strong-session-snapshot-isolation"],
+  ["a session that touches", appendThenRead, 12, "--isolation strong-session-snapshot-isolation"],
   ["the same, at a level without sessions", appendThenRead, 0, "--isolation serializable"],
   ["sums in Jepsen's records", wrappedSums(1, 2, 3), 0],
   ["the same, with a sum that falls back to the argument", wrappedSums(1, 2, 1), 12],
@@ -156,15 +156,14 @@ const cases: readonly (readonly [title: string, history: string, strictExit: num
 ];
 
 it.each(['"0 errors"', '"wrote 3 bytes"', "1024", "[1,2]", '{"bytes":3}'])(
-  "only warns of the `output` %s",
+  "warns of the `output` %s",
   async (output) => {
     const history = renamed("output", calls(put(output)));
     expect(await runHistory(history, [])).toMatchObject({
-      exit: 0,
+      exit: 15,
       text: expect.stringMatching(/--ignore-field\s+output/),
     });
-    expect((await runHistory(history, ["--strict"])).exit).toBe(15);
-    expect((await runHistory(history, ["--strict", "--ignore-field", "output"])).exit).toBe(0);
+    expect((await runHistory(history, ["--ignore-field", "output"])).exit).toBe(0);
   },
 );
 
@@ -172,14 +171,17 @@ it("does not list the selected field as ignored", async () => {
   expect((await runHistory(jepsenAdd(", :sum 1"), ["--result-field", "sum"])).text).not.toContain("ignored");
 });
 
-for (const [title, history, strictExit, options] of cases)
+for (const [title, history, expected, options] of cases)
   it(title, async () => {
     const given = options?.split(" ") ?? [];
-    const { exit, text } = await runHistory(history, [...given, "--strict"]);
-    expect(exit, text).toBe(strictExit);
-    if (strictExit !== 15) return;
+    const { exit, text } = await runHistory(history, given);
+    expect(exit, text).toBe(expected);
+    if (expected !== 15) return;
     const { output } = await runHistory(history, [...given, "--json"]);
-    expect(JSON.parse(output)).toMatchObject({ exit: 0, results: [{ warnings: [{ rule: "history-unchecked" }] }] });
+    const [{ verdict, warnings }] = JSON.parse(output).results;
+    expect([verdict, warnings]).toMatchObject(["unknown", [{ rule: "history-unchecked" }]]);
+    expect(text).toMatch(/^\? h is not fully checked/m);
+    expect((await runHistory(history, [...given, ...warnings[0].accept.split(" ")])).exit).toBe(0);
   });
 
 const account = `theory T
@@ -194,7 +196,7 @@ object Account {
 const info = (result: string) => calls(['{"kind":"info"}', result]);
 const reset = (given: string, result: string) => calls([`{"kind":"reset","given":${given}}`, result]);
 
-it.each<readonly [history: string, strictExit: number, options?: string]>([
+it.each<readonly [history: string, expected: number, options?: string]>([
   [info('{"total":0,"holder":"bob"}'), 12],
   [info('{"total":0,"Holder":"bob"}'), 15],
   [info('{"total":0,"Holder":"bob"}'), 0, "--ignore-field Holder"],
@@ -202,8 +204,8 @@ it.each<readonly [history: string, strictExit: number, options?: string]>([
   [reset('{"total":1}', '{"kind":"ok"}'), 0],
   [reset('{"total":1}', '{"kind":"ok","total":99}'), 15],
   [reset('{"total":1,"owner":"bob"}', '"ok"'), 15],
-])("warns of a field that the object's type lacks: %#", async (history, strictExit, options) => {
+])("warns of a field that the object's type lacks: %#", async (history, expected, options) => {
   const given = ["--object", "o.spec", "--strict", ...(options?.split(" ") ?? [])];
   const { exit, text } = await runHistory(history, given, { files: { "o.spec": account } });
-  expect(exit, text).toBe(strictExit);
+  expect(exit, text).toBe(expected);
 });

@@ -259,10 +259,8 @@ describe("names and fields", () => {
     expect(resultOf(log)).toMatch(expected);
   });
 
-  it("fail a strict check if they have no effect", async () => {
-    const log = logOf([add(1)], { variables: ["totl"] });
-    const [plain, strict] = [await runConform(modelWith(), log), await runConform(modelWith(), log, ["--strict"])];
-    expect([plain.code, strict.code]).toEqual([0, 15]);
-    expect(plain.result).toMatchObject({ warnings: [{ rule: "unchecked-log-data" }] });
+  it("leave the check undecided if they have no effect", async () => {
+    const { code, doubts } = await runConform(modelWith(), logOf([add(1)], { variables: ["totl"] }));
+    expect([code, doubts]).toMatchObject([3, [{ rule: "unchecked-log-data" }]]);
   });
 });

@@ -1,6 +1,7 @@
 /** Tests that `conform` accounts for every file, line, required action and property, in both log formats. */
 import { describe, expect, it } from "vitest";
-import { type ConformResult, conform, type Mapping } from "../../../../src/index.ts";
+import type { Mapping } from "../../../../src/index.ts";
+import { conformResult, doubtsOf, outcomeOf } from "../../../conform-result.ts";
 import { checkModel, read } from "../../../unit/traces/logs/keys/order-logs.ts";
 
 const counter = `param Max = 3
@@ -14,10 +15,6 @@ const modelOf = (more = "") => ({
   text: `${more.startsWith("refines") ? useGrowth : ""}model M\n${counter}\n${more}`,
 });
 
-/** The verdict, followed by the rules of the warnings. */
-const outcomeOf = ({ verdict, warnings = [] }: ConformResult) =>
-  [verdict, ...warnings.map(({ rule }) => rule)].join(" ");
-
 const header = {
   trace: "lockstep/1",
   model: "M",
@@ -28,16 +25,12 @@ const header = {
 };
 
 describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
-  function check(more: string, actions: string, mapping: Mapping = {}, strict = true) {
+  function check(more: string, actions: string, mapping: Mapping = {}) {
     const events = actions.split(" ").map((action) => ({ action }));
     if (format === "a service's log")
-      return conform(modelOf(more), { lines: events }, { mapping: { read, ...mapping }, strict });
+      return conformResult(modelOf(more), { lines: events }, { mapping: { read, ...mapping } });
     const numbered = events.map((event, at) => ({ node: "app", i: at + 1, ...event }));
-    return conform(
-      modelOf(more),
-      { lines: [header, ...numbered, { end: { app: events.length } }] },
-      { mapping, strict },
-    );
+    return conformResult(modelOf(more), { lines: [header, ...numbered, { end: { app: events.length } }] }, { mapping });
   }
 
   it("only names an action that never occurs, unless it is required", async () => {
@@ -56,7 +49,7 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
       const end = { a: 1, b: nodes.length - 1 };
       const own = [{ ...header, nodes: ["a", "b"] }, ...events.map((event) => ({ ...event, i: 1 })), { end }];
       const [lines, mapping] = format === "a service's log" ? [events, { read, required }] : [own, { required }];
-      return (await conform({ file: "m.spec", text }, { lines }, { mapping })).report;
+      return (await conformResult({ file: "m.spec", text }, { lines }, { mapping })).report;
     };
     expect(await reportOf(["a"], true)).toContain("the log has no `B.timeout`");
     expect([await reportOf(["a", "b"], true), await reportOf(["a"], ["timeout"])]).toEqual(["", ""]);
@@ -101,7 +94,6 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     "warns that `%s` is not evaluated",
     async (formula) => {
       const more = `property P: ${formula}`;
-      expect(outcomeOf(await check(more, "up", {}, false))).toBe("accepted unevaluated-property");
       expect(outcomeOf(await check(more, "up"))).toBe("unknown unevaluated-property");
       expect((await check(more, "up", { properties: { P: { ignore: "checked on the model" } } })).report).toBe("");
     },
@@ -117,7 +109,7 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
       const isOwn = format === "Lockstep's format";
       const lines = isOwn ? [header, { node: "app", i: 1, ...event }, { end: { app: 1 } }] : [event];
       const mapping = { ...(!isOwn && { read }), bounds: { Limit: 500 } };
-      return (await conform(modelOf(more), { lines }, { mapping, set })).verdict;
+      return (await conformResult(modelOf(more), { lines }, { mapping, set })).verdict;
     };
     expect(await pay(500)).toBe("accepted");
     expect(await pay(501)).not.toBe("accepted");
@@ -175,9 +167,8 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
       state tries: 0..Max + 1 = 0
       action jump { n += 5; tries += 5 }
       ${invariant}`;
-    const { warnings = [], verdict } = await check(more, actions);
-    expect(warnings.map(({ message }) => message)).toEqual(warning ? [expect.stringContaining(warning)] : []);
-    expect(verdict).toBe(warning ? "unknown" : "accepted");
+    const doubts = doubtsOf(await check(more, actions));
+    expect(doubts.map(({ reason }) => reason)).toEqual(warning ? [expect.stringContaining(warning)] : []);
   });
 
   it.each([
@@ -217,23 +208,23 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
 
 describe("several files and containers", () => {
   const line = (action: string, time: number, more = {}) => JSON.stringify({ key: "a", action, time, ...more });
-  const check = (files: readonly (readonly string[])[], mapping: Mapping = {}, strict = true) =>
-    conform(
+  const check = (files: readonly (readonly string[])[], mapping: Mapping = {}) =>
+    conformResult(
       modelOf(),
       files.map((lines) => ({ lines })),
-      { mapping: { read, lag: 0, ...mapping }, strict },
+      { mapping: { read, lag: 0, ...mapping } },
     );
 
-  it("warns of a file whose lines yield no event", async () => {
+  it("is undecided for a file whose lines yield no event", async () => {
     const files = [[line("up", 1)], ['{"event":"reset"}']];
-    expect(outcomeOf(await check(files, {}, false))).toBe("accepted no-events");
-    expect(await check(files)).toMatchObject({ verdict: "unknown", warnings: [{ file: "log 2" }] });
+    expect(outcomeOf(await check(files))).toBe("unknown no-events");
+    expect(doubtsOf(await check(files))).toMatchObject([{ file: "log 2" }]);
     const events = { boot: { ignore: "an idle replica" } };
     expect((await check([[line("up", 1)], [line("boot", 0)]], { events })).report).toBe("");
   });
 
   it("only names an empty file", async () => {
-    expect((await check([[line("up", 1)], [], ["", " "]])).report).toBe("");
+    expect((await check([[line("up", 1)], [], ["", " "]], { required: false })).report).toBe("");
     expect((await check([[line("reset", 1)], []])).report).toContain("empty: log 2");
   });
 
@@ -241,39 +232,41 @@ describe("several files and containers", () => {
     ["web-2  | ", {}, "rejected"],
     ["[pod/web-2/app] ", {}, "rejected"],
     ["web-2  | ", { version: 2 }, "rejected"],
-    ["web-2  | ", { id: 7 }, "accepted"],
-    ["web-1     | ", {}, "accepted assumed"],
-    ["", {}, "accepted assumed"],
+    ["web-2  | ", { id: 7 }, "unknown assumed"],
+    ["web-1     | ", {}, "unknown assumed"],
+    ["", {}, "unknown assumed"],
   ])("judges a line of web-1 that is repeated after %j, with %j", async (prefix, more, outcome) => {
     const reset = line("reset", 2, more);
     const lines = [`web-3  | ${line("up", 1)}`, `web-1  | ${reset}`, prefix + reset];
-    expect(outcomeOf(await check([lines], {}, false))).toBe(outcome);
+    expect(outcomeOf(await check([lines]))).toBe(outcome);
+    expect(outcomeOf(await check([lines], { repeats: true }))).toBe(outcome === "rejected" ? outcome : "accepted");
   });
 
   it.each([
-    ["2025-03-01T08:07:00Z ", { version: 2 }, "accepted assumed"],
-    ["2025-03-01T08:07:00Z ", {}, "accepted assumed"],
-    ["web-1  | 2025-03-01T08:07:00Z ", { version: 2 }, "accepted assumed"],
+    ["2025-03-01T08:07:00Z ", { version: 2 }, "unknown assumed"],
+    ["2025-03-01T08:07:00Z ", {}, "unknown assumed"],
+    ["web-1  | 2025-03-01T08:07:00Z ", { version: 2 }, "unknown assumed"],
     ["web-2  | 2025-03-01T08:07:00Z ", {}, "rejected"],
-    ["2025-03-01T08:07:00Z ", { id: 7 }, "accepted"],
-    ["2025-03-01T08:00:00Z ", { version: 2 }, "accepted"],
-    ["web-1  | ", { version: 2 }, "accepted"],
+    ["2025-03-01T08:07:00Z ", { id: 7 }, "unknown assumed"],
+    ["2025-03-01T08:00:00Z ", { version: 2 }, "unknown assumed"],
+    ["web-1  | ", { version: 2 }, "unknown assumed"],
   ])("judges a line with a timestamp that is repeated after %j, with %j", async (prefix, more, outcome) => {
     const reset = line("reset", 2, more);
     const lines = [line("up", 1), `web-1  | 2025-03-01T08:00:00Z ${reset}`, prefix + reset];
-    expect(outcomeOf(await check([lines], {}, false))).toBe(outcome);
+    expect(outcomeOf(await check([lines]))).toBe(outcome);
+    expect(outcomeOf(await check([lines], { repeats: true }))).toBe(outcome === "rejected" ? outcome : "accepted");
   });
 
   const stamped = (...lines: string[]) => [lines.map((text, at) => `2025-03-01T08:0${at}:00Z ${text}`)];
 
-  it("fails a redelivered line if the check is strict, or the record has no time", async () => {
+  it("fails a redelivered line unless the mapping allows it, or if the record has no time", async () => {
     const twice = (more = {}) => {
       const reset = line("reset", 2, { version: 2, ...more });
       return stamped(line("up", 1, { version: 1, ...more }), reset, reset);
     };
     expect(outcomeOf(await check(twice()))).toBe("unknown assumed");
-    expect(outcomeOf(await check(twice(), { repeats: false }, false))).toBe("rejected");
-    expect(outcomeOf(await check(twice({ time: undefined }), { lag: undefined }, false))).toBe("rejected");
+    expect(outcomeOf(await check(twice(), { repeats: false }))).toBe("rejected");
+    expect(outcomeOf(await check(twice({ time: undefined }), { lag: undefined }))).toBe("rejected");
   });
 
   it("assumes no redelivery if a second event conforms", async () => {
@@ -284,6 +277,8 @@ describe("several files and containers", () => {
     const files = (time: number) => [[line("up", 1), line("reset", time), line("reset", 3)], [line("up", 900)]];
     expect(outcomeOf(await check(files(2), { ordered: "file" }))).toBe("rejected");
     expect(outcomeOf(await check(files(900), { ordered: "file" }))).toBe("unknown assumed");
+    expect((await check(files(900), { ordered: "file" })).warnings).toMatchObject([{ accept: "lag: 897" }]);
+    expect((await check(files(900), { ordered: "file", lag: 897 })).report).toBe("");
   });
 });
 
@@ -296,11 +291,11 @@ describe("the events of a process", () => {
     }
     fault restart`;
 
-  it("get a warning if a handler's `args` is undefined", async () => {
+  it("are undecided if a handler's `args` is undefined", async () => {
     const lines = [{ action: "ping" }, { action: "on Ping", fields: { n: 2 } }];
     const check = (field: string) =>
       checkModel(model, lines, { read: (line) => ({ action: line.action, args: line[field] }) });
-    expect([await check("fields"), await check("body")].map(outcomeOf)).toEqual(["rejected", "accepted mapping"]);
+    expect([await check("fields"), await check("body")].map(outcomeOf)).toEqual(["rejected", "unknown mapping"]);
   });
 
   it("are listed as skipped if they are restarts outside every key", async () => {
@@ -358,8 +353,8 @@ describe("data in the wrong place of an event", () => {
       { node: "node", i: 1, action: "ping", ...event },
       { end: { node: 1 } },
     ];
-    const { verdict, warnings = [] } = await conform({ file: "m.spec", text }, { lines });
-    expect(verdict).toBe("accepted");
-    expect(warnings.map(({ message }) => message)).toEqual(warning ? [expect.stringContaining(warning)] : []);
+    const result = await conformResult({ file: "m.spec", text }, { lines });
+    expect(result.verdict).toBe(warning ? "unknown" : "accepted");
+    expect(doubtsOf(result).map(({ reason }) => reason)).toEqual(warning ? [expect.stringContaining(warning)] : []);
   });
 });

@@ -28,8 +28,8 @@ it.each([
   expect((await runConform(modelOf(property, body), lines)).code).toBe(0);
 });
 
-it("still fails --strict", async () => {
-  expect((await runConform(modelOf(covered), log(gap(2), event("fill", 1)), ["--strict"])).code).toBe(15);
+it("passes a declared gap, also with --strict", async () => {
+  expect((await runConform(modelOf(covered), log(gap(2), event("fill", 1)), ["--strict"])).code).toBe(0);
 });
 
 it.each([

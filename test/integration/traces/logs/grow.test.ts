@@ -1,6 +1,7 @@
 /** Tests `grow` on logs, the guess that stands in for it, and the maps of a resized model. */
 import { describe, expect, it } from "vitest";
-import { type ConformOptions, conform } from "../../../../src/index.ts";
+import type { ConformOptions } from "../../../../src/index.ts";
+import { conformResult, outcomeOf } from "../../../conform-result.ts";
 import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
 
 /** `go 5` stands for the action `go` with the argument `v: 5`. */
@@ -10,7 +11,7 @@ const eventsOf = (log: string) =>
     return { action, ...(v && { args: { v: Number(v) } }) };
   });
 const check = (text: string, log: string | readonly object[], options: ConformOptions = {}) =>
-  conform(
+  conformResult(
     { file: "m.spec", text: `model M\n${text.replaceAll(" | ", "\n")}` },
     { lines: typeof log === "string" ? eventsOf(log) : log },
     { ...options, mapping: { read: (line) => line, repeats: false, ...options.mapping } },
@@ -34,7 +35,7 @@ describe("with `grow`", () => {
     ["Seq<Bool, N>", "param N = 1 | state s: Seq<Bool, N> = [] | action go { append True to s }", "go, go"],
     ["u[1..N]", "param N = 1 | type U = symmetric u[1..N] | action go(v in U) { }", "go 7, go 8"],
   ])("`%s` grows if it is listed, and is a rule otherwise", async (type, text, log) => {
-    expect((await check(text, log, { grow: ["N"], strict: true })).report).toBe("");
+    expect((await check(text, log, { grow: ["N"] })).report).toBe("");
     const { verdict, report } = await check(text, log, { mapping: { grow: [] } });
     expect(report.replace(/\s+/g, " ").replace(/ \(line \d+\)/g, "")).toContain(`${type}\` is a rule`);
     expect(verdict).toBe("rejected");
@@ -46,12 +47,12 @@ describe("with `grow`", () => {
     ["an exact size", tasks, "go 1, go 2, go 3, end", "accepted"],
     ["a log that fits no size", tasks, "go 1, go 3, end", "rejected"],
   ])("decides %s", async (_, text, log, verdict) => {
-    expect(await check(text, log, { grow: ["N"], strict: true })).toMatchObject({ verdict });
+    expect(await check(text, log, { grow: ["N"] })).toMatchObject({ verdict });
   });
 
   it("raises three parameters that have the same value", async () => {
     const text = [..."ABC"].map((p) => `param ${p} = 2 | action go${p}(v in 0..${p}) { }`).join(" | ");
-    expect((await check(text, "goA 3, goB 3, goC 3", { grow: [..."ABC"], strict: true })).report).toBe("");
+    expect((await check(text, "goA 3, goB 3, goC 3", { grow: [..."ABC"] })).report).toBe("");
   });
 
   it("does not reorder a key because it was sized in advance", async () => {
@@ -59,7 +60,7 @@ describe("with `grow`", () => {
       action add(v in 0..A) { b += v } | action alarm when b > B { }`;
     const sums = [{ b: 4 }, undefined, { b: 7 }];
     const lines = eventsOf("add 4, alarm, add 3").map((event, time) => ({ ...event, time, set: sums[time] }));
-    expect((await check(text, lines, { grow: ["A", "B"], strict: true, mapping: { lag: 10 } })).report).toBe("");
+    expect((await check(text, lines, { grow: ["A", "B"], mapping: { lag: 10 } })).report).toBe("");
   });
 
   it("does not size a total that is also lowered by the sum of its additions", async () => {
@@ -100,7 +101,7 @@ describe("with `grow`", () => {
 
   it("raises a parameter of an initial value, and names a value that did not help", async () => {
     const stock = "param N = 2 | state n: 0..N = N | action go when n > 0 { n -= 1 } | action end when n = 0 { }";
-    expect((await check(stock, "go, go, go, go, go", { grow: ["N"], strict: true })).report).toBe("");
+    expect((await check(stock, "go, go, go, go, go", { grow: ["N"] })).report).toBe("");
     expect((await check(stock, "end", { grow: ["N"] })).report).toContain("also tried N = 16");
   });
 
@@ -111,7 +112,7 @@ describe("with `grow`", () => {
   });
 
   it("starts at the set value", async () => {
-    const options = { grow: ["N"], set: { N: 3 }, strict: true };
+    const options = { grow: ["N"], set: { N: 3 } };
     expect((await check(tasks, "go 1, go 2, end", options)).verdict).toBe("rejected");
     expect((await check(tasks, "go 9", options)).verdict).toBe("accepted");
   });
@@ -140,8 +141,12 @@ describe("with `grow`", () => {
 describe("without `grow`", () => {
   const pool = "param N = 2 | state idle: Set<C> = C | action go(v in C) when v in idle { remove v from idle }";
 
-  it("gives the declaration that matches the guess", async () => {
-    expect(await check(counter, "go, go, go")).toMatchObject({ guessedGrow: ["N"], report: "" });
+  it("is undecided, and offers both declarations", async () => {
+    expect(await check(counter, "go, go, go")).toMatchObject({
+      verdict: "unknown",
+      guessedGrow: ["N"],
+      report: expect.stringMatching(/grow: \["N"\].*grow: \[\]/s),
+    });
   });
 
   it.each([
@@ -150,11 +155,8 @@ describe("without `grow`", () => {
     ["an invented id", tasks, "go 3, go 2, wait", "go 1, go 2, go 3, wait", {}],
     ["a set value", counter, "go, go, go", "go, go, go, go", { N: 3 }],
   ])("warns about %s only if the log depends on it", async (_, text, right, wrong, set) => {
-    expect((await check(text, right, { set, strict: true })).report).toBe("");
-    expect(await check(text, wrong, { set })).toMatchObject({
-      verdict: "accepted",
-      warnings: [{ rule: "widened-type" }],
-    });
+    expect(outcomeOf(await check(text, right, { set }))).toBe("accepted");
+    expect(outcomeOf(await check(text, wrong, { set }))).toBe("unknown widened-type");
   });
 
   it("is undecided if the log conforms with a smaller size", async () => {
@@ -164,7 +166,7 @@ describe("without `grow`", () => {
   it("does not enlarge the range of a choice for a counter that ends at the same number", async () => {
     const text = `type W = 1..2 | state n: 0..2 = 0 | state ready: Set<W> = {} | action tick { n += 1 }
       action go(v in W) { insert v into ready } | action end when n > 0 and forall w in W: w in ready { }`;
-    expect((await check(text, "tick, tick, tick, go 1, go 2, end", { strict: true })).report).toBe("");
+    expect(outcomeOf(await check(text, "tick, tick, tick, go 1, go 2, end"))).toBe("accepted");
   });
 
   describe.each([1, 70_000, 5_000_000_000])("a map whose keys are %i apart", (distance) => {
@@ -177,8 +179,9 @@ describe("without `grow`", () => {
         state a: Map<1..2, Bool> = ${initial} | state b: Map<1..2, Bool> = ${initial}
         action next { n += ${distance} } | action mark when not a[n] { a[n] := True }
         action undo { a[n] := False } | action same when a = b { }`;
-      const { report, warnings = [] } = await check(text, "next, mark, undo, same, next, mark");
-      expect([report, warnings.length]).toEqual(["", warned]);
+      expect(outcomeOf(await check(text, "next, mark, undo, same, next, mark"))).toBe(
+        warned ? "unknown widened-type" : "accepted",
+      );
       for (const wrong of ["next, mark, mark", "next, mark, same"])
         expect((await check(text, wrong)).verdict).toBe("rejected");
     });
@@ -190,7 +193,7 @@ describe("without `grow`", () => {
 
     it("may start with values that depend on the key", async () => {
       const text = bank("a mod 4", "invariant I: m[c] >= 0 | action same when m = { a: a mod 4 for a in A } { }");
-      expect((await check(text, "next, add -2, add 2, same", { strict: true })).report).toBe("");
+      expect(outcomeOf(await check(text, "next, add -2, add 2, same"))).toBe("accepted");
       expect((await check(text, "next, add -3")).verdict).toBe("violated");
       expect((await check(text, "next, add -1, same")).verdict).not.toBe("accepted");
     });
@@ -204,12 +207,12 @@ describe("without `grow`", () => {
     });
 
     it.each([
-      ["invariant I: forall a in A: m[a] >= 0 | action end { }", "unevaluated-property"],
-      ["invariant I: sum(m[a] for a in A) = m[c] | action end { }", "unevaluated-property"],
-      ["action end when forall a in A: m[a] >= 0 { }", "widened-type"],
-    ])("passes `%s` only with a warning", async (more, rule) => {
+      ["invariant I: forall a in A: m[a] >= 0 | action end { }"],
+      ["invariant I: sum(m[a] for a in A) = m[c] | action end { }"],
+      ["action end when forall a in A: m[a] >= 0 { }"],
+    ])("doubts the guess for `%s`", async (more) => {
       for (const log of ["next, add 1, end", "next, add -1, end"])
-        expect(await check(bank("0", more), log)).toMatchObject({ verdict: "accepted", warnings: [{ rule }] });
+        expect(outcomeOf(await check(bank("0", more), log))).toBe("unknown widened-type");
     });
 
     it("fails only for certain", async () => {
@@ -225,7 +228,7 @@ describe("without `grow`", () => {
     const text = `type K = 1..2 | type T = Map<K, 0..9> | state n: K = 2
       state a: T = { k: 0 for k in K } | state b: T = { k: 1 for k in K } | action go { n += 1; a[n] := 5 }`;
     const set = { a: { 1: 0, 2: 0, 3: 5 }, b: { 1: 1, 2: 1 } };
-    expect((await check(text, [{ action: "go", set }], { strict: true })).report).toBe("");
+    expect(outcomeOf(await check(text, [{ action: "go", set }]))).toBe("accepted");
   });
 });
 
@@ -265,5 +268,5 @@ it("a widened type does not weaken an invariant in the replay of a log of nodes"
     ...["jump", "up"].map((action, at) => ({ node: "a", i: at + 1, action })),
     { end: { a: 2 } },
   ];
-  expect((await conform({ file: "m.spec", text }, { lines })).verdict).toBe("violated");
+  expect((await conformResult({ file: "m.spec", text }, { lines })).verdict).toBe("violated");
 });

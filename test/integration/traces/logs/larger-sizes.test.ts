@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { conform, simulate } from "../../../../src/index.ts";
+import { simulate } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { outcomeOf } from "../../../unit/explore/outcomes.ts";
 import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
 
@@ -17,10 +18,10 @@ function modelFile(text: string): string {
 
 const go = (v: unknown, more: object = {}) => ({ action: "go", args: { v, ...more } });
 const byKey = (text: string, lines: readonly object[], grow = ["A"]) =>
-  conform(modelFile(text), { lines }, { grow, mapping: { read: (line) => line, repeats: false } });
+  conformResult(modelFile(text), { lines }, { grow, mapping: { read: (line) => line, repeats: false } });
 const ofNodes = (text: string, events: readonly object[], grow = ["A"]) => {
   const lines = events.map((event) => ({ node: "app", ...event }));
-  return conform(modelFile(text), { lines: logOf("M", ["app"], lines).trim().split("\n") }, { grow });
+  return conformResult(modelFile(text), { lines: logOf("M", ["app"], lines).trim().split("\n") }, { grow });
 };
 
 const wallet = "state n: 0..A = 0 | action go(v in 1..A) when n + v <= A { n += v }";
@@ -172,7 +173,6 @@ describe("explore", () => {
       as: ({ db }: { db: Map<string, number> }) => as(db.get("n")!),
       model: modelFile(`state n: 0..9999 = 0 | ${text}`),
       grow: ["A"],
-      strict: true,
     });
 
   it.each([

@@ -1,6 +1,6 @@
 /** Checks the verdict on logs that exceed a type which no parameter sizes. `test/fuzz/compare` varies the type. */
 import { expect, it } from "vitest";
-import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
+import { logOf, runWithGuess } from "../../../unit/traces/logs/command-run.ts";
 
 const model = `model Ticker
 type Count = 0..2
@@ -19,7 +19,7 @@ it.each([
   ["a gap that exceeds the type", "", [{ gap: "node", from: 1, to: 5 }, add(6)], 3, "only within `0..2` (line 2)"],
 ])("decides %s", async (_, more, events, exit, phrase) => {
   const log = logOf("Ticker", ["node"], events, { variables: ["n"] });
-  const { code, text } = await runConform(model.replace("MORE", more), log);
+  const { code, text } = await runWithGuess(model.replace("MORE", more), log);
   expect(text).toContain(phrase);
   expect(code).toBe(exit);
 });
@@ -34,7 +34,7 @@ it.each([
   const maps = `durable owner: Map<Count, Option<Bool>> = { i: if i ≤ 2 then Some(True) else None for i in Count }
   durable row: Map<Count, { paid: Bool, due: Count }> = { i: { paid: i ≤ 2, due: i } for i in Count }`;
   const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
-  const { code, text } = await runConform(`${model.replace("MORE", maps)}\ninvariant P: ${formula}`, log);
+  const { code, text } = await runWithGuess(`${model.replace("MORE", maps)}\ninvariant P: ${formula}`, log);
   expect(text).not.toContain("cannot be evaluated");
   expect(code).toBe(exit);
 });
@@ -53,7 +53,7 @@ it.each([
   durable valid: Flags = { i: True for i in Count }`;
   const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
   const source = `${model.replace("MORE", maps)}\ntype Flags = Map<Count, Bool>\n${property}`;
-  const { code, text } = await runConform(source, log);
+  const { code, text } = await runWithGuess(source, log);
   expect(text).toContain(phrase);
   expect(code).toBe(exit);
 });
@@ -72,7 +72,7 @@ it.each([
   const body = "n += 1; paid[n] := n < 3; seen[n] := True; book.due[True][n] := if n < 3 then 1 else 0";
   const source = `${model.replace("n += 1", body).replace("MORE", maps)}\nstep invariant P: ${formula}`;
   const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
-  const { code, text } = await runConform(source, log);
+  const { code, text } = await runWithGuess(source, log);
   expect(text).toContain(exit === 0 ? "holds" : "does not hold after line 4");
   expect(code).toBe(exit);
 });
@@ -97,7 +97,10 @@ type Flags = Map<Count, Bool>
 define same(a: Map<Count, Bool>, b: Map<Count, Bool>) = a = b
 define sameAfter(k: Count, a: Flags, b: Flags): Bool = if k = 0 then a = b else sameAfter(k - 1, a, b)
 step invariant P: ${formula}`;
-  const { code, text } = await runConform(source, logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] }));
+  const { code, text } = await runWithGuess(
+    source,
+    logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] }),
+  );
   expect(text).toContain(exit === 0 ? "holds" : "does not hold after line 4");
   expect(code).toBe(exit);
 });
@@ -112,13 +115,16 @@ type Flags = Map<Count, Bool>
 define same(a: Flags, b: Flags) = a = b
 invariant P: node.n > 2 → (${formula})`;
   const log = logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] });
-  expect(await runConform(source, log)).toMatchObject({ code: 12, text: expect.stringContaining("does not hold") });
+  expect(await runWithGuess(source, log)).toMatchObject({ code: 12, text: expect.stringContaining("does not hold") });
 });
 
 it("gives a further key an initial value that depends on its process", async () => {
   const map = "durable owner: Map<Count, Node> = { i: self for i in Count }";
   const source = `${model.replace("MORE", map)}\ninvariant P: node.owner[node.n] = node`;
-  const { code, text } = await runConform(source, logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] }));
+  const { code, text } = await runWithGuess(
+    source,
+    logOf("Ticker", ["node"], [1, 2, 3].map(add), { variables: ["n"] }),
+  );
   expect(text).toContain("1 property holds");
   expect(code).toBe(0);
 });
@@ -136,7 +142,7 @@ it.each([
     values.map((n) => ({ ...add(n), action: "jump" })),
     { variables: ["n"] },
   );
-  expect((await runConform(text, log)).code).toBe(exit);
+  expect((await runWithGuess(text, log)).code).toBe(exit);
 });
 
 const sender = (body: string) => `model Sender
@@ -164,7 +170,7 @@ it.each([
       const sent = (v: number) => [{ message: "Note", from: "node", to: "node", fields: { v } }];
       const events = values.map((v) => ({ node: "node", action, msg: { sent: sent(v) } }));
       const log = logOf("Sender", ["node"], events, { variables: ["isOn"], args: false, msg: true });
-      const { code, text } = await runConform(sender(body), log);
+      const { code, text } = await runWithGuess(sender(body), log);
       expect(code, `${action}: ${text}`).toBe(exit);
     }
   },

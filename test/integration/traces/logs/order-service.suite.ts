@@ -6,7 +6,8 @@ import { join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { stopServers } from "../../../../src/explore/databases/core/private-server.ts";
-import { type ConformResult, conform, type Mapping } from "../../../../src/index.ts";
+import type { ConformResult, Mapping } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { eventOf } from "../../../fixtures/order-service/order.map.ts";
 import type { Sample } from "../../../sample.ts";
 import { runOrderService } from "./order-service.ts";
@@ -36,7 +37,7 @@ export function orderServiceTests(sample: Sample): void {
       expect(damaged.length).toBeGreaterThan(0);
       for (const mapping of [{ read: eventOf, lag }, { read: withVersion }])
         for (const files of [logs, [...logs, logs[0]!]]) {
-          const result = await conform(model, files, { mapping });
+          const result = await conformResult(model, files, { mapping });
           expect(failingKeys(result)).toEqual(damaged);
           expect(result.keys).toMatchObject({ total: orders, conforming: orders - damaged.length });
           expect(result.report.split("\n").length).toBeLessThan(60);
@@ -59,18 +60,18 @@ export function orderServiceTests(sample: Sample): void {
       const traffic = { orders: orders / 2, seed: sample.seed(2), hasCrash: true };
       const { logs, damaged, lag, crashed } = await runOrderService(folder, traffic);
       expect(damaged).toEqual([]);
-      expect(failingKeys(await conform(model, logs, { mapping: { read: eventOf, lag } }))).toEqual([crashed]);
+      expect(failingKeys(await conformResult(model, logs, { mapping: { read: eventOf, lag } }))).toEqual([crashed]);
       const records = logs
         .flatMap((log) => readFileSync(log, "utf8").split("\n").slice(1, -1))
         .map((line) => JSON.parse(line))
         .filter(({ orderId }) => orderId !== crashed)
         .sort((one, other) => one.time - other.time);
       for (const read of [eventOf, withVersion]) {
-        const whole = await conform(model, logs, { mapping: { read, lag, lost: 1 } });
+        const whole = await conformResult(model, logs, { mapping: { read, lag, lost: 1 } });
         expect(whole).toMatchObject({ report: "", unchecked: [{ reason: "lost lines", keys: [crashed] }] });
         for (let start = 50; start + 300 < records.length; start += 131) {
           const lines = records.slice(start, start + 300);
-          const excerpt = await conform(model, { lines }, { mapping: { read, lag, window: Infinity } });
+          const excerpt = await conformResult(model, { lines }, { mapping: { read, lag, window: Infinity } });
           expect(excerpt.report).toBe("");
         }
       }

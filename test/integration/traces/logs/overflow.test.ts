@@ -1,6 +1,6 @@
 /** Tests logs of models whose network has an `overflow` clause. */
 import { expect, it } from "vitest";
-import { conform } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
 
 const channel = (overflow: string) => `model Channel
@@ -22,10 +22,10 @@ const eventsOf = (log: string) =>
   log.split(" ").map((word) => (word === "put" ? { action: word } : { action: "on Item", n: Number(word) }));
 
 const check = (overflow: string, log: string) =>
-  conform(
+  conformResult(
     { file: "m.spec", text: channel(overflow) },
     { lines: eventsOf(log) },
-    { grow: ["MaxItem"], strict: true, mapping: { read: ({ action, n }) => ({ action, ...(n && { args: { n } }) }) } },
+    { grow: ["MaxItem"], mapping: { read: ({ action, n }) => ({ action, ...(n && { args: { n } }) }) } },
   );
 
 it.each([
@@ -49,7 +49,7 @@ it.each([
   expect((await runConform(channel("drop"), text)).code).toBe(code);
 });
 
-it("says that a strict pass does not cover `overflow block`", async () => {
+it("says that a pass does not cover `overflow block`", async () => {
   const note = expect.objectContaining({ name: "the capacity of `overflow block`" });
   expect(await check("block", "put put put")).toMatchObject({ report: "", notChecked: expect.arrayContaining([note]) });
   expect((await check("drop", "put put put")).notChecked ?? []).not.toContainEqual(note);

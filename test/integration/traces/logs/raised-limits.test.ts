@@ -1,6 +1,7 @@
 /** Tests that fitting a model to a log never loosens the limit of an invariant without a warning. */
 import { describe, expect, it } from "vitest";
-import { conform, type Mapping } from "../../../../src/index.ts";
+import type { Mapping } from "../../../../src/index.ts";
+import { conformResult, outcomeOf } from "../../../conform-result.ts";
 import { read } from "../../../unit/traces/logs/keys/order-logs.ts";
 
 const header = {
@@ -31,11 +32,10 @@ async function check(isOwnFormat: boolean, invariant: string, { bounds = {}, set
     ? [{ ...header, constants }, { node: "app", i: 1, ...event }, { end: { app: 1 } }]
     : [event];
   const mapping = { ...(!isOwnFormat && { read }), bounds };
-  const { verdict, warnings = [] } = await conform({ file: "m.spec", text }, { lines }, { mapping, set });
-  return [verdict, ...warnings.map(({ rule }) => rule)].join(" ");
+  return outcomeOf(await conformResult({ file: "m.spec", text }, { lines }, { mapping, set }));
 }
 
-const warned = "accepted unevaluated-property";
+const warned = "unknown widened-type";
 
 describe.each([
   ["a service's log", false],

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
-import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
+import { logOf, runWithGuess } from "../../../unit/traces/logs/command-run.ts";
 
 const epoch = 1_767_225_600_123;
 const modelOf = (body: string, more = "") => `model Real
@@ -27,7 +27,7 @@ const conform = (model: string, events: readonly Event[]) => {
     action: "go",
     ...(typeof one === "number" ? { set: { n: one } } : one),
   }));
-  return runConform(model, logOf("Real", ["node"], lines, { variables: ["n"], steps: true }), ["--max-time", "30"]);
+  return runWithGuess(model, logOf("Real", ["node"], lines, { variables: ["n"], steps: true }), ["--max-time", "30"]);
 };
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 const unnamed = (n: number) => ({ action: null, set: { n } });
@@ -115,7 +115,10 @@ describe("conform", () => {
     const event = (node: string, action: string, id: number, n: number) => ({ node, action, args: { id, n } });
     const puts = upTo(40).flatMap((id) => [event("p1", "put", id, 1), event("p2", "put", id === 1 ? 1 : -id, 2)]);
     const check = (n: number) =>
-      runConform(text, logOf("Real", ["p1", "p2"], [...puts, event("p2", "get", 1, n)], {}).replace('["lines"]', "[]"));
+      runWithGuess(
+        text,
+        logOf("Real", ["p1", "p2"], [...puts, event("p2", "get", 1, n)], {}).replace('["lines"]', "[]"),
+      );
     expect([(await check(0)).code, (await check(1)).code, (await check(2)).code]).toEqual([12, 0, 0]);
   });
 

@@ -1,9 +1,9 @@
 /**
- * Compares `conform --strict` on a model with a widened type with the same model whose type a parameter sizes. A log
+ * Compares `conform` on a model with a widened type with the same model whose type a parameter sizes. A log
  * that the second rejects must not pass in the first.
  */
 import { expect, it } from "vitest";
-import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
+import { logOf, runWithGuess } from "../../../unit/traces/logs/command-run.ts";
 
 interface Case {
   readonly variables?: string;
@@ -45,7 +45,7 @@ const log = logOf(
 );
 
 const holds = (condition: string) => `assert ${condition}, "wrong"`;
-const strictly = (keys: string, one: Case) => runConform(modelOf(keys, one), log, ["--strict"]);
+const checkWith = (keys: string, one: Case) => runWithGuess(modelOf(keys, one), log);
 
 it.each<[string, Case]>([
   ["a comparison with a comprehension", { put: "a[n] := 0", test: holds("a != { k: 0 for k in K }") }],
@@ -144,12 +144,12 @@ it.each<[string, Case]>([
     },
   ],
 ])("does not let %s hide a violation", async (_, one) => {
-  expect((await strictly("Most", one)).code).toBe(14);
-  const { code, result } = await strictly("2", one);
+  expect((await checkWith("Most", one)).code).toBe(14);
+  const { code, doubts } = await checkWith("2", one);
   // These types are not stored, so only the wide reading enlarges them.
   const isGuess = /Position|Gap/.test(one.test);
-  if (isGuess) expect(result).toMatchObject({ warnings: [{ rule: "widened-type", file: "m.spec" }] });
-  expect(code).toBe(isGuess ? 15 : 14);
+  if (isGuess) expect(doubts).toMatchObject([{ rule: "widened-type", file: "m.spec" }]);
+  expect(code).toBe(isGuess ? 3 : 14);
 });
 
 it.each<[string, Case]>([
@@ -192,11 +192,11 @@ it.each<[string, Case]>([
     },
   ],
 ])("does not warn about %s", async (_, one) => {
-  for (const keys of ["2", "Most"]) expect(await strictly(keys, one)).toMatchObject({ code: 0 });
+  for (const keys of ["2", "Most"]) expect(await checkWith(keys, one)).toMatchObject({ code: 0 });
 });
 
 it("names the type and the line", async () => {
-  const { text } = await strictly("2", { test: holds("n notin Position") });
+  const { text } = await checkWith("2", { test: holds("n notin Position") });
   expect(text).toMatch(/the run exceeds `1..2` \(line 4\).*wrong \(m.spec:16\) at line 5 of the log/);
 });
 
@@ -212,7 +212,7 @@ process P as p {
   on Note { }
 }
 invariant NoneSent: forall i in 1..2: not sent(Note { id: i })`;
-  const { code, text } = await runConform(model, log, ["--strict"]);
+  const { code, text } = await runWithGuess(model, log);
   expect(text).toContain("grow too, NoneSent is violated");
-  expect(code).toBe(15);
+  expect(code).toBe(3);
 });

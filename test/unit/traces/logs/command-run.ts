@@ -4,6 +4,7 @@
 import { expect } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import type { CheckItem } from "../../../../src/output/report/index.ts";
+import { doubtsOf } from "../../../conform-result.ts";
 import { createFakeHost, type FakeHost } from "../../apps/cli/fake-host.ts";
 import { readSarif } from "../../output/report/sarif-essentials.ts";
 import { readXml } from "../../output/report/xml.ts";
@@ -61,12 +62,18 @@ export async function runConform(
 
   expect(document.exit).toBe(code);
   expect(verdicts.every((verdict) => verdict === "holds" || verdict === "not requested")).toBe(code === 0);
-  expect(output[0]).toBe(code === 0 ? "✓" : verdicts.includes("violated") ? "✗" : "?");
+  expect(output[0]).toBe(code === 0 ? "✓" : code !== 15 && code !== 3 && verdicts.includes("violated") ? "✗" : "?");
   expect(result?.verdict === "accepted").toBe(code === 0);
   expect(problems.length === 0).toBe(code === 0);
   expect(problems.includes("failure")).toBe(verdicts.includes("violated"));
   expect([sarif.schemaErrors, sarif.document.runs[0]?.invocations[0]?.exitCode]).toEqual([[], code]);
 
   const checks = Object.fromEntries(document.checks.map(({ name, verdict }) => [name, verdict]));
-  return { code, text: output.replace(/\s+/g, " "), checks, result: result! };
+  return { code, text: output.replace(/\s+/g, " "), checks, doubts: doubtsOf(document), result: result! };
 }
+
+/** For tests of how a model is fitted without `grow`. The code is 0 if only the guess keeps the log from passing. */
+export const runWithGuess: typeof runConform = async (...given) => {
+  const run = await runConform(...given);
+  return run.doubts.length === 0 ? { ...run, code: 0 } : run;
+};

@@ -1,6 +1,6 @@
 /** Tests that a mapping ignores a step of code by its input, as it ignores an event by its action. */
 import { describe, expect, it } from "vitest";
-import { conform } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { logOf } from "./command-run.ts";
 
 const model = `model Bank
@@ -15,7 +15,7 @@ const deposit = { input: "deposit", args: { amount: 1 }, set: { total: 1 } };
 async function verdictOf(...events: readonly object[]): Promise<string> {
   const lines = events.map((event) => ({ node: "bank", action: null, ...event }));
   const log = logOf("Bank", ["bank"], lines, { variables: ["total"], msg: true, steps: true });
-  return (await conform({ file: "bank.spec", text: model }, { text: log }, { mapping, strict: true })).verdict;
+  return (await conformResult({ file: "bank.spec", text: model }, { text: log }, { mapping })).verdict;
 }
 
 describe.each([{ input: "ping" }, { action: "ping" }])("the ignored step %j", (ping) => {

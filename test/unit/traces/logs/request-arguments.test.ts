@@ -22,7 +22,7 @@ function check(event: object, header: object = {}) {
   const logged = { variables: ["paid", "shipped", "holder"], msg: true, steps: true };
   const log = logOf("Shop", ["shop", "c1", "c2"], [{ node: "shop", action: null, ...event }], logged);
   const [first, ...rest] = log.split("\n");
-  return runConform(model, [JSON.stringify({ ...JSON.parse(first!), ...header }), ...rest].join("\n"), ["--strict"]);
+  return runConform(model, [JSON.stringify({ ...JSON.parse(first!), ...header }), ...rest].join("\n"));
 }
 
 describe.each([
@@ -49,17 +49,17 @@ describe.each([
 });
 
 it.each([
-  ["a process under another name", "grant", { clientId: "c1" }, { holder: "c2" }, 15],
-  ["a process as the payload", "grant", { payload: "c1" }, { holder: "c2" }, 15],
-  ["an argument inside an object", "payFor", { id: 1, body: { amount: 1 } }, { paid: 3 }, 15],
-  ["an argument named `to`", "pay", { to: 1 }, { paid: 3 }, 15],
-  ["an argument named `from`", "pay", { from: 1 }, { paid: 3 }, 15],
-  ["a process as the sender", "grant", { type: "grant", from: "c1" }, { holder: "c2" }, 15],
+  ["a process under another name", "grant", { clientId: "c1" }, { holder: "c2" }, 3],
+  ["a process as the payload", "grant", { payload: "c1" }, { holder: "c2" }, 3],
+  ["an argument inside an object", "payFor", { id: 1, body: { amount: 1 } }, { paid: 3 }, 3],
+  ["an argument named `to`", "pay", { to: 1 }, { paid: 3 }, 3],
+  ["an argument named `from`", "pay", { from: 1 }, { paid: 3 }, 3],
+  ["a process as the sender", "grant", { type: "grant", from: "c1" }, { holder: "c2" }, 3],
   ["the addresses of a whole input", "pay", { type: "pay", from: "client", to: "shop" }, { paid: 3 }, 0],
-  ["a record under another name", "settle", { id: 1, value: { cents: 1 } }, { billed: 3 }, 15],
+  ["a record under another name", "settle", { id: 1, value: { cents: 1 } }, { billed: 3 }, 3],
   ["an object that is not the record", "settle", { id: 1, value: { note: 1 } }, { billed: 3 }, 0],
   ["a field that names no process", "grant", { reason: "idle" }, { holder: "c2" }, 0],
   ["an object without the argument", "payFor", { id: 1, body: { note: 1 } }, { paid: 3 }, 0],
-])("warns only if a field may hold a missing argument: %s", async (_name, input, args, set, code) => {
+])("is undecided only if a field may hold a missing argument: %s", async (_name, input, args, set, code) => {
   expect((await check({ input, args, set })).code).toBe(code);
 });

@@ -47,17 +47,17 @@ const number = (n: number) => ({ message: "Number", from: "sender", to: "receive
 const notice = { message: "disconnect", from: "receiver", to: "sender", fields: {} };
 
 it.each([
-  ["nothing", 15, []],
-  ["the sender's notice", 0, [{ node: "sender", action: "on disconnect", msg: { received: notice } }]],
-  ["a loss line", 0, [{ fault: "loss", msg: number(1) }]],
-])("assumes a reset for a skipped message if %s shows it: exit %d", async (_name, code, more) => {
+  ["nothing", true, []],
+  ["the sender's notice", false, [{ node: "sender", action: "on disconnect", msg: { received: notice } }]],
+  ["a loss line", false, [{ fault: "loss", msg: number(1) }]],
+])("assumes a reset for a skipped message if %s shows it: %s", async (_name, isAssumed, more) => {
   const text = model.replace("on disconnect { }", "").replace("to receiver } }", "to receiver } on disconnect { } }");
   const lines = [
     ...[1, 2].map((n) => ({ node: "sender", action: "say", args: { n }, msg: { sent: [number(n)] } })),
     { node: "receiver", action: "on Number", msg: { received: number(2) } },
     ...more,
   ];
-  const result = await runConform(text, logOf("Line", ["sender", "receiver"], lines, { msg: true }), ["--strict"]);
-  expect(result.code).toBe(code);
-  expect(result.text.includes("assumed 1 disconnect")).toBe(code !== 0);
+  const result = await runConform(text, logOf("Line", ["sender", "receiver"], lines, { msg: true }));
+  expect(result.code).toBe(0);
+  expect(result.text.includes("assumed 1 disconnect")).toBe(isAssumed);
 });

@@ -1,6 +1,6 @@
 /** Logs in Lockstep's format for models with top-level actions and with one row for each id. */
 import { expect, it } from "vitest";
-import { conform } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { logOf, runConform } from "./command-run.ts";
 
 const door = `model Door
@@ -24,7 +24,7 @@ it.each([
 ])("lets any node log a top-level action: exit %d for %j", async (code, more) => {
   const text = logOf("Door", ["a", "b"], [{ node: "a", action: "open" }, ...more]);
   expect((await runConform(door, text)).code).toBe(code);
-  expect((await conform({ file: "door.spec", text: door }, { text })).report === "").toBe(code === 0);
+  expect((await conformResult({ file: "door.spec", text: door }, { text })).report === "").toBe(code === 0);
 });
 
 const table = `model Table

@@ -1,6 +1,6 @@
 /** A log that is ordered by time, and in which one node logs no times. */
 import { expect, it } from "vitest";
-import { conform } from "../../../../src/index.ts";
+import { conformResult } from "../../../conform-result.ts";
 
 const text = `model Lock
   state isHeld: Bool = False
@@ -11,7 +11,7 @@ const logged = { variables: [], args: true, msg: false, pre: false, faults: true
 it.each([
   [{ ts: 2 }, ["ts"], "rejected", []],
   [{ ts: 4 }, ["ts"], "accepted", []],
-  [{ time: 2 }, ["ts"], "accepted", [expect.stringContaining("no event of b has a `ts`")]],
+  [{ time: 2 }, ["ts"], "unknown", [expect.stringContaining("no event of b has a `ts`")]],
   [{}, ["ts", "lines"], "accepted", []],
 ])("judges an event with %j under the order %j", async (time, order, verdict, messages) => {
   const lines = [
@@ -21,7 +21,7 @@ it.each([
     { node: "b", i: 1, action: "acquire", ...time },
     { end: { a: 2, b: 1, idle: 0 } },
   ];
-  const result = await conform({ file: "m.spec", text }, { lines });
+  const result = await conformResult({ file: "m.spec", text }, { lines });
   expect(result.verdict).toBe(verdict);
-  expect((result.warnings ?? []).map(({ message }) => message)).toEqual(messages);
+  expect(result.checks.flatMap(({ rule, reason }) => (rule === "unchecked-log-data" ? reason : []))).toEqual(messages);
 });

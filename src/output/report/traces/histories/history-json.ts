@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../../../base/source/index.ts";
 import { jsonOf, type Operation, type PartitionResult } from "../../../../traces/histories/index.ts";
 import { type Conclusion, checkFields } from "../../checks/conclusion.ts";
 import { jsonText } from "../../text/escape.ts";
-import { jsonDiagnostic, runWarningFields } from "../../verdict/json.ts";
+import { jsonDiagnostic, jsonWarning, runWarningFields } from "../../verdict/json.ts";
 import { skippedLinesJson } from "../logs/skipped-lines.ts";
 import { type HistoryReport, historyVerdict, verdictName } from "./history-outcome.ts";
 
@@ -42,7 +42,7 @@ function resultOf(report: HistoryReport) {
     ...(firstValue ? { firstValue: { ...firstValue, value: jsonOf(firstValue.value) } } : {}),
     ...(input ? { input: skippedLinesJson(input) } : {}),
     ...(notes.length > 0 ? { notes } : {}),
-    ...(report.warnings?.length ? { warnings: report.warnings.map(jsonDiagnostic) } : {}),
+    ...(report.warnings?.length ? { warnings: report.warnings.map(jsonWarning) } : {}),
     events,
     operations: result.partitions.reduce((sum, item) => sum + item.operations, 0),
     pending: result.partitions.reduce((sum, item) => sum + item.pending, 0),

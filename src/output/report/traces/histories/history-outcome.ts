@@ -8,7 +8,7 @@ import {
   isWeakIsolation,
 } from "../../../../traces/histories/index.ts";
 import type { InputSummary } from "../../../../traces/input/index.ts";
-import { type Checked, type CheckOutcome, omissions } from "../../checks/checked.ts";
+import { type Checked, type CheckOutcome, lineOf, omissions } from "../../checks/checked.ts";
 import { plural } from "../../text/numbers.ts";
 import { skippedLines } from "../logs/skipped-lines.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
@@ -39,9 +39,20 @@ export interface HistoryReport {
   readonly notes?: readonly string[];
   /** What was not checked, although it may matter. */
   readonly warnings?: readonly Diagnostic[];
+  /** The same, where no flag can accept it. These leave the history undecided. */
+  readonly doubts?: readonly Diagnostic[];
+  /** Whether a warning about the history or its object fails the run. */
+  readonly hasFailingWarning?: boolean;
 }
 
-export function historyOutcome({ result, limit, isInterrupted, cutAt, isolation }: HistoryReport): CheckOutcome {
+export function historyOutcome({
+  result,
+  limit,
+  isInterrupted,
+  cutAt,
+  isolation,
+  doubts: [doubt] = [],
+}: HistoryReport): CheckOutcome {
   if (result.verdict === "violated") {
     const partition = result.partitions.find(({ violation }) => violation);
     const { violation, anomaly } = partition ?? {};
@@ -58,13 +69,18 @@ export function historyOutcome({ result, limit, isInterrupted, cutAt, isolation 
     return { verdict: "undecided", reason: `only the part before line ${cutAt} was checked, and it has no violation` };
   if (result.partitions.every(({ ends }) => ends === 0))
     return { verdict: "undecided", reason: "no operation completed successfully, so nothing was checked" };
-  return { verdict: "holds" };
+  if (!doubt) return { verdict: "holds" };
+  return { verdict: "undecided", reason: `line ${lineOf(doubt.span!)}: ${doubt.message}; ${doubt.hint}` };
 }
 
 /** Returns the same verdict, using the verdict names of the linearizability search. */
 export function historyVerdict(report: HistoryReport): HistoryResult["verdict"] {
   const { verdict } = historyOutcome(report);
-  return verdict === "holds" ? "linearizable" : verdict === "violated" ? verdict : "unknown";
+  return verdict === "holds" && !report.hasFailingWarning
+    ? "linearizable"
+    : verdict === "violated"
+      ? verdict
+      : "unknown";
 }
 
 /** The name of a verdict in JSON. A history that satisfies a weaker level need not be linearizable. */

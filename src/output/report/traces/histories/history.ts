@@ -52,6 +52,8 @@ export function historyContent(report: HistoryReport, isVerbose = false) {
     remarks: [...omissionNotes(historyOmissions(report)), ...notes],
     hint: hintOf(report),
   };
+  if (outcome.verdict === "holds" && report.hasFailingWarning)
+    return { ...common, verdict: `${path} is not fully checked as a ${objectTitle(report.object)}`, notes: [] };
   if (outcome.verdict === "holds")
     return { ...common, verdict: `${path} ${level ? `satisfies ${level}` : `is ${claim}`}`, notes: [] };
   if (outcome.verdict === "violated") {

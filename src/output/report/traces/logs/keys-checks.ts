@@ -7,17 +7,17 @@ import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
 import { type Checked, type CheckOutcome, omissions } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
-import { judgeWarnings, type Warning } from "../../checks/warnings.ts";
+import { checkOfWarning, type Warning } from "../../checks/warnings.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
-import { keysWarnings } from "./keys-warnings.ts";
+import { keysRemarks } from "./keys-remarks.ts";
+import { undecidedChecksOf, warningsOf } from "./remarks.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { fittedOmissions } from "./sizes.ts";
 import { assertionsName, stoppedOutcome } from "./trace-checks.ts";
 import { mappingOmissions } from "./trace-lines.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
-import { collectedLogWarnings } from "./warnings.ts";
 
 const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
 
@@ -32,11 +32,13 @@ const isOverdue = ({ example }: FailureGroup): boolean => example.failure.overdu
 const subjectOf = ({ paths }: KeysReport, name: string) => ({ suite: logsName(paths), file: paths[0] ?? "", name });
 
 export const warningsOfKeys = (report: KeysReport): readonly Warning[] =>
-  collectedLogWarnings(keysWarnings(report), subjectOf(report, ""));
+  warningsOf(keysRemarks(report), subjectOf(report, ""));
 
 /** The checks that the report's own verdict reflects. */
-export const keysChecks = (report: KeysReport): readonly Checked[] =>
-  judgeWarnings(claimsOfKeys(report), warningsOfKeys(report), report).checks;
+export const keysChecks = (report: KeysReport): readonly Checked[] => [
+  ...claimsOfKeys(report),
+  ...[...warningsOfKeys(report), ...(report.failing ?? [])].map(checkOfWarning),
+];
 
 export function claimsOfKeys(report: KeysReport): readonly Checked[] {
   const { fitted, results } = report.conformance;
@@ -70,6 +72,7 @@ export function claimsOfKeys(report: KeysReport): readonly Checked[] {
     ...(requiresFinish(report.mapping) ? checksOf("keys finish", isOverdue) : []),
     ...unevaluatedChecks(fitted, report.mapping, subjectOf(report, "")),
     ...gaps,
+    ...undecidedChecksOf(keysRemarks(report), subjectOf(report, "")),
     ...keysOmissions(report),
   ];
 }
@@ -94,6 +97,7 @@ function keysOmissions(report: KeysReport): readonly Checked[] {
         plural(log.unusedFaults, "crash or restart", "crashes or restarts"),
         "no key was active",
       ],
+      log.cutOff > 0 && [`${plural(log.cutOff, "line")} that the end of a file cuts off`, "`window` allows that"],
       missingVersions > 0 && [`${plural(missingVersions, "missing version")} of conforming keys`, "not in the log"],
       isPass && log.hasKeys && ["properties across keys", "each key was checked by itself"],
       skipped > 0 && [plural(skipped, "line"), "`read` returned no event"],
@@ -116,7 +120,14 @@ export function coverageChecks(report: KeysReport): readonly (Checked & { readon
       "undecided",
       log.events === 0 ? "`read` found no events in it" : "none of its keys could be checked",
     );
-  const missing = missingActionsText(conformance.fitted.whole, mapping, log.actions, log.skipped.size > 0);
+  const mayHideAction = log.skipped.size > 0 && hasOnlyConforming(report) && !stop;
+  const required = mapping.required ?? mayHideAction;
+  const missing = missingActionsText(
+    conformance.fitted.whole,
+    { silent: mapping.silent, required },
+    log.actions,
+    log.skipped.size > 0,
+  );
   if (missing) add(requiredName, "undecided", missing);
   for (const [reason, keys] of results.undecided) {
     const stuck = results.furthestFailures.find((group) => group.keys.has(keys[0]!))?.keys.get(keys[0]!);

@@ -11,6 +11,7 @@ import {
   movesBefore,
 } from "../../../../traces/logs/keys/index.ts";
 import { variablesOf } from "../../../../traces/matching/index.ts";
+import type { Warning } from "../../checks/warnings.ts";
 import { formatLocation } from "../../text/diagnostics.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
@@ -26,8 +27,8 @@ export interface KeysReport {
   readonly maxTime?: number | undefined;
   /** Whether the text quotes the lines of the log, with the fields that the mapping never read. It is only for a terminal. */
   readonly showsLogLines?: boolean;
-  /** Whether an assumption that the log needs is a failure. */
-  readonly strict?: boolean | undefined;
+  /** The warnings that fail the run, apart from those about the log, such as one about its model. */
+  readonly failing?: readonly Warning[];
 }
 
 /** The number of keys with each verdict. The last four add up to `total`. */

@@ -12,12 +12,12 @@ import {
   type KeysReport,
   keyTotals,
 } from "./keys-examples.ts";
+import { assumedFaultsOf, keysRemarks } from "./keys-remarks.ts";
 import { skippedMessages } from "./keys-text.ts";
-import { assumedFaultsOf, keysWarnings } from "./keys-warnings.ts";
+import { warningsJson } from "./remarks.ts";
 import { sizesJson } from "./sizes.ts";
 import { formatLocation, parametersJson } from "./trace-json.ts";
 import { neverTaken, takenByName } from "./trace-lines.ts";
-import { warningsJson } from "./warnings.ts";
 
 /** The keys that fail for one cause. */
 export interface KeyFailures {
@@ -88,7 +88,7 @@ export function keysJson(report: KeysReport) {
     furthestFailures: results.furthestFailures.map((group) => failuresJson(report, group)),
     unchecked: byReason(results.unchecked),
     unfinished: results.unfinished,
-    ...warningsJson(keysWarnings(report)),
+    ...warningsJson(keysRemarks(report)),
     assumedFaults: assumedFaultsOf(report),
     excusedWithFaults: results.excusedWithFaults,
     reordered: { keys: results.reordered.size, lag: results.neededLag },

@@ -18,11 +18,11 @@ import {
   logsName,
   someKeys,
 } from "./keys-examples.ts";
-import { keysWarnings } from "./keys-warnings.ts";
-import { fittingNotes, omittedArgumentNotes, openValueNotes } from "./sizes.ts";
+import { keysRemarks } from "./keys-remarks.ts";
+import { declaredLines, failingLines } from "./remarks.ts";
+import { fittingNotes, omittedArgumentNotes } from "./sizes.ts";
 import { neverTaken, silentNotes } from "./trace-lines.ts";
 import { logOmissionNotes } from "./unevaluated.ts";
-import { reservationText, warningLines } from "./warnings.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
 const maxExampleLines = 30;
@@ -84,17 +84,19 @@ export function keysContent(report: KeysReport) {
   const undecided = coverageChecks(report)
     .filter(({ verdict }) => verdict === "undecided")
     .map(({ name, reason }) => `undecided: ${name}: ${reason}`);
+  const remarks = keysRemarks(report);
   const more = undecided.splice(maxUndecidedShown).length;
   return {
     verdict: verdictText(report),
     figures: [plural(log.events, "event"), plural(log.lines, "line")],
     notes: [
+      ...declaredLines(remarks),
       ...inputNotes(report),
       ...modelNotes(report),
       ...logOmissionNotes(keysChecks(report), hasOnlyConforming(report)),
       ...skippedNotes(report),
     ],
-    warnings: keysWarnings(report).flatMap(warningLines),
+    warnings: failingLines(remarks),
     undecided:
       more === 0 ? undecided : [...undecided, `undecided for ${plural(more, "more reason")}, listed by --json`],
   };
@@ -107,9 +109,8 @@ function verdictText(report: KeysReport): string {
   const { total, conforming, failing, undecided, unchecked } = keyTotals(report);
   if (total === 0) return `${logs}: no events to check against ${name}`;
   const isOpen = keysVerdict(report) === "unknown";
-  const checks = keysChecks(report);
-  if (!log.hasKeys && isOpen && conforming > 0)
-    return `${logs}: the events conform to ${name}, ${reservationText(checks)}`;
+  if (isOpen && undecided === 0 && conforming > 0)
+    return `${logs}: ${log.hasKeys ? `${plural(total, "key is", "keys are")}` : "the events are"} not fully checked against ${name}`;
   if (!log.hasKeys)
     return `${logs}: ${isOpen ? `conformance to ${name} is undecided` : `the events ${failing > 0 ? "do not " : ""}conform to ${name}`}`;
   const subject = failing || conforming;
@@ -119,7 +120,6 @@ function verdictText(report: KeysReport): string {
     `${keys} ${verb} to ${name}`,
     ...(undecided > 0 ? [`${count(undecided)} undecided`] : []),
     ...(unchecked > 0 ? [`${count(unchecked)} not checked`] : []),
-    ...(isOpen && undecided === 0 ? [reservationText(checks)] : []),
   ].join(", ");
 }
 
@@ -153,16 +153,15 @@ function skippedNotes(report: KeysReport): readonly string[] {
 }
 
 function inputNotes(report: KeysReport): readonly string[] {
-  const { repeated, neededLines, sortedByTime, interleaved, sharedVersions } = report.conformance.results;
+  const { neededLines, sortedByTime, interleaved, sharedVersions } = report.conformance.results;
   const { timeUnits, emptyFiles } = report.conformance.log;
   const { lost = 0 } = report.mapping;
   const notes: string[] = [];
   if (sharedVersions.length > 0)
-    notes.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
+    notes.push(`different lines have the same version: ${someKeys(report, sharedVersions)}`);
   if (emptyFiles.length > 0) notes.push(`empty: ${emptyFiles.join(", ")}`);
   if (timeUnits.length > 0)
     notes.push(`read times as ${timeUnits.join(" and ")} since 1970; \`lag\` is in milliseconds`);
-  if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
   if (lost > 0 && neededLines > lost)
     notes.push(`\`lost: ${lost}\` excuses no key, because ${count(neededLines)} lines would have to be lost`);
   if (sortedByTime.length > 0)
@@ -192,5 +191,5 @@ function modelNotes(report: KeysReport): readonly string[] {
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   const { length } = fitted.whole.properties;
   if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
-  return [...notes, ...openValueNotes(report.conformance)];
+  return [...notes, ...omittedArgumentNotes(report.conformance.omittedArguments)];
 }

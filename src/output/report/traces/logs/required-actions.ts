@@ -17,5 +17,13 @@ export function missingActionsText(
   const remedy = hasSkippedMessages
     ? "look for a renamed message among the skipped lines"
     : "check a run that logs every required action";
-  return `the log has no ${missing.join(", ")}; ${remedy}, or change the mapping's \`required\``;
+  const { required, silent } = mapping;
+  const wanted = Array.isArray(required)
+    ? required
+    : model.actions.map(({ name }) => name).filter((name) => !silent?.[name]);
+  const present = [...new Set(wanted)].filter(
+    (name) => missingActions(model, { required: [name] }, logged).length === 0,
+  );
+  const declaration = `required: [${present.map((name) => JSON.stringify(name)).join(", ")}]`;
+  return `the log has no ${missing.join(", ")}; ${remedy}, or write \`${declaration}\` in the mapping`;
 }

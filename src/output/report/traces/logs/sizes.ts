@@ -8,13 +8,22 @@ import {
   triedInVainText,
 } from "../../../../traces/logs/index.ts";
 import { type Checked, omissions, type Suite } from "../../checks/checked.ts";
-import { guessNote } from "../../verdict/guessed-sizes.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
+import type { LogRemark } from "./remarks.ts";
 
 type FittedModel = Conformance["fitted"];
 
-const guessOf = ({ bounds, lifted, widened }: FittedModel): readonly string[] | undefined =>
-  lifted.length + widened.length > 0 ? bounds.guessed : undefined;
+/** Only the user knows whether a size that the log exceeds is a rule of the system, so there is no line to accept. */
+export function guessRemarks({ bounds: { usedGuess } }: FittedModel): readonly LogRemark[] {
+  if (!usedGuess) return [];
+  const list = usedGuess.grow.map((name) => JSON.stringify(name)).join(", ");
+  const more = usedGuess.widened.length > 0 ? ", and add a parameter for each widened type" : "";
+  const lines = [
+    `if they only keep the model small, write \`grow: [${list}]\`${more}`,
+    "if they are rules of your system, write `grow: []`",
+  ];
+  return [{ rule: "widened-type", name: "no guessed size", text: "the log exceeds the model's sizes", lines }];
+}
 
 /** Notes on how the model was enlarged. */
 export function fittingNotes(fitted: FittedModel): readonly string[] {
@@ -27,9 +36,7 @@ export function fittingNotes(fitted: FittedModel): readonly string[] {
       `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
   if (widened.length > 0) notes.push(`types widened to fit this log: ${widened.join(", ")}`);
-  notes.push(...fitted.largeKeys.map(largeKeyAdvice));
-  const guessed = guessOf(fitted);
-  return guessed ? [...notes, guessNote(guessed, widened)] : notes;
+  return [...notes, ...fitted.largeKeys.map(largeKeyAdvice)];
 }
 
 /** The parameters that the user has set, and that limit a `bound`, a constraint or a network. */
@@ -65,15 +72,9 @@ export function fittedOmissions(fitted: FittedModel, suite: Suite): readonly Che
   ];
 }
 
-/** Notes on what a pass leaves open. */
-export const openValueNotes = ({ omittedArguments, isGuessUntested }: ReplayFindings): readonly string[] => [
-  ...omittedArgumentNotes(omittedArguments),
-  ...(isGuessUntested ? ["the log is too long to test whether it also conforms with smaller sizes"] : []),
-];
-
 export function sizesJson(fitted: FittedModel, { omittedArguments }: ReplayFindings) {
   const { lifted, widened, bounds } = fitted;
-  const [{ grow }, guessedGrow] = [bounds.source, guessOf(fitted)];
+  const [{ grow }, guessedGrow] = [bounds.source, bounds.usedGuess?.grow];
   return {
     lifted,
     ...(widened.length > 0 && { widened }),

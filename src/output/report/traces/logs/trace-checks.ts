@@ -21,24 +21,26 @@ import {
 } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
-import { judgeWarnings, type Warning } from "../../checks/warnings.ts";
+import { checkOfWarning, type Warning } from "../../checks/warnings.ts";
 import { count, plural } from "../../text/numbers.ts";
+import { undecidedChecksOf, warningsOf } from "./remarks.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { fittedOmissions } from "./sizes.ts";
 import { skippedLines } from "./skipped-lines.ts";
 import { type ConformanceReport, mappingOmissions, positionName, stopText, violationText } from "./trace-lines.ts";
-import { logWarnings } from "./trace-warnings.ts";
+import { logRemarks } from "./trace-remarks.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
-import { collectedLogWarnings } from "./warnings.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };
 
 export const warningsOfLog = (report: ConformanceReport): readonly Warning[] =>
-  collectedLogWarnings(logWarnings(report), { suite: report.path, file: report.path });
+  warningsOf(logRemarks(report), { suite: report.path, file: report.path });
 
 /** The checks that the report's own verdict reflects. */
-export const logChecks = (report: ConformanceReport): readonly Checked[] =>
-  judgeWarnings(claimsOfLog(report), warningsOfLog(report), report).checks;
+export const logChecks = (report: ConformanceReport): readonly Checked[] => [
+  ...claimsOfLog(report),
+  ...[...warningsOfLog(report), ...(report.failing ?? [])].map(checkOfWarning),
+];
 
 export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   const { path: file, conformance } = report;
@@ -58,6 +60,7 @@ export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
     }),
     { ...subject(assertionsName, lineOf(path.failed?.place.via?.item?.line)), ...assertionsOutcome(report) },
     ...unevaluatedChecks(fitted, report.mapping, subject("")),
+    ...undecidedChecksOf(logRemarks(report), subject("")),
   ];
   const missing = missingActionsOf(report);
   if (missing) checks.push({ ...subject(requiredName), verdict: "undecided", reason: missing });

@@ -4,12 +4,12 @@ import { positionAt, type Span } from "../../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
 import { quorumFields } from "../../verdict/inferred-quorums.ts";
 import type { JsonResult } from "../../verdict/json.ts";
+import { warningsJson } from "./remarks.ts";
 import { sizesJson } from "./sizes.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
 import { type ConformanceReport, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
-import { assumedFaultsOfLog, logWarnings } from "./trace-warnings.ts";
-import { warningsJson } from "./warnings.ts";
+import { assumedFaultsOfLog, logRemarks } from "./trace-remarks.ts";
 
 export function conformanceJson(report: ConformanceReport): JsonResult {
   const { path, conformance } = report;
@@ -39,7 +39,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     operations: survey.operations,
     faults: Object.fromEntries(survey.faults),
     assumedFaults: assumedFaultsOfLog(report),
-    ...warningsJson(logWarnings(report)),
+    ...warningsJson(logRemarks(report)),
     places: result.places,
     choices: result.choices,
     ...(conformance.path.cacheFullAfter !== undefined && { cacheFullAfter: conformance.path.cacheFullAfter }),

@@ -15,6 +15,7 @@ import {
   untakenActionNames,
 } from "../../../../traces/logs/index.ts";
 import type { Omission } from "../../checks/checked.ts";
+import type { Warning } from "../../checks/warnings.ts";
 import { moreMemoryAdvice } from "../../verdict/memory-advice.ts";
 
 export interface ConformanceReport {
@@ -23,8 +24,8 @@ export interface ConformanceReport {
   readonly mapping: Mapping;
   /** The time limit, in seconds. */
   readonly maxTime?: number | undefined;
-  /** Whether an assumption that the log needs is a failure. */
-  readonly strict?: boolean | undefined;
+  /** The warnings that fail the run, apart from those about the log, such as one about its model. */
+  readonly failing?: readonly Warning[];
 }
 
 const phaseTexts: Readonly<Record<ConformancePhase, string>> = {

@@ -7,7 +7,7 @@ import { sequenceNotes } from "../../conformance/code/assumptions.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { moreMemoryAdvice } from "../../verdict/memory-advice.ts";
 import { requiredName } from "./required-actions.ts";
-import { omittedArgumentNotes, openValueNotes } from "./sizes.ts";
+import { omittedArgumentNotes } from "./sizes.ts";
 import { assertionsName, invariantOutcome, logChecks, missingActionsOf } from "./trace-checks.ts";
 import { type ConformanceReport, stopText } from "./trace-lines.ts";
 
@@ -34,7 +34,7 @@ export function pathNotes(report: ConformanceReport): readonly string[] {
     );
   if (result.verdict === "rejected" && !path.broken && !path.failed) return notes;
   if (result.verdict !== "accepted") return [...notes, ...omittedArgumentNotes(path.omittedArguments, "matched event")];
-  notes.push(...openValueNotes(path), ...sequenceNotes(report.conformance.sequences));
+  notes.push(...omittedArgumentNotes(path.omittedArguments), ...sequenceNotes(report.conformance.sequences));
   if (path.failsWithEveryGuess)
     notes.push(
       `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,

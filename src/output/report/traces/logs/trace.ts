@@ -19,6 +19,7 @@ import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { loggedNameLines, reasonLines } from "./reasons.ts";
+import { declaredLines, failingLines } from "./remarks.ts";
 import { fittingNotes } from "./sizes.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
 import {
@@ -31,9 +32,8 @@ import {
   violationText,
 } from "./trace-lines.ts";
 import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
-import { logWarnings } from "./trace-warnings.ts";
+import { logRemarks } from "./trace-remarks.ts";
 import { logOmissionNotes } from "./unevaluated.ts";
-import { reservationText, warningLines } from "./warnings.ts";
 
 export function conformanceText(report: ConformanceReport, paint: Paint, width: number): string {
   const { conformance } = report;
@@ -94,7 +94,7 @@ function verdictOf(report: ConformanceReport) {
   if (empty) return { verdict: `${path} has nothing to check against ${name}: ${empty}`, figures: [] };
   const isOpen = whole === "" && verdictTone(logChecks(report)) !== "good";
   return withStatistics(
-    `${path} conforms to ${name}${whole}${isOpen ? `, ${reservationText(logChecks(report))}` : ""}`,
+    isOpen ? `${path} is not fully checked against ${name}` : `${path} conforms to ${name}${whole}`,
   );
 }
 
@@ -198,7 +198,7 @@ function blockedLines(
 function noteLines(report: ConformanceReport): readonly string[] {
   const { conformance, mapping } = report;
   const { fitted, survey, notLocal, result, stop } = conformance;
-  const notes = [...survey.notes];
+  const notes = [...declaredLines(logRemarks(report)), ...survey.notes];
   if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
     notes.push(...loggingSuggestions(conformance));
   notes.push(...fittingNotes(fitted));
@@ -244,7 +244,7 @@ function cautionLines(report: ConformanceReport): readonly string[] {
     warnings.push(
       `the log records ${plural(copies, "duplication")}, but the model declares none; use --fault duplication.total=${copies}`,
     );
-  return [...logWarnings(report).flatMap(warningLines), ...warnings];
+  return [...failingLines(logRemarks(report)), ...warnings];
 }
 
 function adviceLines({ advice, survey }: Conformance, width: number): readonly string[] {

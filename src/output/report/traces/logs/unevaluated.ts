@@ -9,7 +9,8 @@ import type {
 } from "../../../../traces/logs/index.ts";
 import { type Checked, notRequested, type Suite } from "../../checks/checked.ts";
 import { isOmitted, omissionNotes } from "../../checks/conclusion.ts";
-import type { LogWarning } from "./warnings.ts";
+import type { LogRemark } from "./remarks.ts";
+import { guessRemarks } from "./sizes.ts";
 
 type FittedModel = Conformance["fitted"];
 
@@ -42,34 +43,44 @@ export function logOmissionNotes(checks: readonly Checked[], isPass: boolean): r
   return omissionNotes(checks.filter((check) => isOmitted(check) && !unprinted.includes(check.reason)));
 }
 
-export const unevaluatedWarnings = (fitted: FittedModel, { guessWarnings }: ReplayFindings): readonly LogWarning[] => [
-  ...unsupportedWarnings(fitted),
-  ...fitted.weakened.map(weakenedWarning),
-  ...guessWarnings.map(guessWarning),
+export const unevaluatedRemarks = (
+  fitted: FittedModel,
+  { guessWarnings }: ReplayFindings,
+  mapping: Mapping,
+): readonly LogRemark[] => [
+  ...propertyRemarks(fitted, mapping),
+  ...guessRemarks(fitted),
+  ...guessWarnings.map(refutedGuess),
 ];
 
-function guessWarning({ reason: refusal, advice, span, line, property }: GuessWarning): LogWarning {
-  const reason = line ? `${refusal} at line ${line} of the log` : refusal;
-  if (property !== undefined) return weakenedWarning({ name: property, reason, advice });
-  return {
-    rule: "widened-type",
-    name: "the model does not depend on a widened type",
-    text: `${reason}; ${advice}`,
-    place: span,
-  };
-}
-
-const weakenedWarning = ({ name, reason, advice }: FittedModel["weakened"][number]): LogWarning => ({
-  rule: "unevaluated-property",
-  name: `${name} is evaluated as written`,
-  text: `${reason}; ${advice}`,
+const refutedGuess = ({ reason, advice, span, line }: GuessWarning): LogRemark => ({
+  rule: "widened-type",
+  name: "the model does not depend on a widened type",
+  text: `${reason}${line ? ` at line ${line} of the log` : ""}; ${advice}`,
+  place: span,
 });
 
-function unsupportedWarnings({ unevaluated }: FittedModel): readonly LogWarning[] {
+/** A mapping has one `properties`, so the line that accepts any of these remarks accepts all, and keeps its entries. */
+function propertyRemarks({ unevaluated, weakened }: FittedModel, { properties }: Mapping): readonly LogRemark[] {
   const unsupported = unevaluated.flatMap(({ property, cause }) => (cause === "unsupported" ? property.name : []));
-  const [first] = unsupported;
-  if (first === undefined) return [];
-  const lines = [`${unsupported.join(", ")}: ${reasons.unsupported}`];
-  const text = `the log could violate properties that were not fully checked; to accept that, add \`properties: { ${first.includes(".") ? JSON.stringify(first) : first}: { ignore: "why" } }\` to the mapping`;
-  return [{ rule: "unevaluated-property", name: "no unevaluated property", text, lines }];
+  const entries = [
+    ...new Set([...Object.keys(properties ?? {}), ...unsupported, ...weakened.map(({ name }) => name)]),
+  ].map(
+    (name) =>
+      `${/^\w+$/.test(name) ? name : JSON.stringify(name)}: { ignore: ${JSON.stringify(properties?.[name]?.ignore ?? "why")} }`,
+  );
+  const common = { rule: "unevaluated-property", accept: `properties: { ${entries.join(", ")} }` } as const;
+  const remarks: LogRemark[] = weakened.map(({ name, reason, advice }) => ({
+    ...common,
+    name: `${name} is evaluated as written`,
+    text: `${reason}; ${advice}`,
+  }));
+  if (unsupported.length > 0)
+    remarks.unshift({
+      ...common,
+      name: "no unevaluated property",
+      text: "the log could violate properties that were not fully checked; restate them, or ignore them in the mapping",
+      lines: [`${unsupported.join(", ")}: ${reasons.unsupported}`],
+    });
+  return remarks;
 }

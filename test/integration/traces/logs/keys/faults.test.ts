@@ -29,14 +29,17 @@ describe.each([
 ])("with `fault %s`", (kind, steps) => {
   const model = worker(`fault ${kind} { total: 1 }`);
 
-  it("lists what a pass assumed, and fails it if strict", async () => {
+  it("lists what a pass assumed, and fails unless the mapping allows it", async () => {
     const lines = linesOf({ clean: keys.clean, once: keys.once });
     const assumedFaults = steps.map((fault) => ({ key: "once", fault, node: "runner", before: "log:4" }));
-    expect(await checkModel(model, lines)).toMatchObject({ verdict: "accepted", assumedFaults });
-    const strict = await checkModel(model, lines, {}, { strict: true });
-    expect(strict.verdict).toBe("unknown");
-    expect(strict.checks.filter(({ rule }) => rule === "assumed")).toMatchObject([{ file: "log", line: 4 }]);
-    expect(strict.report).toContain(`key once: ${kind} of runner before log:4`);
+    expect(await checkModel(model, lines, { loggedFaults: false })).toMatchObject({
+      verdict: "accepted",
+      assumedFaults,
+    });
+    const undeclared = await checkModel(model, lines);
+    expect(undeclared.verdict).toBe("unknown");
+    expect(undeclared.checks.filter(({ rule }) => rule === "assumed")).toMatchObject([{ file: "log", line: 4 }]);
+    expect(undeclared.report).toContain(`key once: ${kind} of runner before log:4`);
   });
 
   it("separates a budget that is too small from a violation", async () => {
@@ -142,11 +145,9 @@ it.each(["restart", "crash"])("rejects a log in Lockstep's format that no %s exp
 });
 
 it("lists the faults that a log in Lockstep's format needs", async () => {
-  const check = (strict: boolean) =>
-    checkModel(worker("fault restart"), logOf(keys.once), { read: undefined }, { strict });
+  const result = await checkModel(worker("fault restart"), logOf(keys.once), { read: undefined });
   const assumedFaults = [{ fault: "restart", node: "runner", before: "log:3" }];
-  expect(await check(false)).toMatchObject({ verdict: "accepted", assumedFaults });
-  expect((await check(true)).report).toMatch(/--strict forbids.*assumed 1 restart/s);
+  expect(result).toMatchObject({ verdict: "accepted", assumedFaults });
 });
 
 it.each([
@@ -180,7 +181,7 @@ it.each([
 
 it("does not let an excerpt hide faults", async () => {
   const lines = linesOf({ ...keys, early: "write release", both: "write acquire acquire" });
-  const result = await checkModel(worker("fault restart { total: 1 }"), lines, { window: 0 }, { strict: true });
+  const result = await checkModel(worker("fault restart { total: 1 }"), lines, { window: 0 });
   expect(outcomes(result)).toEqual({
     twice: "undecided",
     bad: "rejected",
@@ -189,7 +190,7 @@ it("does not let an excerpt hide faults", async () => {
   });
   expect(result.report).toContain("excused only together with unlogged faults: 1 key, both");
   const lossy = linesOf({ a: "acquire#1 acquire#2 release#3 write#5" });
-  const { report } = await checkModel(worker("fault restart"), lossy, { lost: 1 }, { strict: true });
+  const { report } = await checkModel(worker("fault restart"), lossy, { lost: 1 });
   expect(report).toContain("excused only together with unlogged faults: 1 key, a");
 });
 
@@ -233,12 +234,7 @@ describe("a restart without a key", () => {
       ),
     }));
     const model = worker("fault restart terminal when runner.isDone");
-    return checkModel(
-      model,
-      lines,
-      { read: ({ events }) => events, loggedFaults: true, lag: 0, ...mapping },
-      { strict: true },
-    );
+    return checkModel(model, lines, { read: ({ events }) => events, loggedFaults: true, lag: 0, ...mapping });
   };
 
   it.each<[string, Mapping, string]>([

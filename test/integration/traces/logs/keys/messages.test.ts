@@ -1,6 +1,7 @@
 /** Tests events that name the message which their handler received. */
 import { describe, expect, it } from "vitest";
-import { conform, type LogEvent, type Mapping } from "../../../../../src/index.ts";
+import type { LogEvent, Mapping } from "../../../../../src/index.ts";
+import { conformResult, outcomeOf } from "../../../../conform-result.ts";
 
 const election = (network: string, more = "") => `model Election
 param MaxTerm = 2
@@ -19,7 +20,7 @@ terminal when True
 `;
 
 const check = (text: string, events: readonly object[], mapping: Mapping = {}) =>
-  conform({ file: "election.spec", text }, { lines: events }, { mapping: { read: (line) => line, ...mapping } });
+  conformResult({ file: "election.spec", text }, { lines: events }, { mapping: { read: (line) => line, ...mapping } });
 const vote = (node: string, term?: number): LogEvent => ({ action: "vote", node, args: term ? { term } : {} });
 const count = (from?: string, term?: number): LogEvent => ({ action: "on Yes", from, args: term ? { term } : {} });
 
@@ -90,7 +91,7 @@ it("follows the order and the consumption of messages that the network has", asy
 
 it("accepts what a Byzantine sender may forge, beyond the model's bounds too", async () => {
   const model = election("set", "fault byzantine { of: Voter, atOnce: 1 }");
-  expect((await check(model, [count("v1", 57)])).report).toBe("");
+  expect(outcomeOf(await check(model, [count("v1", 57)]))).toBe("unknown assumed");
   expect((await check(model, [count("v1", 57), count("v2", 57)])).verdict).toBe("rejected");
 });
 

@@ -1,11 +1,12 @@
 /** Tests the order that a mapping declares, and the reorderings that a verdict names. */
 import { expect, it } from "vitest";
-import { conform, type Mapping } from "../../../../../src/index.ts";
+import type { Mapping } from "../../../../../src/index.ts";
+import { conformResult } from "../../../../conform-result.ts";
 import { bucketOf, runSeed } from "../../../../sample.ts";
 import { checkOrders, eventsOf, orderModel, outcomes, read } from "../../../../unit/traces/logs/keys/order-logs.ts";
 
 const checkFiles = (texts: string[], mapping: Mapping) =>
-  conform(
+  conformResult(
     orderModel,
     texts.map((text) => ({ lines: eventsOf("a", text) })),
     { mapping: { read, ...mapping }, strict: true },
@@ -19,7 +20,7 @@ const swapped = {
 
 it("names every reordering, also between equal times", async () => {
   expect(await checkOrders(swapped, { lag: 5 })).toMatchObject({ verdict: "accepted", reorderedKeys: ["tie", "near"] });
-  const { report } = await checkOrders({ tie: swapped.tie, back: swapped.back }, { lag: 0 }, { strict: true });
+  const { report } = await checkOrders({ tie: swapped.tie, back: swapped.back, bad: "ship@0" }, { lag: 0 });
   expect(report).toMatch(/needed reordering, between lines with equal times.*key tie: log:3 was moved earlier/s);
   expect(report).toContain("lines were reordered by their times: 1 key, back");
 });
@@ -64,7 +65,7 @@ it("does not take the same line of two nodes for a copy", async () => {
   };
   const logs = ["n1", "n2"].map((file) => ({ file, text: "elected\n" }));
   const mapping: Mapping = { lag: 0, read: (_, { file }) => ({ action: "lead", node: file, time: 1 }) };
-  expect((await conform(model, logs, { mapping })).verdict).toBe("rejected");
+  expect((await conformResult(model, logs, { mapping })).verdict).toBe("rejected");
 });
 
 it.each([undefined, "node"] as const)("agrees with trying all permutations, with `ordered: %s`", async (ordered) => {
@@ -102,7 +103,7 @@ it.each([undefined, "node"] as const)("agrees with trying all permutations, with
     return isAllowed ? "reordered" : "fails";
   });
   const mapping = { read, lag: 1, repeats: false, ordered };
-  const result = await conform({ file: "m.spec", text }, { lines: runs.flat() }, { mapping });
+  const result = await conformResult({ file: "m.spec", text }, { lines: runs.flat() }, { mapping });
   const failed = outcomes(result);
   const verdictOf = (key: string) =>
     failed[key] ? "fails" : result.reorderedKeys.includes(key) ? "reordered" : "in order";
@@ -110,19 +111,19 @@ it.each([undefined, "node"] as const)("agrees with trying all permutations, with
   expect(new Set(expected).size).toBe(3);
 });
 
-it("fails a strict check for a lost, damaged or copied line", async () => {
-  const names = async (keys: Record<string, string>, mapping: Mapping) => {
-    expect((await checkOrders(keys, mapping)).verdict).toBe("accepted");
-    const { checks } = await checkOrders(keys, mapping, { strict: true });
-    return checks.filter(({ verdict }) => verdict === "violated").map(({ name }) => name);
+it("fails for a lost or copied line, unless the mapping declares it", async () => {
+  const accepts = async (keys: Record<string, string>, mapping: Mapping) => {
+    const { verdict, warnings = [] } = await checkOrders(keys, mapping, { strict: true });
+    expect(verdict).toBe(warnings.length > 0 ? "unknown" : "accepted");
+    return warnings.map(({ accept }) => accept);
   };
-  expect(await names({ a: "create:5 ship", b: "create:1" }, { lost: 1 })).toEqual(["no lost line"]);
-  expect(await names({ a: "create:5#1 pay:5#3" }, {})).toEqual(["no lost line"]);
-  expect(await names({ a: "create:5@0 cancel@1 cancel@1" }, { lag: 0 })).toEqual(["no assumed copy"]);
-  expect(await names({ a: "create:5@0 cancel@1" }, { lag: 9, lost: 1 })).toEqual([]);
-  const lines = [...eventsOf("a", "create:5"), '{"key":"b",'];
-  const { report } = await conform(orderModel, { lines }, { mapping: { read, lost: 1 }, strict: true });
-  expect(report).toContain("`lost` excuses 1 damaged line");
+  expect(await accepts({ a: "create:3 ship", b: "create:1" }, { lost: 1 })).toEqual([]);
+  expect(await accepts({ a: "create:3#1 pay:3#3" }, {})).toEqual(["lost: 1"]);
+  expect(await accepts({ a: "create:3#1 pay:3#3" }, { lost: 1 })).toEqual([]);
+  expect(await accepts({ a: "create:3@0 cancel@1 cancel@1" }, { lag: 0 })).toEqual(["repeats: true"]);
+  const lines = [...eventsOf("a", "create:3"), '{"key":"b",'];
+  const { report, notChecked } = await conformResult(orderModel, { lines }, { mapping: { read, lost: 1 } });
+  expect([report, notChecked?.map(({ name }) => name)]).toEqual(["", expect.arrayContaining(["1 damaged line"])]);
 });
 
 it.each<[object, string]>([
@@ -141,7 +142,7 @@ it("refuses times in two units next to a number that is no date", async () => {
 });
 
 it("keeps the order of a file whose line is a copy from another file", async () => {
-  const mapping: Mapping = { ordered: "file", read: (line) => ({ ...line, id: line.action }) };
+  const mapping: Mapping = { ordered: "file", repeats: true, read: (line) => ({ ...line, id: line.action }) };
   expect((await checkFiles(["create:5 pay:5", "pay:5 ship pay:5"], mapping)).report).toBe("");
   expect(outcomes(await checkFiles(["create:5 pay:5", "ship pay:5"], mapping))).toEqual({ a: "rejected" });
 });

@@ -1,6 +1,6 @@
 /** The verdict of each key: order, repeated and missing lines, limits, and the features of a model. */
 import { describe, expect, it } from "vitest";
-import { conform } from "../../../../../src/index.ts";
+import { conformResult } from "../../../../conform-result.ts";
 import { bucketOf, runSeed } from "../../../../sample.ts";
 import {
   checkModel,
@@ -40,7 +40,7 @@ describe("the order of events", () => {
 
   it("is fixed within a line", async () => {
     const lines = [eventsOf("a", "create:5@0 pay:5@0"), eventsOf("b", "pay:5@0 create:5@0")].map((all) => ({ all }));
-    const result = await conform(orderModel, { lines }, { mapping: { read: ({ all }) => all, lag: 9 } });
+    const result = await conformResult(orderModel, { lines }, { mapping: { read: ({ all }) => all, lag: 9 } });
     expect(outcomes(result)).toEqual({ b: "rejected" });
   });
 
@@ -96,9 +96,9 @@ describe("a repeated line", () => {
     expect(result.report).toContain("only if repeated lines are copies: 1 key, timed");
   });
 
-  it("gets no warning if it may be a second event, unlike a repeated version", async () => {
+  it("may be a second event, unless it is a second change with one version", async () => {
     const twice = { a: "create:5@0 pay:5@1 refund:1@2 refund:1@2", b: "create:5#1 pay:5#2 refund:1#3 refund:2#3" };
-    expect(await checkOrders(twice, { lag: 0 })).toMatchObject({ assumedCopies: [], sharedVersions: ["b"] });
+    expect(await checkOrders(twice, { lag: 0 })).toMatchObject({ assumedCopies: [], undecided: [{ keys: ["b"] }] });
   });
 
   it("gets a warning if it can be a second event only after a reordering", async () => {
@@ -116,7 +116,9 @@ describe("a repeated line", () => {
   });
 
   it("is recognised by its id, and never with `repeats: false`", async () => {
-    expect((await checkOrders(keys, { lag: 5, read: (line) => ({ ...line, id: line.action }) })).report).toBe("");
+    expect(
+      (await checkOrders(keys, { lag: 5, repeats: true, read: (line) => ({ ...line, id: line.action }) })).report,
+    ).toBe("");
     expect((await checkOrders(keys, { lag: 5, repeats: false })).keys?.failing).toBe(4);
   });
 });
@@ -266,7 +268,7 @@ describe("a lost line", () => {
 
   it.each(['{"key":"a","action":"pa', '{"key":"a",', '{"key":"a","args":'])("may be the torn line %s", async (torn) => {
     const lines = [...eventsOf("a", "create:5"), torn, "restarted", ...linesOf({ a: "ship", b: "create:1" })];
-    const check = (lost: number) => conform(orderModel, { lines }, { mapping: { read, lost } });
+    const check = (lost: number) => conformResult(orderModel, { lines }, { mapping: { read, lost, required: false } });
     expect(await check(0)).toMatchObject({ verdict: "unknown", events: 3, undecided: [{ keys: ["a"] }] });
     expect(await check(1)).toMatchObject({ verdict: "accepted", unchecked: [{ keys: ["a"] }] });
   });
@@ -332,7 +334,7 @@ describe("the model of a key", () => {
       args: { cents: 4999 },
       set: { total },
     }));
-    expect(outcomes(await conform(orderModel, { lines }, { mapping: { read } }))).toEqual({ 5000: "rejected" });
+    expect(outcomes(await conformResult(orderModel, { lines }, { mapping: { read } }))).toEqual({ 5000: "rejected" });
   });
 
   it("takes an omitted amount from a later event", async () => {

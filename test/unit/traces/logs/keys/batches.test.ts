@@ -1,10 +1,11 @@
 /** Tests lines that hold several events with their own times. */
 import { expect, it } from "vitest";
-import { conform, type Mapping } from "../../../../../src/index.ts";
+import type { Mapping } from "../../../../../src/index.ts";
+import { conformResult } from "../../../../conform-result.ts";
 import { eventsOf, orderModel, outcomes } from "./order-logs.ts";
 
 const checkLines = (lines: readonly string[], mapping: Mapping) =>
-  conform(
+  conformResult(
     orderModel,
     { lines: lines.map((batch) => ({ batch })) },
     { mapping: { read: ({ batch }) => eventsOf("a", batch) as never, ...mapping } },

@@ -1,6 +1,7 @@
 /** Tests values that a mapping has captured as text. */
 import { expect, it } from "vitest";
-import { conform, type LogEvent } from "../../../../../src/index.ts";
+import type { LogEvent } from "../../../../../src/index.ts";
+import { conformResult } from "../../../../conform-result.ts";
 
 const text = `model Upload
 param Max = 2
@@ -30,7 +31,7 @@ action claim(id in Id) when owner = None or owner = Some(id) { owner := Some(id)
 `;
 
 const check = (...events: LogEvent[]) =>
-  conform(
+  conformResult(
     { file: "upload.spec", text },
     { lines: ["a line"] },
     { mapping: { read: () => events, variables: { bytes: "last" } } },

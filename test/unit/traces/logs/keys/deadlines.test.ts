@@ -1,6 +1,6 @@
 /** Tests the mappings that require keys to finish. */
 import { expect, it } from "vitest";
-import { conform } from "../../../../../src/index.ts";
+import { conformResult } from "../../../../conform-result.ts";
 import { checkModel, checkOrders, linesOf, orderModel, outcomes, read } from "./order-logs.ts";
 
 const keys = {
@@ -71,13 +71,9 @@ it.each(["", "terminal when True"])("refuses a model that does not say when a ke
   await expect(checkModel(`action go { } ${text}`, [], { complete: true })).rejects.toThrow("does not say when");
 });
 
-it("does not skip a last line that is cut off, if the log is complete or the check is strict", async () => {
+it("does not skip a last line that is cut off, if the log is complete", async () => {
   const text = '{"action":"create","args":{"cents":1}}\n{"action":"cancel"}\n{"action":"canc';
-  const verdictOf = async (complete: boolean, strict: boolean) =>
-    (await conform(orderModel, { text }, { mapping: { read, window: 0, complete }, strict })).verdict;
-  expect(await Promise.all([verdictOf(false, false), verdictOf(true, false), verdictOf(false, true)])).toEqual([
-    "accepted",
-    "unknown",
-    "unknown",
-  ]);
+  const verdictOf = async (complete: boolean) =>
+    (await conformResult(orderModel, { text }, { mapping: { read, window: 0, complete, required: false } })).verdict;
+  expect([await verdictOf(false), await verdictOf(true)]).toEqual(["accepted", "unknown"]);
 });

@@ -1,6 +1,7 @@
 /** How lines reach a mapping's `read`, and how mistakes in a mapping are reported. */
 import { expect, it } from "vitest";
-import { conform, type Mapping } from "../../../../../src/index.ts";
+import type { Mapping } from "../../../../../src/index.ts";
+import { conformResult } from "../../../../conform-result.ts";
 import { eventsOf, orderModel, read } from "./order-logs.ts";
 
 const records = eventsOf("a", "create:5 ship");
@@ -16,7 +17,7 @@ it.each(
     "Docker's files": each((json) => JSON.stringify({ log: `${json}\n`, stream: "stdout" })),
   }),
 )("reads records from %s", async (_name, text) => {
-  const { failures } = await conform(orderModel, { text }, { mapping: { read } });
+  const { failures } = await conformResult(orderModel, { text }, { mapping: { read } });
   expect(failures[0]?.example.steps.map(({ action }) => action.replace(/\(.*/, ""))).toEqual(["create", "ship"]);
 });
 
@@ -26,7 +27,7 @@ it("passes a text line whole, with its time and any JSON in it", async () => {
     const [time, action, key, args] = line.split(" ");
     return { time, action: action!, key, args: JSON.parse(args!) };
   };
-  expect(await conform(orderModel, { text }, { mapping: { read: fromText, lag: 0 } })).toMatchObject({
+  expect(await conformResult(orderModel, { text }, { mapping: { read: fromText, lag: 0 } })).toMatchObject({
     report: "",
     events: 2,
   });
@@ -37,7 +38,7 @@ it("reads the Maps and Sets of an event", async () => {
     action add(n in 0..3) { insert n into seen; counts[1] := n }`;
   const set = { seen: new Set([2]), counts: new Map([0, 2].entries()) };
   const mapping = { read: ({ n }) => ({ key: n, action: "add", args: new Map([["n", n]]), set }) };
-  const { failures } = await conform({ file: "m.spec", text }, { lines: [{ n: 1 }, { n: 2 }] }, { mapping });
+  const { failures } = await conformResult({ file: "m.spec", text }, { lines: [{ n: 1 }, { n: 2 }] }, { mapping });
   expect(failures.flatMap(({ keys }) => keys)).toEqual(["1"]);
 });
 
@@ -50,7 +51,7 @@ it.each(
   const mapping: Mapping = { read: ({ key, msg }) => (msg.includes(" ") ? undefined : { key, action: msg }) };
   const check = (fields: string) => {
     const lines = ['{"key":"a","msg":"create"}', `{"key":"a",${fields}}`].map(format);
-    return conform(orderModel, { lines }, { mapping, strict: true });
+    return conformResult(orderModel, { lines }, { mapping });
   };
   expect((await check('"msg":"ship","msg":"by carrier"')).report).toContain("`msg` has several values in");
   expect((await check('"msg":"pay","msg":"pay","level":1,"level":2')).report).toBe("");
@@ -58,16 +59,16 @@ it.each(
 
 it("keeps 64-bit keys apart", async () => {
   const lines = [2, 3].map((last) => `{"key":900719925474099${last},"action":"ship"}`);
-  const { failures } = await conform(orderModel, { lines }, { mapping: { read } });
+  const { failures } = await conformResult(orderModel, { lines }, { mapping: { read } });
   expect(failures[0]?.keys).toEqual(["9007199254740992", "9007199254740993"]);
 });
 
 it("counts skipped lines by message, and leaves a log without events undecided", async () => {
   const lines = [{ msg: "paid 7f3a-11" }, { msg: "paid 9c-2" }, "10:00:01 listening on 8080"];
-  const { verdict, report } = await conform(orderModel, { lines }, { mapping: { read: ({ msg }) => void msg } });
+  const { verdict, report } = await conformResult(orderModel, { lines }, { mapping: { read: ({ msg }) => void msg } });
   expect(verdict).toBe("unknown");
   expect(report).toContain("not checked: 3 lines: `read` returned no event\n    2  paid *\n    1  (plain text)");
-  const unread = await conform(orderModel, { lines }, { mapping: { read } });
+  const unread = await conformResult(orderModel, { lines }, { mapping: { read } });
   expect(unread.report).toContain("    2  (JSON record)\n");
 });
 
@@ -88,7 +89,7 @@ it.each<[string, unknown]>([
   ["returned a promise", async () => undefined],
   ["`read` failed on this line", (line) => line.request.id],
 ])("refuses a mapping at the line where it goes wrong: %s", async (message, read) => {
-  await expect(conform(orderModel, { lines: records }, { mapping: { read } as Mapping })).rejects.toMatchObject({
+  await expect(conformResult(orderModel, { lines: records }, { mapping: { read } as Mapping })).rejects.toMatchObject({
     message: expect.stringContaining(message),
     diagnostics: [{ rule: "mapping", file: "log", line: 1 }],
   });
@@ -96,8 +97,8 @@ it.each<[string, unknown]>([
 
 it("refuses several logs that nothing orders", async () => {
   const logs = records.map((record) => ({ lines: [record] }));
-  await expect(conform(orderModel, logs, { mapping: { read } })).rejects.toThrow("nothing orders");
-  await expect(conform(orderModel, logs)).rejects.toThrow("only with a mapping that has `read`");
+  await expect(conformResult(orderModel, logs, { mapping: { read } })).rejects.toThrow("nothing orders");
+  await expect(conformResult(orderModel, logs)).rejects.toThrow("only with a mapping that has `read`");
 });
 
 const [create, pay, ship] = [
@@ -128,7 +129,7 @@ it.each([
   ],
 ])("does not accept %s", async (_name, verdict, lines) => {
   const mapping = { read: (line) => (line.action ? line : undefined), lag: 10 };
-  expect(await conform(orderModel, { lines }, { mapping })).toMatchObject({ verdict });
+  expect(await conformResult(orderModel, { lines }, { mapping })).toMatchObject({ verdict });
 });
 
 it.each([
@@ -140,7 +141,7 @@ it.each([
   ["a record after a torn one", '{"msg":"hea{"a":{"b":1}}', [{ a: { b: 1 } }, ""]],
 ])("passes a line with %s to `read`", async (_name, line, expected) => {
   const calls: unknown[] = [];
-  await conform(
+  await conformResult(
     orderModel,
     { lines: [line] },
     { mapping: { read: (one, { prefix }) => void calls.push([one, prefix]) } },

@@ -1,12 +1,12 @@
-/** Lists the warnings about logs that were checked key by key. Each is a failure with `--strict`. */
+/** Lists what the check of logs key by key has assumed or left out. */
 
 import type { KeyEvent } from "../../../../traces/logs/keys/index.ts";
 import { plural } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import { type AssumedFaultItem, faultCountsText, faultItemOf, faultPlacesText } from "./assumptions.ts";
 import { eventPlace, type KeysReport, someKeys } from "./keys-examples.ts";
-import { unevaluatedWarnings } from "./unevaluated.ts";
-import type { LogWarning } from "./warnings.ts";
+import type { LogRemark } from "./remarks.ts";
+import { unevaluatedRemarks } from "./unevaluated.ts";
 
 const maxKeysShown = 5;
 
@@ -19,24 +19,24 @@ export function assumedFaultsOf({ conformance, mapping }: KeysReport): readonly 
   );
 }
 
-/** Without `--strict`, lost lines are only named as not checked. */
-export function keysWarnings(report: KeysReport): readonly LogWarning[] {
+export function keysRemarks(report: KeysReport): readonly LogRemark[] {
   const kinds = [
-    fileWarnings,
-    argumentWarnings,
-    repeatedFieldWarnings,
+    filesWithoutEvents,
+    undefinedArguments,
+    repeatedFields,
     faultAssumption,
     excuseAssumption,
     orderAssumption,
     delayAssumption,
     copyAssumption,
-    propertyWarnings,
+    versionAssumption,
+    modelRemarks,
   ];
-  return (report.strict ? [...kinds, lostLinesAssumption] : kinds).flatMap((warningsOf) => warningsOf(report) ?? []);
+  return kinds.flatMap((remarksOf) => remarksOf(report) ?? []);
 }
 
-/** If no file has an event, the check is undecided instead. */
-const fileWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning[] =>
+/** If no file has an event, one check says so for all. */
+const filesWithoutEvents = ({ conformance: { log } }: KeysReport): readonly LogRemark[] =>
   (log.events === 0 ? [] : log.filesWithoutEvents).map((file) => ({
     rule: "no-events",
     name: `events in ${file}`,
@@ -44,14 +44,14 @@ const fileWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning
     place: { file, line: 1 },
   }));
 
-const argumentWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning[] =>
+const undefinedArguments = ({ conformance: { log } }: KeysReport): readonly LogRemark[] =>
   [...log.withUndefinedArgs].map((action) => ({
     rule: "mapping",
     name: `defined arguments of ${action}`,
     text: `\`args\` of \`${action}\` is undefined, so its message's fields are not checked; look for a renamed field, or leave \`args\` out`,
   }));
 
-const repeatedFieldWarnings = ({ conformance: { log } }: KeysReport): readonly LogWarning[] =>
+const repeatedFields = ({ conformance: { log } }: KeysReport): readonly LogRemark[] =>
   [...log.repeatedFields].map(([field, place]) => ({
     rule: "mapping",
     name: `one value of ${field} in each line`,
@@ -59,22 +59,23 @@ const repeatedFieldWarnings = ({ conformance: { log } }: KeysReport): readonly L
     place,
   }));
 
-const propertyWarnings = ({ conformance }: KeysReport): readonly LogWarning[] =>
-  conformance.results.conforming === 0 ? [] : unevaluatedWarnings(conformance.fitted, conformance);
+const modelRemarks = ({ conformance, mapping }: KeysReport): readonly LogRemark[] =>
+  conformance.results.conforming === 0 ? [] : unevaluatedRemarks(conformance.fitted, conformance, mapping);
 
-function delayAssumption(report: KeysReport): LogWarning | undefined {
-  const { delayed } = report.conformance.results;
+function delayAssumption(report: KeysReport): LogRemark | undefined {
+  const { delayed, longestDelay } = report.conformance.results;
   const [first] = delayed.values();
   if (!first) return undefined;
   return {
     name: "no time that goes backwards",
-    text: `times contradict \`ordered\` by more than \`lag\`, so the order between files or nodes is not fully checked: ${someKeys(report, [...delayed.keys()])}; correct the times, or raise \`lag\``,
+    text: `times contradict \`ordered\` by more than \`lag\`, so the order between files or nodes is not fully checked: ${someKeys(report, [...delayed.keys()])}; correct the times, or raise \`lag\` in the mapping`,
+    accept: `lag: ${Math.ceil(longestDelay)}`,
     lines: [`${first.file.path}:${first.line} has an earlier time than a line before it`],
     place: placeOf(first),
   };
 }
 
-function faultAssumption(report: KeysReport): LogWarning | undefined {
+function faultAssumption(report: KeysReport): LogRemark | undefined {
   const { log, results } = report.conformance;
   const all = assumedFaultsOf(report);
   if (all.length === 0) return undefined;
@@ -85,25 +86,30 @@ function faultAssumption(report: KeysReport): LogWarning | undefined {
       (key) => (log.hasKeys ? `key ${crop(key, 60)}: ` : "") + faultPlacesText(all.filter((one) => one.key === key)),
     );
   if (keys.length > maxKeysShown) lines.push(`and ${plural(keys.length - maxKeysShown, "more key")}, listed by --json`);
+  const isDeclared = report.mapping.loggedFaults !== undefined;
   const before = results.assumedFaults.get(keys[0]!)![0]!.before;
   return {
     name: "no unlogged fault",
-    text: `assumed ${faultCountsText(all)} that no line shows${log.hasKeys ? `, in ${plural(keys.length, "key")}` : ""}; if the logs show every fault, add \`loggedFaults: true\` to the mapping`,
+    text: `assumed ${faultCountsText(all)} that no line shows${log.hasKeys ? `, in ${plural(keys.length, "key")}` : ""}${isDeclared ? "" : "; if the logs show every fault, add `loggedFaults: true` to the mapping"}`,
+    isDeclared,
+    accept: "loggedFaults: false",
     lines,
     place: before && placeOf(before),
   };
 }
 
-function excuseAssumption(report: KeysReport): LogWarning | undefined {
+function excuseAssumption(report: KeysReport): LogRemark | undefined {
   const { excusedWithFaults } = report.conformance.results;
   if (excusedWithFaults.length === 0) return undefined;
   return {
     name: "no unlogged fault in a key that is not checked",
     text: `excused only together with unlogged faults: ${someKeys(report, excusedWithFaults)}`,
+    isDeclared: report.mapping.loggedFaults !== undefined,
+    accept: "loggedFaults: false",
   };
 }
 
-function orderAssumption(report: KeysReport): LogWarning | undefined {
+function orderAssumption(report: KeysReport): LogRemark | undefined {
   const { log, results } = report.conformance;
   const { lag, ordered } = report.mapping;
   const [first] = results.reordered;
@@ -120,30 +126,30 @@ function orderAssumption(report: KeysReport): LogWarning | undefined {
     name: "no reordering",
     text: `${log.hasKeys ? plural(size, "key") : "the events"} needed reordering, ${extent}${advice}`,
     lines: [`${subject}${eventPlace(moved)} was moved earlier`],
-    place: placeOf(moved),
+    isDeclared: true,
   };
 }
 
-function copyAssumption(report: KeysReport): LogWarning | undefined {
-  const { assumedCopies } = report.conformance.results;
-  if (assumedCopies.length === 0) return undefined;
-  return {
-    name: "no assumed copy",
-    text: `conforming only if repeated lines are copies: ${someKeys(report, assumedCopies)}; if your logs never repeat a line, add \`repeats: false\` to the mapping`,
-  };
-}
-
-/** The lines that the logs lack, or that cannot be read. The verdict names them as not checked. */
-function lostLinesAssumption(report: KeysReport): LogWarning | undefined {
-  const { log, results } = report.conformance;
-  const excused = results.unchecked.get("lost lines");
+function copyAssumption(report: KeysReport): LogRemark | undefined {
+  const { assumedCopies, repeated } = report.conformance.results;
   const parts = [
-    excused && `lost lines excuse ${someKeys(report, excused)}`,
-    log.damaged > 0 &&
-      log.damaged <= (report.mapping.lost ?? 0) &&
-      `\`lost\` excuses ${plural(log.damaged, "damaged line")}`,
-    log.cutOff > 0 && `\`window\` excuses ${plural(log.cutOff, "line")} that the end of a file cuts off`,
-    results.missingVersions > 0 && `conforming keys lack ${plural(results.missingVersions, "version")}`,
-  ].filter(Boolean);
-  return parts.length === 0 ? undefined : { name: "no lost line", text: parts.join("; "), place: log.firstDamaged };
+    ...(repeated > 0 ? [`ignored ${plural(repeated, "repeated event")}`] : []),
+    ...(assumedCopies.length > 0
+      ? [`conforming only if repeated lines are copies: ${someKeys(report, assumedCopies)}`]
+      : []),
+  ];
+  if (parts.length === 0) return undefined;
+  const isDeclared = report.mapping.repeats === true;
+  if (!isDeclared) parts.push("if your logs never repeat a line, add `repeats: false` to the mapping");
+  return { name: "no assumed copy", text: parts.join("; "), isDeclared, accept: "repeats: true" };
+}
+
+function versionAssumption({ conformance: { results }, mapping: { lost = 0 } }: KeysReport): LogRemark | undefined {
+  const { missingVersions, neededLines } = results;
+  if (missingVersions <= lost) return undefined;
+  return {
+    name: "no lost line",
+    text: `conforming keys lack ${plural(missingVersions, "version")}; return an event for each, or declare them as lost in the mapping`,
+    accept: `lost: ${missingVersions + neededLines}`,
+  };
 }
