@@ -6,7 +6,7 @@ export const logTerms: Readonly<Record<string, Term>> = {
     aliases: ["fitted", "bounds raised", "types widened", "too many values"],
     title: "A model that was enlarged to hold the values of a real run",
     explanation: [
-      "`grow` lists the parameters that may grow. Without it, Lockstep guesses. A parameter then grows if it occurs only in types, search limits, properties and the ranges of choices. In `conform`, it must not be set. Any other type that a stored value exceeds, such as `0..2`, is widened, as if you had written a larger number. A choice keeps its written values, and the 0 of `0..Max` is a rule unless a `bound` protects it.",
+      "`grow` lists the parameters that may grow. Without it, Lockstep guesses, and a log that needs the guess is undecided. A parameter then grows if it occurs only in types, search limits, properties and the ranges of choices. In `conform`, it must not be set. Any other type that a stored value exceeds, such as `0..2`, is widened, as if you had written a larger number. A choice keeps its written values, and the 0 of `0..Max` is a rule unless a `bound` protects it.",
       "In the following cases no model can be fitted, and the verdict is inconclusive.",
       "Without `grow`, an argument, a choice or an unlogged step exceeds a type that no growing parameter sizes. Write the type with a parameter, and list that in `grow`.",
       "A choice has more than 65,536 values, and cannot be computed from the observed values. Log or show the chosen value. Lockstep can compute it through `+`, `-`, `min`, `max`, `abs`, products with one known factor, and `div` and `mod` by a known number.",

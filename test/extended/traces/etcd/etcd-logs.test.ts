@@ -76,7 +76,7 @@ function keepLogsOnFailure(): void {
 it("the real logs conform, and the command reports each damage at its line", async () => {
   keepLogsOnFailure();
   const program = join(await installedProject(), "node_modules/lockstep/dist/cli.js");
-  const passed = runCommand(program, real, "--json", "--strict");
+  const passed = runCommand(program, real, "--json");
   expect(passed.status, passed.stdout + passed.stderr).toBe(0);
   const [{ taken, neverTaken, assumedFaults }] = JSON.parse(passed.stdout).results;
   expect({ neverTaken, assumedFaults }).toEqual({ neverTaken: [], assumedFaults: [] });

@@ -66,12 +66,13 @@ export function orderServiceTests(sample: Sample): void {
         .map((line) => JSON.parse(line))
         .filter(({ orderId }) => orderId !== crashed)
         .sort((one, other) => one.time - other.time);
+      const declared = { grow: ["MaxCents"], required: false };
       for (const read of [eventOf, withVersion]) {
-        const whole = await conformResult(model, logs, { mapping: { read, lag, lost: 1 } });
+        const whole = await conformResult(model, logs, { mapping: { read, lag, lost: 1, ...declared } });
         expect(whole).toMatchObject({ report: "", unchecked: [{ reason: "lost lines", keys: [crashed] }] });
         for (let start = 50; start + 300 < records.length; start += 131) {
           const lines = records.slice(start, start + 300);
-          const excerpt = await conformResult(model, { lines }, { mapping: { read, lag, window: Infinity } });
+          const excerpt = await conformResult(model, { lines }, { mapping: { read, lag, window: Infinity, ...declared } });
           expect(excerpt.report).toBe("");
         }
       }
