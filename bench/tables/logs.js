@@ -27,7 +27,8 @@ const service = (name, size) => (build, folder) => {
   const log = join(folder, `${name}.log`);
   writeServiceLog(log, name, size);
   const command = ["conform", `bench/services/${name}.spec`, log, "--map", "bench/services/events.map.js", "--json"];
-  for (const parameter of name === "carts" ? ["Products", "MaxQuantity", "MaxCents"] : ["MaxCents"]) command.push("--grow", parameter);
+  for (const parameter of name === "carts" ? ["Products", "MaxQuantity", "MaxCents"] : ["MaxCents"])
+    command.push("--grow", parameter);
   const run = lockstep(build, command, { memory: true });
   const [{ keys, input }] = JSON.parse(run.stdout).results;
   if (keys.conforming !== size) throw new Error(JSON.stringify(keys));

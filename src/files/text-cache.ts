@@ -60,3 +60,19 @@ export class TextCache {
     return { file, entries: file.data ? JSON.parse(file.data.toString()) : [] };
   }
 }
+
+/** Returns the result of `compute`, which must be JSON data that `inputs` determine, or that of an earlier run. */
+export function remember<Result>(
+  cache: TextCache | undefined,
+  inputs: readonly unknown[],
+  compute: () => Result,
+  isLasting: (result: Result) => boolean = () => true,
+): Result {
+  if (!cache) return compute();
+  const key = JSON.stringify(inputs);
+  const known = cache.get(key);
+  if (known !== undefined) return JSON.parse(known);
+  const result = compute();
+  if (isLasting(result)) cache.set(key, JSON.stringify(result));
+  return result;
+}

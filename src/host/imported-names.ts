@@ -5,10 +5,9 @@
 import { pathToFileURL } from "node:url";
 import { types } from "node:util";
 import type { Jiti } from "jiti";
-import type { TextCache } from "../files/text-cache.ts";
+import { remember, type TextCache } from "../files/text-cache.ts";
 import { packageOf, pathOfScript } from "../instrumentation/interception/index.ts";
 import { type Node, nameOf, parseFile, type Reference, stringOf } from "../instrumentation/javascript/index.ts";
-import { remember } from "./transform-cache.ts";
 
 interface ImportedName {
   readonly file: string;

@@ -12,19 +12,3 @@ export function openTransformCache(entry: string, version: string): TextCache {
   const compiler = JSON.stringify([version, jitiPackage.version, switches]);
   return new TextCache(`modules of ${entry}`, cacheFolders("", process.env), compiler);
 }
-
-/** Returns the result of `compute`, which must be JSON data that `inputs` determine, or that of an earlier run. */
-export function remember<Result>(
-  cache: TextCache | undefined,
-  inputs: readonly unknown[],
-  compute: () => Result,
-  isLasting: (result: Result) => boolean = () => true,
-): Result {
-  if (!cache) return compute();
-  const key = JSON.stringify(inputs);
-  const known = cache.get(key);
-  if (known !== undefined) return JSON.parse(known);
-  const result = compute();
-  if (isLasting(result)) cache.set(key, JSON.stringify(result));
-  return result;
-}

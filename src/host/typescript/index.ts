@@ -5,9 +5,8 @@
 import { channel } from "node:diagnostics_channel";
 import type { Jiti, TransformOptions } from "jiti";
 import { cached } from "../../base/support/index.ts";
-import type { TextCache } from "../../files/text-cache.ts";
+import { remember, type TextCache } from "../../files/text-cache.ts";
 import { parseFile } from "../../instrumentation/javascript/index.ts";
-import { remember } from "../transform-cache.ts";
 import type { BabelPlugin } from "./babel.ts";
 import { needsCompiler } from "./compiled-syntax.ts";
 import { originalLines } from "./original-lines.ts";

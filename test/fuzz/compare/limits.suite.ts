@@ -6,7 +6,7 @@ import { lockstep, simulate } from "lockstep";
 import { expect, it, onTestFinished } from "vitest";
 import type { Sample } from "../../sample.ts";
 import { slowIf } from "../../tiers.ts";
-import { logOf, runConform } from "../../unit/traces/logs/command-run.ts";
+import { logOf, runWithGuess } from "../../unit/traces/logs/command-run.ts";
 import { rolled } from "../soundness/dice.ts";
 import { growths, limitedProtocol } from "./limited-protocol.ts";
 
@@ -35,7 +35,8 @@ export function limitTests(sample: Sample): void {
           expect(await reportOf(compared), `compare, ${context}`).toMatch(bug ? /^✗/ : /^✓/);
           expect(await reportOf(simulate(protocol, { seeds: 2 })), `simulate, ${context}`).toMatch(expected);
           const log = logOf("Limited", nodes, events, { variables: ["x", "c", "mark"], args: false, msg: true });
-          expect((await runConform(text, log)).text, `conform, ${context}`).toMatch(expected);
+          const checked = await runWithGuess(text, log);
+          expect(checked.code === 0 ? "✓" : checked.text, `conform, ${context}`).toMatch(expected);
         }
     });
 }

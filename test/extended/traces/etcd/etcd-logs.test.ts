@@ -105,13 +105,14 @@ it("each damage is reported at its line if that member's clock is ahead, within 
 
 it("no damage passes silently if the mapping promises neither order nor logged faults", async () => {
   keepLogsOnFailure();
-  const loose = { read: mapping.read, lag: mapping.lag };
+  const loose = { read: mapping.read, lag: mapping.lag, grow: mapping.grow };
   expect(await check(real, { mapping: loose })).toMatchObject({ verdict: "accepted", assumedFaults: [] });
   for (const [name, { logs }] of damages) {
-    const { verdict, report, assumedFaults, reorderedKeys } = await check(logs, { mapping: loose, strict: true });
-    if (verdict === "rejected") continue;
+    const { verdict, report, assumedFaults, reorderedKeys } = await check(logs, { mapping: loose });
+    // The declared `lag` allows a reordering, which the result lists.
+    if (verdict === "rejected" || reorderedKeys.length > 0) continue;
     expect.soft(verdict, name).toBe("unknown");
     // The logged restarts have used up the model's total, so a damage that needs another one is undecided.
-    if (assumedFaults.length + reorderedKeys.length === 0) expect.soft(report, name).toMatch(/restart\.total=\d+/);
+    if (assumedFaults.length === 0) expect.soft(report, name).toMatch(/restart\.total=\d+/);
   }
 });

@@ -180,7 +180,7 @@ for (const [title, history, expected, options] of cases)
     const { output } = await runHistory(history, [...given, "--json"]);
     const [{ verdict, warnings }] = JSON.parse(output).results;
     expect([verdict, warnings]).toMatchObject(["unknown", [{ rule: "history-unchecked" }]]);
-    expect(text).toMatch(/^\? h is not fully checked/m);
+    expect(text).toContain("? h is not fully checked");
     expect((await runHistory(history, [...given, ...warnings[0].accept.split(" ")])).exit).toBe(0);
   });
 

@@ -218,7 +218,7 @@ describe("several files and containers", () => {
   it("is undecided for a file whose lines yield no event", async () => {
     const files = [[line("up", 1)], ['{"event":"reset"}']];
     expect(outcomeOf(await check(files))).toBe("unknown no-events");
-    expect(doubtsOf(await check(files))).toMatchObject([{ file: "log 2" }]);
+    expect(doubtsOf(await check(files, { required: false }))).toMatchObject([{ file: "log 2" }]);
     const events = { boot: { ignore: "an idle replica" } };
     expect((await check([[line("up", 1)], [line("boot", 0)]], { events })).report).toBe("");
   });

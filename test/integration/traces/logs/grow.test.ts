@@ -207,12 +207,12 @@ describe("without `grow`", () => {
     });
 
     it.each([
-      ["invariant I: forall a in A: m[a] >= 0 | action end { }"],
-      ["invariant I: sum(m[a] for a in A) = m[c] | action end { }"],
-      ["action end when forall a in A: m[a] >= 0 { }"],
-    ])("doubts the guess for `%s`", async (more) => {
+      ["invariant I: forall a in A: m[a] >= 0 | action end { }", "unevaluated-property"],
+      ["invariant I: sum(m[a] for a in A) = m[c] | action end { }", "unevaluated-property"],
+      ["action end when forall a in A: m[a] >= 0 { }", "widened-type"],
+    ])("doubts the guess for `%s`", async (more, rule) => {
       for (const log of ["next, add 1, end", "next, add -1, end"])
-        expect(outcomeOf(await check(bank("0", more), log))).toBe("unknown widened-type");
+        expect(outcomeOf(await check(bank("0", more), log))).toBe(`unknown ${rule}`);
     });
 
     it("fails only for certain", async () => {

@@ -72,7 +72,11 @@ export function orderServiceTests(sample: Sample): void {
         expect(whole).toMatchObject({ report: "", unchecked: [{ reason: "lost lines", keys: [crashed] }] });
         for (let start = 50; start + 300 < records.length; start += 131) {
           const lines = records.slice(start, start + 300);
-          const excerpt = await conformResult(model, { lines }, { mapping: { read, lag, window: Infinity, ...declared } });
+          const excerpt = await conformResult(
+            model,
+            { lines },
+            { mapping: { read, lag, window: Infinity, ...declared } },
+          );
           expect(excerpt.report).toBe("");
         }
       }

@@ -215,7 +215,7 @@ describe("compare", () => {
           return input.type === "close" && input.i === open ? { state: { used, open: null } } : undefined;
         },
       };
-      return lockstep({ model, processes: { Node } });
+      return lockstep({ model, processes: { Node }, grow: ["Count"] });
     };
     expect((await check(9)).cutBy).toHaveLength(1);
     await expect(check(2)).rejects.toThrow(/✗.*o1 is "0b0e7c1a/s);

@@ -13,11 +13,15 @@ import type { LogRemark } from "./remarks.ts";
 
 type FittedModel = Conformance["fitted"];
 
+const guessOf = ({ bounds, lifted, widened }: FittedModel): readonly string[] | undefined =>
+  lifted.length + widened.length > 0 ? bounds.guessed : undefined;
+
 /** Only the user knows whether a size that the log exceeds is a rule of the system, so there is no line to accept. */
-export function guessRemarks({ bounds: { usedGuess } }: FittedModel): readonly LogRemark[] {
-  if (!usedGuess) return [];
-  const list = usedGuess.grow.map((name) => JSON.stringify(name)).join(", ");
-  const more = usedGuess.widened.length > 0 ? ", and add a parameter for each widened type" : "";
+export function guessRemarks(fitted: FittedModel): readonly LogRemark[] {
+  const guessed = guessOf(fitted);
+  if (!guessed) return [];
+  const list = guessed.map((name) => JSON.stringify(name)).join(", ");
+  const more = fitted.widened.length > 0 ? ", and add a parameter for each widened type" : "";
   const lines = [
     `if they only keep the model small, write \`grow: [${list}]\`${more}`,
     "if they are rules of your system, write `grow: []`",
@@ -74,7 +78,7 @@ export function fittedOmissions(fitted: FittedModel, suite: Suite): readonly Che
 
 export function sizesJson(fitted: FittedModel, { omittedArguments }: ReplayFindings) {
   const { lifted, widened, bounds } = fitted;
-  const [{ grow }, guessedGrow] = [bounds.source, bounds.usedGuess?.grow];
+  const [{ grow }, guessedGrow] = [bounds.source, guessOf(fitted)];
   return {
     lifted,
     ...(widened.length > 0 && { widened }),
