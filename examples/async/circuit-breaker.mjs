@@ -30,7 +30,7 @@ async function app({ mailer }) {
   return maxTrials;
 }
 
-const system = { stores: { mailer: new Mailer() }, nodes: { app }, faults: { fail: 2 }, strict: true };
+const system = { stores: { mailer: new Mailer() }, nodes: { app }, faults: { fail: 2 } };
 
 /** Holds: the retries outlast two failures, although the open breaker rejects some attempts. */
 export const atLeastOnce = {

@@ -9,7 +9,6 @@ async function increment(db) {
 
 /** Runs three requests at once, and checks that the counter equals the number of those that succeeded. */
 const counter = (createHandler) => ({
-  strict: true,
   stores: { db: new Map([["count", 0]]) },
   nodes: {
     async app({ db }) {

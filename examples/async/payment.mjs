@@ -11,7 +11,6 @@ class Bank {
 }
 
 const system = {
-  strict: true,
   stores: { db: new Map(), bank: new Bank() },
   faults: { crash: 1, fail: 1 },
   always: ({ bank }) => assert(Object.keys(bank.charges).length <= 1, "the order is charged twice"),

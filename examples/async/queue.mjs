@@ -10,7 +10,6 @@ async function append(db, item) {
 
 /** Checks that the item of every job that succeeded is in the list. */
 const jobs = (settings) => ({
-  strict: true,
   stores: { db: new Map([["items", []]]) },
   nodes: {
     async app({ db }) {

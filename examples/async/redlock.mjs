@@ -30,7 +30,6 @@ const onThree = ({ r1, r2, r3 }) => contender([r1, r2, r3]);
 
 /** Passes: two clients never hold the lock at once. The system is large, so this makes random runs. */
 export const oneHolder = {
-  strict: true,
   stores: { r1: new Redis(), r2: new Redis(), r3: new Redis() },
   nodes: { a: onThree, b: onThree },
   faults: { fail: 1, late: 1 },
@@ -40,11 +39,10 @@ export const oneHolder = {
 };
 
 /** Fails: if each client wins one of two servers, `acquire` never settles. */
-export const tie = { strict: true, stores: { r1: new Redis(), r2: new Redis() }, nodes: { a: onTwo, b: onTwo } };
+export const tie = { stores: { r1: new Redis(), r2: new Redis() }, nodes: { a: onTwo, b: onTwo } };
 
 /** Fails: if the server answers slowly, `acquire` resolves with a lock that has expired. */
 export const expired = {
-  strict: true,
   stores: { r1: new Redis() },
   nodes: {
     async app({ r1 }) {
@@ -58,7 +56,6 @@ export const expired = {
 
 /** Fails: if the routine ends during an extension, `using` leaves a timer behind that later aborts the signal. */
 export const leftoverTimer = {
-  strict: true,
   stores: { r1: new Redis() },
   nodes: {
     async app({ r1 }) {

@@ -7,7 +7,7 @@ import { postgres, redis } from "lockstep";
 const db = await postgres({ setup: () => execFileSync("node", ["migrate.js"], { cwd: import.meta.dirname }) });
 const cache = await redis();
 const env = { DATABASE_URL: db.url, REDIS_URL: cache.url, NODE_ENV: "test" };
-const common = { stores: { db, cache }, env, delays: 1, strict: true };
+const common = { stores: { db, cache }, env, delays: 1 };
 
 const shop = async ({ load }) => void (await load("./server.js"));
 const send = (method, path, body) =>

@@ -5,8 +5,7 @@ import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
 import type { OperationResult, OperationsOutcome } from "../explore/operations/index.ts";
 import { preloadFetchClasses } from "../host/fetch-classes.ts";
 import { disk } from "../host/host.ts";
-import { refusedOutputs } from "../host/outputs.ts";
-import { printableLines, WarningCollector } from "../output/report/index.ts";
+import { printableLines } from "../output/report/index.ts";
 import { runExploration } from "../runs/exploration.ts";
 import { exploreHandler } from "../runs/explore-calls.ts";
 import type { ModelOptions } from "../runs/jobs.ts";
@@ -14,7 +13,7 @@ import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
 import type { ServerStore } from "./database-stores.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { concludeExploration } from "./exploration-report.ts";
+import { concludeExploration, explorationResult, libraryWording } from "./exploration-report.ts";
 import { diagnosticsError, files, type ModelText } from "./model-file.ts";
 import type { WithAcceptedWarnings } from "./warnings.ts";
 
@@ -139,10 +138,13 @@ export interface ExploreOptions<
   readonly bodies?: boolean;
   /** Tables, columns and keys that are not compared, such as `"db.users.last_seen"` or `"cache.hits:*"`. */
   readonly ignore?: readonly string[];
-  /** The cache entries, which a race may remove, such as `["kv.price:*"]`. Without this list, they are guessed. */
+  /** The cache entries, which a race may remove, such as `["kv.price:*"]`. Without this list, a guess gives a warning. */
   readonly caches?: readonly string[];
-  /** Pairs of operations whose outcomes are not compared. A single name accepts that the operation never succeeds. */
-  readonly accept?: readonly (readonly string[])[];
+  /**
+   * Pairs of operations whose outcomes are not compared. A list of one name accepts that the operation never succeeds. A
+   * text accepts the warning that prints it, such as `"errors of db.save"`.
+   */
+  readonly accept?: readonly (readonly string[] | string)[];
   /** Explores only this pair of operations. A single name selects its retry. */
   readonly case?: readonly string[];
   /** How often each fault may happen in one run (default 0). */
@@ -170,18 +172,13 @@ export interface ExploreOptions<
   readonly maxPause?: number;
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
   readonly refusals?: number;
-  /** Checked in every state. It fails if it throws or returns `false`. */
+  /** Checked in every state. It must return `true`, or only assert. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
-  /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
+  /** Checked in every state in which nothing is left to do. It must return `true`, or only assert. */
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
-  /** Checked at the time `until` in every run, even if its nodes never stop. It fails if it throws or returns `false`. */
+  /** Checked at the time `until` in every run, even if its nodes never stop. It must return `true`, or only assert. */
   readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
-  /**
-   * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
-   * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
-   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`, and the
-   * model must have no warning that casts doubt on the pass.
-   */
+  /** Whether advice fails too, such as that about a fault or a stand-in without an effect (default false). */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
   readonly env?: { readonly [name: string]: string | undefined };
@@ -227,8 +224,8 @@ export interface ExploreOptions<
    */
   readonly mergeIdle?: boolean;
   /**
-   * A model that every run must follow. Each change of `as` must match steps of the model in which no shown variable
-   * passes through a third value. The model's invariants and step invariants must hold.
+   * A model that every run must follow. Each change of `as` must match one visible step of the model, or one of
+   * `sequences`. The model's invariants and step invariants must hold.
    */
   readonly model?: string | URL | ModelText;
   /**
@@ -238,7 +235,7 @@ export interface ExploreOptions<
   readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
   /**
    * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
-   * in the model is then a rule. By default, they are guessed.
+   * in the model is then a rule. Without this list, a guess gives a warning.
    */
   readonly grow?: readonly string[];
   /**
@@ -286,7 +283,10 @@ export type ExploreResult = Extract<ExploreOutcome, { readonly verdict: "holds" 
 
 /** The error with which {@link explore} rejects, unless its options are invalid. Its message is the whole report. */
 export interface ExploreError extends Error, WithChecks {
+  /** A search that fails only because of a warning is `inconclusive`. */
   readonly verdict: "violated" | "inconclusive" | "error";
+  /** The outcome, under the name that it has on the errors of the other functions. */
+  readonly result: ExploreError["outcome"];
   /** With `operations`, it has the first failure, and all cases in its field `operations`. */
   readonly outcome: ExploreOutcome & { readonly operations?: OperationsOutcome };
   /** Set for a violation. It can be passed back as an option. */
@@ -298,8 +298,8 @@ export interface ExploreError extends Error, WithChecks {
  * `always` and `atEnd`, it checks for exceptions, unhandled rejections and nodes that wait forever. The result states
  * the bounds and assumptions of the search.
  *
- * The promise rejects with an {@link ExploreError} if a check fails, with a trace, or if anything remains
- * undecided.
+ * The promise rejects with an {@link ExploreError} if a check fails, with a trace, if anything remains undecided, or if
+ * there is a warning.
  *
  * @example
  * test("an order is charged once", () => explore({
@@ -323,17 +323,15 @@ export async function explore<
   const signal = typeof options?.signal?.throwIfAborted === "function" ? options.signal : undefined;
   signal?.throwIfAborted();
   const handler = exploreHandler();
-  if (handler) return concludeExploration(await handler(options, caller.file), {}, caller);
-  const { name, html, traceOut, replay } = options ?? {};
-  const [refusal] = refusedOutputs("explore", { html, traceOut }, [], "options", disk).values();
-  if (refusal) throw diagnosticsError(caller, [refusal]);
-  const warnings = new WarningCollector();
-  const warn = warnings.add.bind(warnings);
-  const environment = libraryEnvironment(signal);
-  const explored = await runExploration(options, { file: caller.file, files, warn, environment });
+  if (handler) return explorationResult(await handler(options, caller.file)) as ExploreResult;
+  const explored = await runExploration(options, {
+    ...libraryWording(caller, options?.name),
+    file: caller.file,
+    files: { ...disk, ...files },
+    environment: libraryEnvironment(signal),
+  });
   if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
   if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
-  const { outcome, thrown, model } = explored;
-  if (outcome.verdict === "inconclusive") signal?.throwIfAborted();
-  return concludeExploration(outcome, { name, html, traceOut, replay, thrown, followedModel: model, warnings }, caller);
+  if (explored.outcome.verdict === "inconclusive") signal?.throwIfAborted();
+  return concludeExploration(explored, caller) as ExploreResult;
 }

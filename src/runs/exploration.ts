@@ -1,202 +1,84 @@
-/** Validates the options of `explore`, loads the files that they name, and runs the search. */
+/** The plan of `explore` for one system: it searches, judges the warnings, and writes the files that the options name. */
 
-import { resolve } from "node:path";
-import type { OptionSyntax } from "../base/options/index.ts";
-import type { Diagnostic } from "../base/source/index.ts";
-import { isUrl } from "../base/support/index.ts";
-import { type CheckerEnvironment, type CheckerSupervisor, memoryFor } from "../checker/driver/index.ts";
-import { releaseServers } from "../explore/databases/index.ts";
-import {
-  exploreAsyncCode,
-  type ModuleTools,
-  readSavedFailure,
-  type SavedFailure,
-  type ScenarioSource,
-  type Settings,
-  settingsOf,
-} from "../explore/index.ts";
-import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from "../explore/operations/index.ts";
-import { type Files, readSource, withTexts } from "../host/files.ts";
-import { MemoryGuard } from "../host/memory-guard.ts";
-import { pathOfModel } from "../host/model-path.ts";
-import { secretMask } from "../host/secrets.ts";
-import type { Model } from "../language/ir/index.ts";
-import { quorumOmissions, roughDuration, type WarningOrigin } from "../output/report/index.ts";
-import { FittedMachine, growProblem } from "../traces/logs/index.ts";
-import { sequencesProblem } from "../traces/matching/index.ts";
-import { codeSupervisor } from "./code-supervisor.ts";
-import { jobsOf, sourceOf } from "./jobs.ts";
-import { ownFields, textsOfModel } from "./masking.ts";
+import { isAbsolute, relative } from "node:path";
+import { warningsForConformance } from "../base/source/index.ts";
+import { asWarning, type Remark, withRemarks } from "../explore/index.ts";
+import type { SystemOutcome } from "../explore/operations/index.ts";
+import { refusedOutputs } from "../host/outputs.ts";
+import { type Exploration, explorationChecks } from "../output/report/explore/index.ts";
+import { type Checked, checkedDiagnostic, exitCodes, judgeWarnings, type Warning } from "../output/report/index.ts";
+import { type SavedFile, saveFailure, savePage, type WritableFiles } from "./exploration-files.ts";
+import { type Invalid, type SearchHost, searchSystem } from "./exploration-search.ts";
 
-/** A case of `operations` whose turn has come. */
-export interface DueCase {
-  readonly subjects: readonly CaseSubject[];
-  readonly index: number;
-  readonly runner: CheckerSupervisor;
-  explore(): Promise<FinishedCase>;
+export interface ExplorationHost extends SearchHost {
+  readonly files: WritableFiles;
+  /** How reports name the system, and repeat one of its cases. */
+  readonly subject: Omit<Exploration, "outcome">;
+  /** How to run a failure again. `saved` is the file that has it. */
+  readonly again: (outcome: SystemOutcome & { readonly verdict: "violated" }, saved?: string) => string | undefined;
 }
 
-export interface ExploredSystem {
-  readonly outcome: SystemOutcome;
+export interface ExploredSystem extends Exploration {
+  /** The system passes exactly if all of these hold. They include the `failing` warnings and the unwritten files. */
+  readonly checks: readonly Checked[];
+  /** The messages about the model, followed by the outcome's `remarks`. */
+  readonly warnings: readonly Warning[];
+  readonly failing: readonly Warning[];
+  readonly saved: readonly SavedFile[];
   /** What the user's code threw, if that is the violation. */
   readonly thrown?: unknown;
-  readonly model?: Model;
 }
 
-export interface ExplorationHost {
-  /** The file that gives the options. Relative paths are resolved from there, and then from the working directory. */
-  readonly file?: string | undefined;
-  /** Set if each node should evaluate its own copy of the module that has the options. */
-  readonly scenario?: ScenarioSource;
-  /** What `Date.now()` returned just after the options were built (default: now). */
-  readonly realTime?: number;
-  /** The reading of the clock from which `maxTime` counts (default: the start of the search). */
-  readonly started?: number;
-  /** Covers the loading of the model. */
-  readonly cancellable?: <T>(work: () => T) => T;
-  /** How advice names options (default: `options`). */
-  readonly syntax?: OptionSyntax;
-  /** Lets a command report each case, or take its result from a worker. */
-  readonly runCase?: (due: DueCase) => Promise<FinishedCase>;
-  /** The number of cases that `runCase` has given to workers. */
-  readonly countTakenCases?: () => number;
-  /** Receives the warnings about the model. */
-  readonly warn?: (warnings: readonly Diagnostic[], origin: WarningOrigin) => void;
-  readonly files: Files;
-  readonly environment: CheckerEnvironment;
+/** Makes a path relative to the working directory, if the file is inside it. */
+export function showPath(file: string): string {
+  const near = relative(".", file);
+  return near.startsWith("..") || isAbsolute(near) ? file : near;
 }
-
-/** Masks before a report lays the values out, which may cut them into pieces. */
-type Masking = <T extends { readonly thrown?: unknown }>(found: T) => Omit<T, "thrown"> & { readonly thrown: unknown };
-
-type Invalid = { readonly problem: string } | { readonly diagnostics: readonly Diagnostic[] };
 
 export async function runExploration(options: unknown, host: ExplorationHost): Promise<ExploredSystem | Invalid> {
-  const { scenario, started, realTime = Date.now(), cancellable = (work) => work() } = host;
-  const settings = settingsOf(options, host.syntax ?? "options");
-  if ("problem" in settings) return settings;
-  const loaded = settings.replay === undefined ? undefined : loadSavedFailure(settings.replay, host);
-  if (loaded && "problem" in loaded) return loaded;
-  // A step names its method, which the code may have computed from a secret.
-  const saved = loaded && { ...loaded, steps: loaded.steps.map(secretMask().restored) };
-  const { model } = settings;
-  const machine = model === undefined ? undefined : cancellable(() => loadModel(model, settings, host));
-  if (machine && !("take" in machine)) return machine;
-  let runner: CheckerSupervisor | undefined;
-  // All searches of `operations` share the time limit.
-  const createRunner = () => {
-    runner ??= codeSupervisor(host.environment, { maxTime: settings.maxTime, started });
-    runner.memory = new MemoryGuard(memoryFor(settings, host.environment));
-    return runner;
-  };
-  const file = host.file ?? resolve("explore.js");
-  // They also share the tools, and with those the files that have been found and read.
-  let tools: Promise<ModuleTools> | undefined;
-  const loadTools = () => {
-    tools ??= import("../host/module-tools.ts").then(({ moduleTools }) => moduleTools(file));
-    return tools;
-  };
-  const end = () => {
-    runner?.end();
-    return releaseServers(settings.stores.values());
-  };
-  const source = { file, scenario, loadTools };
-  const input = { settings, source, realTime, saved, mask: secretMask().text, machine, createRunner };
-  const withModel = (explored: ExploredSystem): ExploredSystem => {
-    const model = machine?.machine.model;
-    if (!model || explored.outcome.verdict !== "holds") return { ...explored, model };
-    const quorums = quorumOmissions(model).map(([, note]) => note);
-    const assumptions = [...new Set([...explored.outcome.assumptions, ...quorums])];
-    return { ...explored, model, outcome: { ...explored.outcome, assumptions } };
-  };
-  const names = [file, ...settings.nodes.keys(), ...settings.stores.keys(), ...Object.keys(settings.operations ?? {})];
-  const masked: Masking = ({ thrown, ...found }) => {
-    const mask = secretMask(process.env, [...names, ...(machine ? textsOfModel(machine.machine.model) : [])]);
-    return { ...mask.data(found, ownFields), thrown: mask.data(thrown) };
-  };
-  if (!settings.operations) {
-    if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
-    return exploreAsyncCode(input).then(masked).then(withModel).finally(end);
-  }
-  const suite = (await import("../explore/operations/index.ts")).operationSuiteOf(input);
-  return "problem" in suite ? suite : exploreCases(suite, createRunner(), masked, host).then(withModel).finally(end);
-}
-
-/** Goes on after a failure, up to an interrupt or the time limit. */
-async function exploreCases(
-  suite: OperationSuite,
-  runner: CheckerSupervisor,
-  masked: Masking,
-  { environment, runCase = (due) => due.explore(), countTakenCases = () => 0 }: ExplorationHost,
-): Promise<ExploredSystem> {
-  const { subjects } = suite;
-  const began = environment.now();
-  const finished: FinishedCase[] = [];
-  for (const [index, subject] of subjects.entries()) {
-    const seconds = finished.map(({ found }) => found.seconds);
-    const rest =
-      index > 0 ? `, about ${roughDuration(secondsLeft(seconds, subjects.length, countTakenCases()))} left` : "";
-    runner.heading = `${subject.name} (${index + 1} of ${subjects.length}${rest})`;
-    finished.push(await runCase({ subjects, index, runner, explore: () => suite.explore(subject).then(masked) }));
-    const { outcome } = finished.at(-1)!.found;
-    if ("cause" in outcome && (outcome.cause === "interrupted" || outcome.cause === "maxTime")) break;
-  }
-  return {
-    outcome: suite.summarize(
-      finished.map(({ found }) => found),
-      (environment.now() - began) / 1000,
+  const { files, subject } = host;
+  const { html, traceOut, replay, strict } = Object(options);
+  const [refusal] = refusedOutputs("explore", { html, traceOut }, [], "options", files).values();
+  if (refusal) return { diagnostics: [refusal] };
+  const found = await searchSystem(options, host);
+  if (!("outcome" in found)) return found;
+  const { model, thrown } = found;
+  const outcome: SystemOutcome = withRemarks(found.outcome, [
+    ...found.outcome.remarks,
+    ...guessedGrowth(found.outcome),
+  ]);
+  const origin = { suite: subject.name, isStrict: strict };
+  const warnings = [
+    ...warningsForConformance(found.modelWarnings).map((one): Warning => ({ ...one, ...origin })),
+    ...outcome.remarks.map(
+      ({ kind: _kind, ...remark }): Warning => ({
+        ...remark,
+        ...origin,
+        rule: "explore-warning",
+        file: subject.file,
+        listedIn: "report",
+      }),
     ),
-    thrown: finished.find(({ found }) => found.outcome.verdict === "violated")?.thrown,
-  };
+  ];
+  const { checks, failing } = judgeWarnings(explorationChecks({ ...subject, outcome, model }), warnings, {});
+  const trace =
+    outcome.verdict === "violated" && traceOut !== undefined
+      ? saveFailure(outcome.counterexample.replay, { traceOut, replay }, files)
+      : undefined;
+  const again =
+    outcome.verdict === "violated" ? host.again(outcome, trace?.error ? undefined : trace?.path) : undefined;
+  const exploration = { ...subject, outcome, model, failing, again };
+  const saved = [trace ?? [], html === undefined ? [] : savePage(exploration, warnings, html, files)].flat();
+  const unwritten = saved.flatMap(({ error }) => (error ? checkedDiagnostic(error, exitCodes.usage) : []));
+  return { ...exploration, checks: [...checks, ...unwritten], warnings, saved, thrown };
 }
 
-/**
- * Estimates the time for the rest of `total` cases from the `seconds` of the finished ones. The first case also compiles
- * the code, so it counts only while it is the only one. Workers are expected to go on taking their share.
- */
-function secondsLeft(seconds: readonly number[], total: number, taken: number): number {
-  const typical = seconds.length > 1 ? seconds.slice(1) : seconds;
-  const mean = typical.reduce((sum, one) => sum + one) / typical.length;
-  const done = seconds.length + taken;
-  return (mean * Math.max(1, total - done) * seconds.length) / done;
-}
-
-function loadSavedFailure(
-  replay: unknown,
-  { file, files }: ExplorationHost,
-): SavedFailure | { readonly problem: string } {
-  if (typeof replay !== "string" && !isUrl(replay)) return readSavedFailure(replay, "`replay`");
-  const given = String(replay);
-  // `traceOut` writes relative to the working directory, so a file there is the most recent one.
-  const path = pathOfModel(given, undefined, files) ?? pathOfModel(given, file, files);
-  const read = path === undefined ? undefined : readSource(files, path);
-  if (!read) return { problem: `cannot read the saved failure \`${given}\`` };
-  if ("diagnostic" in read) return { problem: read.diagnostic.message };
-  try {
-    return readSavedFailure(JSON.parse(read.source.text), `\`${path}\``);
-  } catch (problem) {
-    return { problem: `\`${path}\` is not a saved failure of \`explore\`: ${(problem as Error).message}` };
-  }
-}
-
-function loadModel(
-  model: NonNullable<Settings["model"]>,
-  { config: named, set, grow, sequences = [], strict }: Settings,
-  { file, files, warn }: ExplorationHost,
-): FittedMachine | Invalid {
-  const { file: given = model, text, config: own } = Object(model);
-  const config: string | undefined = named ?? own;
-  const path = text === undefined ? pathOfModel(String(given), file, files) : String(given);
-  if (path === undefined)
-    return { problem: `cannot find the model \`${given}\` next to the calling file or in ${resolve(".")}` };
-  const sources = text === undefined ? files : withTexts(files, new Map([[resolve(path), text]]));
-  const found = jobsOf(path, { config, set }, sources);
-  if ("diagnostics" in found) return found;
-  const [job, ...others] = found.jobs;
-  warn?.(job.model.warnings, { isStrict: strict });
-  const problem =
-    others.length > 0
-      ? `\`${path}\` has several models; keep one`
-      : (sequencesProblem(sequences, job.model) ?? growProblem(grow, job.model, sourceOf(job, grow)));
-  return problem === undefined ? new FittedMachine(sourceOf(job, grow)) : { problem };
+/** One warning for all cases of `operations`, so that its line accepts them all. */
+function guessedGrowth(outcome: SystemOutcome): readonly Remark[] {
+  if (outcome.verdict !== "holds") return [];
+  const searches = outcome.operations?.cases.map((found) => found.outcome) ?? [outcome];
+  const guessed = [...new Set(searches.flatMap(({ model }) => model?.guessedGrow ?? []))];
+  const message =
+    "the code's values exceed the model's sizes, and what may grow was guessed; if a size is a rule, leave it out of `grow`";
+  return guessed.length > 0 ? [asWarning(message, "grow", guessed)] : [];
 }

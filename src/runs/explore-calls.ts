@@ -1,8 +1,8 @@
 /** Lets `check explore` take over the calls of `explore` that a script makes while the command loads it. */
-import type { ExploreOutcome } from "../explore/index.ts";
+import type { ExploredSystem } from "./exploration.ts";
 
-/** Runs one exploration. `file` is the calling file. */
-export type ExploreHandler = (options: unknown, file: string | undefined) => Promise<ExploreOutcome>;
+/** Runs one exploration. `file` is the calling file. It resolves only if the system passes. */
+export type ExploreHandler = (options: unknown, file: string | undefined) => Promise<ExploredSystem>;
 
 let current: ExploreHandler | undefined;
 

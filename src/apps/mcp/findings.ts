@@ -400,13 +400,13 @@ function systemPart(result: ComparisonResult, { coverage, failure }: SystemOutco
 }
 
 function explorationPart(exploration: Exploration): AnswerPart {
-  const { name, outcome, showPath } = exploration;
+  const { name, outcome, showPath, failing = [] } = exploration;
   const trace = exploredTrace(outcome, showPath);
   const isSample = outcome.verdict === "holds" && outcome.mode === "random";
   const verdict = isSample ? "inconclusive" : outcome.verdict === "error" ? "rejected" : outcome.verdict;
   const result = {
     name,
-    verdict,
+    verdict: verdict === "holds" && failing.length > 0 ? "inconclusive" : verdict,
     why: trace?.title,
     seed: outcome.verdict === "violated" ? outcome.counterexample.seed : undefined,
     within: explorationContent(exploration).bounds,

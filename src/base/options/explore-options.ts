@@ -47,8 +47,11 @@ const savedFailure = types.valueType(
   (value) => types.path.isValid(value) || types.isOptionsObject(value),
 );
 
-const acceptances = types.valueType('a list of pairs of operations, such as `[["like", "like"]]`', (value) =>
-  types.isListOf(value, isCase),
+const isWarningName = (name: unknown): boolean =>
+  typeof name === "string" && /^(?:errors of|top-level requests to) ./.test(name);
+const acceptances = types.valueType(
+  'a list of pairs of operations, such as `[["like", "like"]]`, and of the names that warnings print',
+  (value) => types.isListOf(value, (item) => isCase(item) || isWarningName(item)),
 );
 const operationCase: types.ValueType = {
   ...types.valueType('the names of one or two operations, such as `["order", "cancel"]`', isCase),

@@ -4,16 +4,9 @@ import type { Pausable } from "../../base/row-search/index.ts";
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action, Property } from "../../language/ir/index.ts";
 import type { ExplainingPath, FittedMachine } from "../../traces/logs/index.ts";
-import {
-  differingParts,
-  historyKey,
-  isMixtureOf,
-  readsBeyondVariables,
-  type TargetValue,
-  variablesOf,
-} from "../../traces/matching/index.ts";
+import { historyKey, type TargetValue } from "../../traces/matching/index.ts";
 import { hasValues } from "./projections.ts";
-import { type Rule, severalSteps } from "./rules.ts";
+import type { Rule } from "./rules.ts";
 
 export interface Change {
   /** The states in which the model may be before the change. */
@@ -74,10 +67,7 @@ export class ChangeSearch {
     this.#fitted = fitted;
     this.#change = change;
     this.rule = rule;
-    const changesSeveralParts = (state: State) =>
-      tracked.some(({ variable, owner, value }) => differingParts(state.get(variable, owner), value).length > 1);
-    this.#hasUnknownValues =
-      rule.values === "any" || showsMore || (rule.values === "mixed" && starts.some(changesSeveralParts));
+    this.#hasUnknownValues = rule.values === "any" || showsMore;
     for (const state of starts) {
       const text = tracked.map(({ variable, owner }) => machine.show(state.get(variable, owner))).join();
       const origin = { state, text };
@@ -130,7 +120,8 @@ export class ChangeSearch {
         ({ variable, owner }) => !equal(state.get(variable, owner), from.state.get(variable, owner)),
       );
       const positions = this.rule.next(from.position, action, isVisible);
-      if (positions.length === 0 || (isVisible && !this.#allowsValues(state, origin.state))) continue;
+      const hasThirdValue = isVisible && this.rule.values === "ends" && !hasValues(state, this.#change.tracked);
+      if (positions.length === 0 || hasThirdValue) continue;
       const key = fitted.machine.key(state);
       const violated = from.violated ?? (key === from.key ? undefined : this.#violatedByStep(from, state));
       for (const position of positions) {
@@ -162,51 +153,22 @@ export class ChangeSearch {
     return this.#fitted.take(state, action, otherValues).steps;
   }
 
-  #allowsValues(state: State, origin: State): boolean {
-    const { tracked } = this.#change;
-    if (this.rule.values !== "mixed") return this.rule.values === "any" || hasValues(state, tracked);
-    return tracked.every(({ variable, owner, value }) =>
-      isMixtureOf(state.get(variable, owner), origin.get(variable, owner), value),
-    );
-  }
-
   /** Whether the path explains the change. Records it in `ends`, or in `violation` if only a property prevents that. */
   #endsAt(end: PathNode): boolean {
     const { targets, isEnd } = this.#change;
     if (!this.rule.accepts(end.position) || !hasValues(end.state, targets) || isEnd?.(end.state) === false)
       return false;
-    const property = end.violated ?? violatedProperty(this.#fitted, end.state) ?? this.#violatedByWholeChange(end);
+    const property = end.violated ?? violatedProperty(this.#fitted, end.state);
     if (property) this.violation ??= { property, end };
     else this.ends.push(end);
     return !property;
   }
-
-  /**
-   * Several steps that the user has not declared are still one step of the code. So `shipped → old(paid)` forbids setting
-   * both variables at once, although `pay` and `ship` each satisfy it. This applies only to a step invariant that reads
-   * nothing but shown variables, since hidden ones may have changed earlier.
-   */
-  #violatedByWholeChange({ state, origin }: PathNode): Property | undefined {
-    const { tracked } = this.#change;
-    if (this.rule !== severalSteps || hasValues(origin.state, tracked)) return undefined;
-    const readsOnlyShown = ({ formula }: Property) =>
-      !readsBeyondVariables(formula) &&
-      [...variablesOf(formula)].every(
-        (read) => tracked.filter(({ variable }) => variable === read).length === (read.process?.members.length ?? 1),
-      );
-    return violatedProperty(this.#fitted, state, origin.state, readsOnlyShown);
-  }
 }
 
 /** The first invariant that is false in `state` or has a model error. With `old`, the first such step invariant. */
-export function violatedProperty(
-  fitted: FittedMachine,
-  state: State,
-  old?: State,
-  applies: (property: Property) => boolean = () => true,
-): Property | undefined {
+export function violatedProperty(fitted: FittedMachine, state: State, old?: State): Property | undefined {
   return fitted.machine.model.properties.find((property) => {
-    if (property.kind !== (old ? "step invariant" : "invariant") || !applies(property)) return false;
+    if (property.kind !== (old ? "step invariant" : "invariant")) return false;
     const evaluation = fitted.machine.property(property, state, old);
     if ("value" in evaluation) return !evaluation.value;
     fitted.checkFailure(evaluation.failure);

@@ -2,11 +2,10 @@
 
 import type { Action, Variable } from "../../language/ir/index.ts";
 import { actionName, type FittedMachine, faultActionKinds } from "../../traces/logs/index.ts";
-import { declarationOf, summaryOf } from "../../traces/matching/index.ts";
-import { actionsLeadingTo, type ChangeSearch, visibleActions } from "./change-search.ts";
+import { summaryOf } from "../../traces/matching/index.ts";
+import { actionsLeadingTo, type ChangeSearch } from "./change-search.ts";
 import { noKey, type Observation } from "./projections.ts";
 import type { ExploredModel } from "./results.ts";
-import { severalSteps } from "./rules.ts";
 
 const qualifiedName = ({ process, name }: Variable): string => `${process?.name}.${name}`;
 
@@ -14,7 +13,6 @@ export class ModelCoverage {
   /** The texts of the projections with which a key started, although no initial state has them. */
   readonly seeded = new Set<string>();
   readonly #exercised = new Set<string>();
-  readonly #sequences = new Map<string, readonly string[]>();
   readonly #shown = new Set<string>();
   readonly #keys = new Set<string>();
   readonly #seededKeys = new Set<string>();
@@ -31,12 +29,8 @@ export class ModelCoverage {
     }
   }
 
-  addExplanation({ rule, ends }: ChangeSearch): void {
+  addExplanation({ ends }: ChangeSearch): void {
     for (const action of actionsLeadingTo(ends)) this.#exercised.add(actionName(action));
-    const actions = rule === severalSteps ? visibleActions(ends[0]!) : [];
-    if (actions.length < 2) return;
-    const declaration = declarationOf(actions);
-    this.#sequences.set(declaration.join(), declaration);
   }
 
   summary({ machine: { model }, lifted, widened, guessed }: FittedMachine): ExploredModel {
@@ -52,7 +46,6 @@ export class ModelCoverage {
       exercised: namesOf(own).filter((name) => this.#exercised.has(name)),
       neverExercised: namesOf(own).filter((name) => !this.#exercised.has(name)),
       hidden: namesOf(own).filter((name) => !visible.includes(name)),
-      sequences: [...this.#sequences.values()],
       ...(!this.#keys.has(noKey) && { keys: this.#keys.size, seededKeys: this.#seededKeys.size }),
       lifted: lifted.map(({ name, from, to }) => ({ name, from, to })),
       widened,

@@ -12,7 +12,7 @@ import { type Instance, InstanceFollower, NearestStatesFailed, type Transition }
 import { allowingMachine, firstAllowing } from "./larger-machine.ts";
 import { noKey, type Observation, ProjectionReader } from "./projections.ts";
 import type { ExploredModel, ModelInconclusive, ModelViolation } from "./results.ts";
-import { declaredSequence, oneStep, type Rule, type RuleOptions, severalSteps } from "./rules.ts";
+import { declaredSequence, oneStep, type Rule } from "./rules.ts";
 
 interface Position {
   readonly instances: ReadonlyMap<string, Instance>;
@@ -72,9 +72,9 @@ export class ModelFollower {
   #isEvaluating = false;
 
   /** `now` returns the real time in milliseconds. */
-  constructor(fitted: FittedMachine, { strict, sequences = [] }: RuleOptions, now: () => number) {
+  constructor(fitted: FittedMachine, sequences: readonly (readonly string[])[], now: () => number) {
     this.#fitted = fitted;
-    this.#rules = [oneStep, ...sequences.map(declaredSequence), ...(strict ? [] : [severalSteps])];
+    this.#rules = [oneStep, ...sequences.map(declaredSequence)];
     this.#now = now;
     this.#tables = this.#newTables();
   }
@@ -102,8 +102,18 @@ export class ModelFollower {
   }
 
   /** Why a search without a violation may have checked less than the model says. */
-  get weakenings(): readonly ModelInconclusive[] {
-    return this.#fitted.weakenings.map(({ reason, advice }) => ({ cause: "weakenedModel", reason, advice }));
+  get weakening(): ModelInconclusive | undefined {
+    const { weakenings, guessed, widened } = this.#fitted;
+    const [first] = weakenings;
+    if (first) return { cause: "weakenedModel", reason: first.reason, advice: first.advice };
+    // No declaration accepts this guess, since `grow` lists only parameters.
+    if (!guessed || widened.length === 0) return undefined;
+    return {
+      cause: "weakenedModel",
+      reason: `the code's values exceed ${widened.join(", ")}`,
+      advice:
+        "if that limit only keeps the model small, make it a parameter, and list it in `grow`; if it is a rule, write `grow: []`",
+    };
   }
 
   /** Describes an error that a limit of the model has caused. Undefined for any other error. */

@@ -23,8 +23,6 @@ export interface ExploredModel {
   readonly neverExercised: readonly string[];
   /** The actions that write no variable that `as` shows. They count as exercised only if a change needed them. */
   readonly hidden: readonly string[];
-  /** The undeclared sequences of visible actions that single changes matched, as entries for the option `sequences`. */
-  readonly sequences: readonly (readonly string[])[];
   /** The temporal properties of the model, which are not checked. Absent if it has none. */
   readonly temporalProperties?: readonly string[];
   /** If `as` returns a Map: the number of its distinct keys in all runs. */

@@ -10,24 +10,16 @@ export interface Rule {
   /**
    * The values that the shown variables may have along the path.
    * - `ends`: all have their old values, or all have their new ones
-   * - `mixed`: each part of each variable has its old or its new value
    * - `any`: no restriction
    */
-  readonly values: "ends" | "mixed" | "any";
+  readonly values: "ends" | "any";
   next(position: number, action: Action, isVisible: boolean): readonly number[];
   accepts(position: number): boolean;
-}
-
-/** The options of `explore` that select the rules. */
-export interface RuleOptions {
-  readonly strict: boolean;
-  readonly sequences?: readonly (readonly string[])[];
 }
 
 const anyActions = { next: () => [0], accepts: () => true };
 
 export const oneStep: Rule = { ...anyActions, values: "ends" };
-export const severalSteps: Rule = { ...anyActions, values: "mixed" };
 /** Plain reachability. It never accepts a change, but finds the sequence that a report suggests. */
 export const anySteps: Rule = { ...anyActions, values: "any" };
 

@@ -66,7 +66,7 @@ export class SharedPackages {
   }
 
   /** Tells why a search that merges states is slow. */
-  get warnings(): readonly string[] {
+  get advice(): readonly string[] {
     const names = this.#unshared(({ state }) => (state?.scope.reachable.variables.size ?? 0) > costlyFunctions);
     return names.map(
       (name) =>

@@ -5,7 +5,7 @@
 
 import { distinct } from "../../base/support/index.ts";
 import type { ExploreOutcome, SavedFailure, Violation } from "../outcome/outcome.ts";
-import { warningFields, warningsIn } from "../outcome/remarks.ts";
+import { asNote, withRemarks } from "../outcome/remarks.ts";
 import { headlineOf } from "../outcome/violations.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import type { Explored } from "../search/exploration.ts";
@@ -149,8 +149,10 @@ export class CaseSearch {
         : outcome.verdict === "error"
           ? outcome.message
           : outcome.reason;
-    const warning = `in ${subject.name}, the search for a difference in data has ended early: ${headlineOf(reason)}`;
-    return { ...first, outcome: { ...first.outcome, warnings: [...first.outcome.warnings, warning] } };
+    const note = asNote(
+      `in ${subject.name}, the search for a difference in data has ended early: ${headlineOf(reason)}`,
+    );
+    return { ...first, outcome: withRemarks(first.outcome, [...first.outcome.remarks, note]) };
   }
 
   /**
@@ -222,19 +224,20 @@ export class CaseSearch {
   }
 
   #withSerialNotes(outcome: ExploreOutcome): ExploreOutcome {
-    const warnings = [...warningsIn(outcome), ...(outcome.verdict === "violated" ? this.#serial.warnings : [])];
+    const remarks = [...outcome.remarks, ...(outcome.verdict === "violated" ? this.#serial.notes.map(asNote) : [])];
     const renewal = this.#finder.hasUsedRenewedFaults ? [renewalAssumption] : [];
-    if (!this.#isRetry)
-      return { ...outcome, ...warningFields(warnings), assumptions: [...outcome.assumptions, ...renewal] };
+    if (!this.#isRetry) return { ...withRemarks(outcome, remarks), assumptions: [...outcome.assumptions, ...renewal] };
     // The faults and the retries are Lockstep's own, so advice about them does not apply.
-    const { omissions = [], unreached: _unreached, ...rest } = outcome;
+    const { omissions = [], ...rest } = withRemarks(
+      outcome,
+      remarks.filter(({ kind }) => kind !== "fault"),
+    );
     const own = omissions.filter(({ kind }) => kind === "downtime" && this.#input.systems.hasOneService);
     const kept = omissions.filter((one) => !own.includes(one));
     return {
       ...rest,
       ...(kept.length > 0 && { omissions: kept }),
       assumptions: outcome.assumptions.filter((text) => !own.some(({ message }) => message === text)),
-      ...warningFields(warnings.filter((one) => typeof one === "string" || one.kind !== "fault")),
     };
   }
 }

@@ -181,7 +181,6 @@ export class DerivedSystems {
       };
     return {
       ...Object.fromEntries(noConditions),
-      strict: false,
       seeds: undefined,
       delays: seeds === undefined ? delays : 1,
       faults: isForRetry || variant || isEarly ? noFaults : faults,

@@ -14,7 +14,7 @@ export interface GivenOperations {
   readonly bodies?: boolean | undefined;
   readonly ignore?: readonly string[] | undefined;
   readonly caches?: readonly string[] | undefined;
-  readonly accept?: readonly (readonly string[])[] | undefined;
+  readonly accept: readonly (readonly string[])[];
   readonly case?: readonly string[] | undefined;
 }
 
@@ -39,7 +39,7 @@ function* problemsOf(given: GivenOperations, { stores, nodes }: Settings): Gener
   for (const name of reserved)
     if (kindOf(name) || names.includes(name))
       yield `the option \`${name === "prepared" ? prepareNode : name}\` needs the name \`${name}\`; rename the ${kindOf(name) ?? "operation"}`;
-  for (const [option, listed] of Object.entries({ idempotent: given.idempotent, accept: given.accept?.flat() }))
+  for (const [option, listed] of Object.entries({ idempotent: given.idempotent, accept: given.accept.flat() }))
     for (const name of listed ?? [])
       if (!names.includes(name)) yield `in \`${option}\`: ${unknownName("operation", name, names)}`;
   const roots = [...stores.keys(), ...nodes.keys(), ...names, ...(given.finalRead ? [finalReadNode] : [])];

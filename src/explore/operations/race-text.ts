@@ -1,13 +1,12 @@
 /** Words the violation of an outcome that no serial run has. */
+
 import { excerpts } from "../databases/index.ts";
 import type { Violation } from "../outcome/outcome.ts";
+import { listText } from "../outcome/remarks.ts";
 import { cropped, maxValueLength } from "./differing-parts.ts";
 import type { CaseSubject, OutcomeDifference, Race } from "./outcome.ts";
 
 const maxDifferences = 8;
-
-export const listText = (items: readonly string[]): string =>
-  `[${items.map((item) => JSON.stringify(item)).join(", ")}]`;
 
 export const orderText = (order: readonly string[]): string =>
   order.length > 1 ? order.join(", then ") : order.length === 1 ? `${order[0]} alone` : "no operation";

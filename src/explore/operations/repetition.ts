@@ -13,7 +13,7 @@ export interface Repetition {
   /** The texts that runs with different random values have in common, and that are therefore not random. */
   readonly constants: readonly string[];
   /** Set if the runs differ in more than their generated values. */
-  readonly warning?: string;
+  readonly note?: string;
 }
 
 const isRandom = ({ template }: Variation): boolean => hasRandomHole(template);
@@ -42,8 +42,8 @@ export async function repeat(
   const second = await run({ seed: 1, now, shifted: [] });
   const plain = second && align(first, second, []);
   if (!second || !plain?.isComplete) {
-    const warning = `the serial run of ${orderText(first.order)} behaves differently with other random values and times, so its generated values are known only from the schema`;
-    return { variations: idsAndTimes, constants: [], warning };
+    const note = `the serial run of ${orderText(first.order)} behaves differently with other random values and times, so its generated values are known only from the schema`;
+    return { variations: idsAndTimes, constants: [], note };
   }
   const varying = new Set(plain.variations.map(({ value }) => value));
   const confirmed = withIds?.isComplete ? withIds.variations.filter(({ value }) => varying.has(value)) : [];

@@ -139,8 +139,8 @@ export class SerialRuns {
     return this.#all[0]!.explored;
   }
 
-  get warnings(): readonly string[] {
-    return [...this.#repeated].flatMap(({ repetition }) => repetition!.warning ?? []);
+  get notes(): readonly string[] {
+    return [...this.#repeated].flatMap(({ repetition }) => repetition!.note ?? []);
   }
 
   /** What the schema and the repetitions so far show. */

@@ -23,7 +23,7 @@ export interface FinishedCase {
 
 /** A saved failure selects its own case. */
 export function operationSuiteOf(input: ExplorationInput): OperationSuite | { readonly problem: string } {
-  const given = input.settings as object as GivenOperations;
+  const given = { ...input.settings, accept: input.settings.accept.filter(Array.isArray) } as object as GivenOperations;
   const problem = operationsProblem(given, input.settings);
   if (problem !== undefined) return { problem };
   const saved = input.saved && readSavedCase(input.saved.case);
@@ -85,7 +85,7 @@ export class OperationSuite {
     const began = performance.now();
     const { settings, saved } = this.#input;
     const systems = this.#systems;
-    const { accept = [] } = this.#given;
+    const { accept } = this.#given;
     // Another search of this thread may be using the servers.
     this.#schemas ??= await withRuntime(() => this.#readSchemas());
     const { found, thrown } = await new CaseSearch({
@@ -106,7 +106,7 @@ export class OperationSuite {
 
   /** `cases` are the results for the first of `subjects`. */
   summarize(cases: readonly OperationCase[], seconds: number): SystemOutcome {
-    return summaryOf(this.#given, this.subjects, cases, seconds, this.#input.settings.strict);
+    return summaryOf(this.#given, this.subjects, cases, seconds);
   }
 
   /** Marks the start-up in the trace of a failure, and adds its case to the saved form. */

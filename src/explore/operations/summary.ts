@@ -1,37 +1,29 @@
 /** Sums up the cases of a system with `operations` as one outcome. */
 
 import { distinct, groupBy, without } from "../../base/support/index.ts";
-import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
+import type { ExploreOutcome, ExploreStatistics, Remark } from "../outcome/outcome.ts";
 import {
+  asAdvice,
+  asNote,
   asStandard,
   assumptionFields,
   assumptionsIn,
+  asWarning,
   sentenceOf,
-  type Warning,
-  warningFields,
-  warningsIn,
+  withRemarks,
 } from "../outcome/remarks.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
 import type { Inconclusive } from "../search/findings.ts";
 import { casesOf, type GivenOperations } from "./options.ts";
 import type { CaseSubject, IgnoredData, OperationCase, OperationsOutcome, SystemOutcome } from "./outcome.ts";
-import { listText } from "./race-text.ts";
 
 export const ignoredKeyOf = ({ path, reason }: IgnoredData): string => `${path} ${reason}`;
 
-/** The kinds of ignored data that can hide a harmful race, and that a pass therefore states as assumptions. */
-const riskWordings = {
-  absent: (paths: readonly string[]) =>
-    `${paths.join(", ")} can be lost in a race, which is harmless only in a cache; to confirm that guess, add caches: ${listText(paths)}`,
-  expired: (paths: readonly string[]) =>
-    `keys that the operations left in ${paths.join(", ")} expired before the run ended, and were not compared; set \`until\` below their time to live`,
-} as const;
+const pathsIn = (ignored: readonly IgnoredData[], wanted: IgnoredData["reason"]): readonly string[] =>
+  ignored.flatMap(({ path, reason }) => (reason === wanted ? path : []));
 
-const riskAssumptions = (ignored: readonly IgnoredData[]): readonly string[] =>
-  Object.entries(riskWordings).flatMap(([reason, wording]) => {
-    const paths = ignored.flatMap((one) => (one.reason === reason ? one.path : []));
-    return paths.length > 0 ? wording(paths) : [];
-  });
+const isAccepted = (given: GivenOperations, operation: string): boolean =>
+  given.accept.some((names) => String(names) === operation);
 
 /** Whether a case is undecided only because it has not reached the model or a store. */
 const isIdle = ({ outcome, serialOrder }: OperationCase): boolean =>
@@ -57,7 +49,7 @@ function failingIn(given: GivenOperations, cases: readonly OperationCase[]): Ope
     ({ operation }) => operation,
   );
   return [...results].flatMap(([operation, all]) =>
-    all.every(({ failure }) => failure) && !given.accept?.some((names) => String(names) === operation)
+    all.every(({ failure }) => failure) && !isAccepted(given, operation)
       ? { operation, failure: all[0]!.failure! }
       : [],
   );
@@ -77,18 +69,22 @@ function neverSucceeding(given: GivenOperations, cases: readonly OperationCase[]
   );
 }
 
-function warningsOf(given: GivenOperations, { cases, neverSucceed }: OperationsOutcome): readonly Warning[] {
+function remarksOf(given: GivenOperations, { cases, neverSucceed, ignored }: OperationsOutcome): readonly Remark[] {
   const isComplete = cases.length === casesOf(given).length && cases.every(({ serialOrder }) => !serialOrder);
   const unused = (given.ignore ?? []).filter((path) => !cases.some(({ usedIgnores }) => usedIgnores.includes(path)));
   // What one case has not reached, another may have.
-  const isGeneral = (one: Warning) =>
-    typeof one === "string" ||
-    cases.every(({ kind, outcome }) => kind === "retry" || outcome.warnings.includes(one.message));
+  const isGeneral = ({ kind, message }: Remark) =>
+    !kind || cases.every((found) => found.kind === "retry" || found.outcome.warnings.includes(message));
+  const general = distinct(cases.flatMap(({ outcome }) => outcome.remarks).filter(isGeneral), ({ message }) => message);
+  const guessed = given.caches ? [] : pathsIn(ignored, "absent");
   return [
-    ...distinct(cases.flatMap(({ outcome }) => warningsIn(outcome)).filter(isGeneral), sentenceOf),
-    ...(isComplete ? unused : []).map((path) => `\`${path}\` in \`ignore\` has matched nothing`),
-    ...without(failingIn(given, cases), neverSucceed, ({ operation }) => operation).map(
-      ({ operation, failure }) => `${operation} succeeds in no serial run of the explored cases: it ${failure}`,
+    ...general.map((one): Remark => (one.kind && !isComplete ? { ...one, severity: "note" } : one)),
+    ...(guessed.length > 0
+      ? [asWarning(`${guessed.join(", ")} can be lost in a race, which is harmless only in a cache`, "caches", guessed)]
+      : []),
+    ...(isComplete ? unused : []).map((path) => asAdvice(`\`${path}\` in \`ignore\` has matched nothing`)),
+    ...without(failingIn(given, cases), neverSucceed, ({ operation }) => operation).map(({ operation, failure }) =>
+      asNote(`${operation} succeeds in no serial run of the explored cases: it ${failure}`),
     ),
   ];
 }
@@ -109,26 +105,17 @@ function worstOf({ cases, neverSucceed: [failing] }: OperationsOutcome): Explore
   };
 }
 
-/** Set if a timer has kept data of the operations from being compared. One `until` must be long enough for all cases. */
-function timerGapOf({ ignored }: OperationCase, cases: readonly OperationCase[]): Inconclusive | undefined {
-  const paths = ignored.flatMap(({ path, reason }) => (reason === "timer" ? path : []));
-  if (paths.length === 0) return undefined;
+/** A case is undecided if a timer has kept its data from being compared. One `until` must be long enough for all `cases`. */
+function undecidedByTimers(found: OperationCase, cases: readonly OperationCase[]): OperationCase {
+  const paths = pathsIn(found.ignored, "timer");
+  if (paths.length === 0 || found.outcome.verdict !== "holds") return found;
   const until = Math.ceil(Math.max(...cases.map(({ longestRun = 0 }) => longestRun)));
-  return {
+  const gap: Inconclusive = {
     cause: "timerData",
     reason: `a race on ${paths.join(", ")} can be missed, because both an operation and an endless timer change it`,
     advice: `to compare it, set \`until: ${until}\``,
   };
-}
-
-function withGap(found: OperationCase, gap: Inconclusive | undefined, isStrict: boolean): OperationCase {
-  const { outcome } = found;
-  if (!gap || outcome.verdict !== "holds") return found;
-  const assumptions = [...outcome.assumptions, `${gap.reason}; ${gap.advice}`];
-  return {
-    ...found,
-    outcome: isStrict ? { ...outcome, verdict: "inconclusive", ...gap } : { ...outcome, assumptions },
-  };
+  return { ...found, outcome: { ...found.outcome, verdict: "inconclusive", ...gap } };
 }
 
 /** `explored` are the results for the first of `subjects`. There is at least one. */
@@ -137,11 +124,11 @@ export function summaryOf(
   subjects: readonly CaseSubject[],
   explored: readonly OperationCase[],
   seconds: number,
-  isStrict: boolean,
 ): SystemOutcome {
-  const { ignore = [], accept = [], bodies = false } = given;
-  const judged = explored.every(isIdle) ? explored : explored.map(passingIfIdle);
-  const cases = judged.map((found) => withGap(found, timerGapOf(found, explored), isStrict));
+  const { ignore = [], accept, bodies = false } = given;
+  const isMeantToFail = ({ operations }: OperationCase) => operations.every((name) => isAccepted(given, name));
+  const isAllIdle = explored.every(isIdle) && !explored.every(isMeantToFail);
+  const cases = (isAllIdle ? explored : explored.map(passingIfIdle)).map((found) => undecidedByTimers(found, explored));
   const outcomes = cases.map(({ outcome }) => outcome);
   const ignored = distinct(
     cases.flatMap((found) => found.ignored),
@@ -161,9 +148,9 @@ export function summaryOf(
     statuses: _statuses,
     unusedServers = [],
     omissions: _omissions,
-    unreached: _unreached,
     ...worst
-  } = worstOf(operations);
+  } = withRemarks(worstOf(operations), remarksOf(given, operations));
+  const expired = pathsIn(ignored, "expired");
   const { mode, bounds, checked } = (cases.find(({ serialOrder }) => !serialOrder) ?? cases[0]!).outcome;
   const statuses = [...new Set(outcomes.flatMap((outcome) => outcome.statuses ?? []))].sort();
   const unused = unusedServers.filter((name) => outcomes.every((outcome) => outcome.unusedServers?.includes(name)));
@@ -183,11 +170,14 @@ export function summaryOf(
     ...(unused.length > 0 && { unusedServers: unused }),
     ...assumptionFields([
       ...distinct(assumptions, sentenceOf),
-      ...riskAssumptions(given.caches ? ignored.filter(({ reason }) => reason !== "absent") : ignored),
+      ...(expired.length > 0
+        ? [
+            `keys that the operations left in ${expired.join(", ")} expired before the run ended, and were not compared; set \`until\` below their time to live`,
+          ]
+        : []),
       ...(isPrepared ? [asStandard(standardAssumptions.startUp)] : []),
     ]),
     ...(omissions.length > 0 && { omissions: firstOmissions }),
-    ...warningFields(warningsOf(given, operations)),
     statistics: totalOf(outcomes.map(({ statistics }) => statistics)),
     seconds,
     operations,

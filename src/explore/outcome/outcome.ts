@@ -175,7 +175,7 @@ export interface SavedFailure {
   readonly now?: number;
   /** The time in the initial data because of which the run started at the real time. */
   readonly dataTime?: number;
-  /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
+  /** The conditions that are known to be predicates, so that `undefined` fails in the replay too. */
   readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
   /** With `operations`: where it has happened. */
   readonly case?: SavedCase;
@@ -274,12 +274,12 @@ export type InconclusiveCause =
   | "unfinishedRun"
   /** A condition or `as` never read its argument, so it cannot have seen the explored states. */
   | "checkReadsNothing"
-  /** With `strict`: every HTTP request was rejected before it reached a store. */
+  /** Every HTTP request was rejected before it reached a store. */
   | "allRejected"
-  /** With `strict`: `http` got the requests for a node that never listened, and no other node used a database. */
+  /** `http` got the requests for a node that never listened. */
   | "neverListened"
   | "invalidUrl"
-  /** With `strict`: data that an operation has changed was not compared, because an endless timer changes it too. */
+  /** Data that an operation has changed was not compared, because an endless timer changes it too. */
   | "timerData"
   /** The saved failure does not fit the code any more. */
   | "staleReplay"
@@ -289,7 +289,7 @@ export type InconclusiveCause =
   | "sharedState"
   /** The values that `as` returns never changed, so the model took no step. */
   | "projectionNeverChanges"
-  /** With `strict`: fitting the model to the values of the code may have hidden a violation. */
+  /** Fitting the model to the values of the code may have hidden a violation. */
   | "weakenedModel"
   /** The model was not searched far enough to accept or reject a step. */
   | "modelBudget";
@@ -305,11 +305,21 @@ export interface Omission {
   readonly message: string;
 }
 
-/** A warning that the search has not reached something: a fault, a stand-in, or a store through a request. */
+/** Advice about a fault or a stand-in that the search has not reached. */
 export interface UnreachedPart {
-  readonly kind: "fault" | "standIn" | "store";
+  readonly kind: "fault" | "standIn";
   /** It is also one of the `warnings`. */
   readonly message: string;
+}
+
+/** Something that the search has noticed. A warning fails the check, advice fails a strict one, and a note never does. */
+export interface Remark {
+  readonly severity: "warning" | "advice" | "note";
+  readonly message: string;
+  /** For a warning: the line of the options that accepts it. */
+  readonly accept?: string;
+  /** Set if it is about something that the search has not reached. */
+  readonly kind?: UnreachedPart["kind"];
 }
 
 interface OutcomeBase {
@@ -332,9 +342,11 @@ interface OutcomeBase {
   readonly standardAssumptions?: readonly string[];
   /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
   readonly omissions?: readonly Omission[];
-  /** Sentences about what was probably not intended, such as a fault that could never happen. */
+  /** The warnings, advice and notes. */
+  readonly remarks: readonly Remark[];
+  /** The messages of all `remarks`. */
   readonly warnings: readonly string[];
-  /** The warnings about what the search has not reached. Absent if there are none. */
+  /** The remarks about what the search has not reached. Absent if there are none. */
   readonly unreached?: readonly UnreachedPart[];
   readonly statistics: ExploreStatistics;
   readonly seconds: number;

@@ -1,12 +1,11 @@
-/** Builds the fields of an outcome that list its assumptions and warnings: all sentences, and those of a special kind. */
-import type { ExploreOutcome, UnreachedPart } from "./outcome.ts";
+/** Builds the fields of an outcome that list its assumptions and remarks. */
+import type { ExploreOutcome, Remark } from "./outcome.ts";
 
 export type Assumption = string | { readonly kind: "standard"; readonly message: string };
-export type Warning = string | UnreachedPart;
 
 export const asStandard = (message: string): Assumption => ({ kind: "standard", message });
 
-export const sentenceOf = (one: Assumption | Warning): string => (typeof one === "string" ? one : one.message);
+export const sentenceOf = (one: Assumption): string => (typeof one === "string" ? one : one.message);
 
 export function assumptionFields(
   all: readonly Assumption[],
@@ -18,18 +17,34 @@ export function assumptionFields(
   };
 }
 
-export function warningFields(all: readonly Warning[]): Pick<ExploreOutcome, "warnings" | "unreached"> {
-  const unreached = all.filter((one) => typeof one !== "string");
-  return {
-    warnings: all.map(sentenceOf),
-    ...(unreached.length > 0 && { unreached }),
-  };
+export const asNote = (message: string): Remark => ({ severity: "note", message });
+export const asAdvice = (message: string, kind?: Remark["kind"]): Remark => ({
+  severity: "advice",
+  message,
+  ...(kind && { kind }),
+});
+
+/** A list as it is written in the options, such as `[["like", "like"]]`. */
+export const listText = (items: readonly unknown[]): string =>
+  `[${items.map((item) => (Array.isArray(item) ? listText(item) : JSON.stringify(item))).join(", ")}]`;
+
+/** A warning that the user accepts by giving the `option` this `list`. */
+export const asWarning = (message: string, option: string, list: readonly unknown[]): Remark => ({
+  severity: "warning",
+  message,
+  accept: `${option}: ${listText(list)},`,
+});
+
+/** `outcome` with these remarks in place of its own. */
+export function withRemarks<Outcome extends Omit<ExploreOutcome, "remarks" | "warnings">>(
+  { unreached: _unreached, ...outcome }: Outcome,
+  remarks: readonly Remark[],
+): Outcome & Pick<ExploreOutcome, "remarks" | "warnings"> {
+  const unreached = remarks.flatMap(({ kind, message }) => (kind ? { kind, message } : []));
+  const warnings = remarks.map(({ message }) => message);
+  return { ...(outcome as Outcome), remarks, warnings, ...(unreached.length > 0 && { unreached }) };
 }
 
 /** The inverse of `assumptionFields`. */
 export const assumptionsIn = ({ assumptions, standardAssumptions }: ExploreOutcome): readonly Assumption[] =>
   assumptions.map((text) => (standardAssumptions?.includes(text) ? asStandard(text) : text));
-
-/** The inverse of `warningFields`. */
-export const warningsIn = ({ warnings, unreached }: ExploreOutcome): readonly Warning[] =>
-  warnings.map((text) => unreached?.find(({ message }) => message === text) ?? text);

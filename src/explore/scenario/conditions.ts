@@ -1,24 +1,23 @@
-/** Interprets what the conditions return. Only `false` fails, but other falsy values were probably meant to. */
+/** Interprets what the conditions return. A condition returns a Boolean, or else only asserts. */
 import { inspect } from "node:util";
+import { shorten } from "../../base/support/index.ts";
 import { returnsValue } from "../../instrumentation/javascript/index.ts";
 import type { Counterexample } from "../outcome/outcome.ts";
 import { type Failure, failureFrom } from "../outcome/violations.ts";
 import { Restart, type Runtime } from "../runtime/index.ts";
 import type { Settled } from "../stores/index.ts";
-import { type ConditionName, conditionNames, type Settings, type WorldFunction } from "./options.ts";
+import type { ConditionName, Settings, WorldFunction } from "./options.ts";
 import type { Learned } from "./search-plan.ts";
 
 export class Condition {
   readonly #kind: ConditionName;
   readonly #fn: WorldFunction;
-  readonly #isStrict: boolean;
   readonly #learned: Learned;
   readonly #runtime: Runtime;
 
-  constructor(kind: ConditionName, fn: WorldFunction, isStrict: boolean, learned: Learned, runtime: Runtime) {
+  constructor(kind: ConditionName, fn: WorldFunction, learned: Learned, runtime: Runtime) {
     this.#kind = kind;
     this.#fn = fn;
-    this.#isStrict = isStrict;
     this.#learned = learned;
     this.#runtime = runtime;
   }
@@ -27,18 +26,29 @@ export class Condition {
     const kind = this.#kind;
     if (!settled.ok) return failureFrom(kind, settled.error);
     const { value } = settled;
-    const results = this.#learned.results[kind];
-    if (value && value !== true) return null;
-    const isNew = results.size < results.add(value).size;
-    if (isNew && value === undefined && this.#isPredicate()) this.#learned.predicates.add(kind);
-    // The states in which it has returned `undefined` have passed, and must fail now.
-    if (this.#isStrict && isNew && value === true && results.has(undefined)) throw new Restart();
-    if (value === true || (value !== false && !(this.#isStrict && isSuspect(value, kind, this.#learned)))) return null;
+    if (this.#passes(value)) return null;
     // Test runners rewrite imported names.
     const source = String(this.#fn)
       .replace(/\(0,\s*__vi\w+\.(\w+)\)|__vi\w+\.(\w+)/g, "$1$2")
       .replace(/\s+/g, " ");
-    return { kind, message: `${kind} returned ${textOf(value)}${source.length > 200 ? "" : `: ${source}`}` };
+    const rule = value === false ? "" : "\nA condition must return true or false, or else assert and return nothing.";
+    return { kind, message: `${kind} returned ${textOf(value)}${source.length > 200 ? "" : `: ${source}`}${rule}` };
+  }
+
+  #passes(value: unknown): boolean {
+    const kind = this.#kind;
+    const { predicates, silentConditions } = this.#learned;
+    if (value === undefined) {
+      if (!silentConditions.has(kind) && this.#isPredicate()) predicates.add(kind);
+      silentConditions.add(kind);
+      return !predicates.has(kind);
+    }
+    if (value !== true) return isAssertion(value);
+    const hasPassedInSilence = silentConditions.has(kind) && !predicates.has(kind);
+    predicates.add(kind);
+    // The states in which it has returned `undefined` must fail now.
+    if (hasPassedInSilence) throw new Restart();
+    return true;
   }
 
   #isPredicate(): boolean {
@@ -48,14 +58,15 @@ export class Condition {
   }
 }
 
-const textOf = (value: unknown): string => (value === "" ? '""' : inspect(value));
+const textOf = (value: unknown): string =>
+  value === "" ? '""' : shorten(inspect(value, { depth: 0, breakLength: Number.POSITIVE_INFINITY }), 60);
 
-/** A condition that only asserts returns `undefined` in every state, and its text returns no value. */
-const isSuspect = (value: unknown, kind: ConditionName, { results, predicates }: Learned): boolean =>
-  value === undefined ? results[kind].has(true) || predicates.has(kind) : typeof value !== "boolean";
+/** In Vitest and Chai, `({ db }) => expect(db.size).toBe(1)` returns the assertion, so that more can be chained. */
+const isAssertion = (value: unknown): boolean =>
+  /Assertion$/.test(Object.getPrototypeOf(Object(value))?.constructor?.name);
 
 /** Correct code may fail `atUntil` if a fault leaves it no time. That is suspected in the last quarter of a run. */
-export function lateFaultWarnings({ violation, steps }: Counterexample, { until }: Settings): readonly string[] {
+export function lateFaultNotes({ violation, steps }: Counterexample, { until }: Settings): readonly string[] {
   const last = steps.findLast(
     ({ event }) =>
       ["crash", "fail", "outage", "resume"].includes(event.kind) || (event.kind === "time" && event.isLate),
@@ -65,19 +76,3 @@ export function lateFaultWarnings({ violation, steps }: Counterexample, { until 
     `a fault lasts until ${last.time.toLocaleString("en")} ms, shortly before \`until\`; if the code only needs more time to recover, limit the faults with \`faultsUntil\` and \`maxPause\``,
   ];
 }
-
-/** The warnings for a search without `strict`. */
-export const conditionWarnings = (learned: Learned): readonly string[] =>
-  conditionNames.flatMap((kind) =>
-    [...learned.results[kind]]
-      .filter((value) => isSuspect(value, kind, learned))
-      .map((value) =>
-        value === undefined && learned.results[kind].has(true)
-          ? "true in some states and undefined in others"
-          : textOf(value),
-      )
-      .map(
-        (what) =>
-          `\`${kind}\` returned ${what}, which passes, because only false fails; return a boolean, or set \`strict: true\``,
-      ),
-  );

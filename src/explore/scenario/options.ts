@@ -12,7 +12,8 @@ import {
   valueText,
 } from "../../base/options/index.ts";
 import { factsOf } from "../../instrumentation/javascript/index.ts";
-import type { ExploreBounds } from "../outcome/outcome.ts";
+import type { ExploreBounds, Remark } from "../outcome/outcome.ts";
+import { asNote, asWarning } from "../outcome/remarks.ts";
 import { isObject } from "../stores/index.ts";
 import type { Staging } from "./staging.ts";
 
@@ -45,7 +46,8 @@ export interface Settings {
   readonly faultsUntil: number;
   readonly ordered: boolean;
   readonly mergeIdle: boolean;
-  readonly strict: boolean;
+  /** The pairs of `operations` that are not compared, and the names of the warnings that are accepted. */
+  readonly accept: readonly (readonly string[] | string)[];
   readonly reduce?: boolean;
   /** In milliseconds since 1970. */
   readonly now?: number;
@@ -73,7 +75,11 @@ export interface Settings {
   readonly option: (name: OptionName<"explore">) => string;
 }
 
-const operationOptions = ["prepare", "finalRead", "idempotent", "bodies", "ignore", "caches", "accept", "case"];
+/** A warning that an entry of `accept` with this `name` turns into a note. */
+export const acceptable = (name: string, message: string, { accept }: Settings): Remark =>
+  accept.includes(name) ? asNote(message) : asWarning(message, "accept", [...accept, name]);
+
+const operationOptions = ["prepare", "finalRead", "idempotent", "bodies", "ignore", "caches", "case"];
 
 const entriesOf = (record: unknown): [string, unknown][] => Object.entries(record ?? {});
 const definedEntriesOf = (record: unknown) => entriesOf(record).filter(([, value]) => value !== undefined);
@@ -83,6 +89,8 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
   const nodeNames = entriesOf(nodes).map(([name]) => name);
   for (const name of operationOptions)
     if (options[name] !== undefined && !options.operations) yield `\`${name}\` needs \`operations\``;
+  if (!options.operations && (options.accept as unknown[] | undefined)?.some(Array.isArray))
+    yield "`accept` needs `operations`, unless it lists only warnings";
   if (nodeNames.length === 0 && !options.operations)
     yield `\`nodes\` is missing or empty; expected ${optionTable.explore.nodes.library.expected}`;
   for (const [name, store] of entriesOf(stores)) {
@@ -148,7 +156,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
     faultsUntil: Number.POSITIVE_INFINITY,
     ordered: false,
     mergeIdle: false,
-    strict: false,
+    accept: [],
     ...Object.fromEntries(definedEntriesOf(options)),
     now: options.now === undefined ? undefined : new Date(options.now as Date).getTime(),
     delays: delays === "all" || options.replay !== undefined ? undefined : delays,

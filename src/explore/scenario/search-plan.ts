@@ -40,9 +40,9 @@ export class Replan extends Restart {
 export class Learned {
   /** The stores in which something has observed the order of a `Map` or a `Set`. */
   readonly orderedStores = new Set<string>();
-  /** The booleans and falsy values that each condition has returned. */
-  readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>(), atUntil: new Set<unknown>() };
-  /** The conditions that have returned `undefined`, although their text returns a value. */
+  /** The conditions that have returned `undefined`. */
+  readonly silentConditions = new Set<ConditionName>();
+  /** The conditions for which that is a failure, because they have returned `true`, or their text returns a value. */
   readonly predicates = new Set<ConditionName>();
   /** For each node, the length of the longest history that has been repeated to test for nondeterminism. */
   readonly repeatedLengths = new Map<string, number>();

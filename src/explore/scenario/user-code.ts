@@ -3,6 +3,8 @@ import path from "node:path";
 import { isModule, PropertyPatches } from "../../instrumentation/interception/index.ts";
 import { serverOf } from "../databases/index.ts";
 import type { ModuleSettings, ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "../modules/index.ts";
+import type { Remark } from "../outcome/outcome.ts";
+import { asAdvice } from "../outcome/remarks.ts";
 import {
   NodeError,
   type NodeOptions,
@@ -25,7 +27,7 @@ import { ambiguousClasses, OuterClasses } from "../sharing/outer-classes.ts";
 import { SharedState } from "../sharing/shared-state.ts";
 import { UnwatchedState } from "../sharing/unwatched-state.ts";
 import { AtomicCalls, StoreScope } from "../stores/index.ts";
-import type { Settings } from "./options.ts";
+import { acceptable, type Settings } from "./options.ts";
 
 export interface CodeSource {
   /** The absolute path of the file that gives the options. */
@@ -51,7 +53,7 @@ export class UserCode {
   /** The stores that are servers. */
   readonly servers = new Map<string, ServerSearch>();
   readonly sharedState: SharedState;
-  readonly warnings: string[] = [];
+  readonly notes: string[] = [];
   readonly starts: StartCounts;
   /** Both are undefined until a node needs a module. */
   modules: ModuleSystem | undefined;
@@ -109,20 +111,24 @@ export class UserCode {
     return Object.entries(all).flatMap(([kind, names]) => names.map((name) => [kind as Doubt, name] as const));
   }
 
-  get topLevelWarnings(): readonly string[] {
+  get topLevelWarnings(): readonly Remark[] {
     const file = path.basename(this.#source.file);
-    return Array.from(
-      this.#scenario?.repeatedStores ?? [],
-      (store) =>
+    return Array.from(this.#scenario?.repeatedStores ?? [], (store) =>
+      acceptable(
+        `top-level requests to ${store}`,
         `each operation evaluates ${file} again, and so repeats the requests that its top level sends to ${store}; insert data in \`setup\`, and get the application with \`load\``,
+        this.#settings,
+      ),
     );
   }
 
-  /** A warning for each key of `standIns` that no import has matched. */
-  get unusedStandIns(): readonly string[] {
+  /** Advice for each key of `standIns` that no import has matched. */
+  get unusedStandIns(): readonly Remark[] {
     return [...this.#settings.standIns.keys()]
       .filter((key) => !this.modules?.graph.standIns.used.has(key))
-      .map((key) => `the stand-in for ${key} was not used, because no module that a node loads imports it`);
+      .map((key) =>
+        asAdvice(`the stand-in for ${key} was not used, because no module that a node loads imports it`, "standIn"),
+      );
   }
 
   async prepare(): Promise<void> {
@@ -191,10 +197,10 @@ export class UserCode {
     );
   }
 
-  /** Lets all nodes use the scenario's first evaluation, with a warning. Must be called between two attempts. */
+  /** Lets all nodes use the scenario's first evaluation, with a note. Must be called between two attempts. */
   useFirstEvaluation(reason: string): void {
     this.#scenario = undefined;
-    this.warnings.push(
+    this.notes.push(
       `the nodes share the modules that ${path.basename(this.#source.file)} imports, because ${reason}; get the code with \`load\` to give each node its own`,
     );
     this.#useGivenNodes({});

@@ -1,12 +1,12 @@
 /** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
 
 import { errorText } from "../../base/support/index.ts";
-import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
-import { type Assumption, asStandard, type Warning } from "../outcome/remarks.ts";
+import type { ExploreOutcome, Omission, Remark } from "../outcome/outcome.ts";
+import { type Assumption, asAdvice, asNote, asStandard } from "../outcome/remarks.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
 import { type Failure, headlineOf, messageOf, sourceOf } from "../outcome/violations.ts";
 import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
-import type { Settings } from "../scenario/options.ts";
+import { acceptable, type Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
 import { maxSpins } from "../system/event-loop.ts";
@@ -52,8 +52,6 @@ export class ActivitySummary {
   readonly #statuses = new Set<number>();
   readonly #bodyErrors = new Set<string | undefined>();
   readonly #usedStores = new Set<string>();
-  /** For each database server, whether a node other than the absent HTTP servers has used it. */
-  readonly #isReached = new Map<string, boolean>();
   #hasRequestReachedStore = false;
   #hasFailedRequest = false;
   #hasSeenResult = false;
@@ -105,12 +103,7 @@ export class ActivitySummary {
     for (const name of system.effects?.silentReceivers ?? []) this.#silentReceivers.add(name);
     for (const [url, site] of system.http.shortBodies) this.#shortBodies.set(url, site);
     for (const status of system.traffic.statuses) this.#statuses.add(status);
-    for (const name of system.traffic.storeUsers.keys()) this.#usedStores.add(name);
-    for (const { name } of system.servers.flatMap((server) => server ?? [])) {
-      const users = [...(system.traffic.storeUsers.get(name) ?? [])];
-      const isReached = users.some((node) => !this.#hosts.absentServers.includes(node));
-      this.#isReached.set(name, isReached || this.#isReached.get(name) === true);
-    }
+    for (const name of system.traffic.usedStores) this.#usedStores.add(name);
     this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
     if (!this.#hasRequestReachedStore) for (const error of system.traffic.bodyErrors) this.#bodyErrors.add(error);
     this.#hasFailedRequest ||= system.traffic.hasFailedRequest;
@@ -181,15 +174,9 @@ export class ActivitySummary {
     };
   }
 
-  /** Why the requests have probably missed the code under test. */
-  #miss(): Inconclusive | undefined {
-    const hasMissedDatabase = [...this.#isReached.values()].includes(false);
-    return this.#invalidUrl() ?? (hasMissedDatabase ? this.#absence() : undefined) ?? this.#rejection();
-  }
-
   /** Why a search that found no violation has not decided anything. */
   vacuity({ ends }: Counts): Inconclusive | undefined {
-    const { atEnd, until, strict, faults } = this.#settings;
+    const { atEnd, until, faults, staging } = this.#settings;
     if (!this.#made.has("arrive") && !this.#made.has("timer") && !this.#hasSeenResult)
       return {
         cause: "nothingHappened",
@@ -211,9 +198,11 @@ export class ActivitySummary {
         reason: `\`atEnd\` is not true in a run that \`until\` has cut (${this.#unfinished.message.split("\n")[0]})`,
         advice: `if it must be true by then, rename it to \`atUntil\` to see that run; otherwise raise \`until\`${faults.pause ? ", and set a lower `maxPause`" : ""}`,
       };
-    if (this.#stall && (strict || !this.#stall.hasCalls)) return this.#possibleDeadlock();
+    // A serial run only provides outcomes. The search of its pair decides whether the requests get anywhere.
+    const isSerial = staging?.isSerial;
+    if (this.#stall && !(isSerial && this.#stall.hasCalls)) return this.#possibleDeadlock();
     const [blind] = [...this.#isBlind].find(([, isBlind]) => isBlind) ?? [];
-    if (blind === undefined) return strict ? this.#miss() : undefined;
+    if (blind === undefined) return isSerial ? undefined : (this.#invalidUrl() ?? this.#absence() ?? this.#rejection());
     return {
       cause: "checkReadsNothing",
       reason: `\`${blind}\` never read a store or a node from its argument, so it has seen none of the explored states`,
@@ -333,19 +322,15 @@ export class ActivitySummary {
     return assumptions;
   }
 
-  warnings({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): Warning[] {
+  remarks({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): Remark[] {
     const { faults, stalls } = this.#settings;
-    const warnings: Warning[] = Array.from(
-      this.#suspectErrors,
-      ([method, error]) => `${method} throws ${errorText(messageOf(error))}`,
+    const remarks = Array.from(this.#suspectErrors, ([method, error]) =>
+      acceptable(`errors of ${method}`, `${method} throws ${errorText(messageOf(error))}`, this.#settings),
     );
+    // These may explain a failure.
     for (const miss of verdict === "inconclusive" ? [] : [this.#absence(), this.#invalidUrl()])
-      if (miss) warnings.push(`${miss.reason}; ${miss.advice}`);
-    if (verdict !== "holds") return warnings;
-    const [rejection, deadlock] = [this.#rejection(), this.#possibleDeadlock()];
-    if (rejection) warnings.push({ kind: "store", message: `${rejection.reason}; ${rejection.advice}` });
-    if (deadlock) warnings.push(`${deadlock.reason}; ${deadlock.advice}`);
-    if (mode === "random" || mode === "replay") return warnings;
+      if (miss) remarks.push(asNote(`${miss.reason}; ${miss.advice}`));
+    if (verdict !== "holds" || mode === "random" || mode === "replay") return remarks;
     for (const [fault, why] of [
       ["crash", "no node has work in progress"],
       ["fail", "no node makes a call"],
@@ -354,9 +339,9 @@ export class ActivitySummary {
       ["pause", "no node has work in progress"],
     ] as const)
       if (faults[fault] && !this.#made.has(fault))
-        warnings.push({ kind: "fault", message: `\`faults.${fault}\` had no effect, because ${why}` });
+        remarks.push(asAdvice(`\`faults.${fault}\` had no effect, because ${why}`, "fault"));
     if (faults.late > 0 && !this.#made.has("late") && stalls.length === 0 && this.#hasReadClock)
-      warnings.push("the code reads the clock, which moves only to timers; `stalls: [1000]` lets it jump");
-    return warnings;
+      remarks.push(asNote("the code reads the clock, which moves only to timers; `stalls: [1000]` lets it jump"));
+    return remarks;
   }
 }

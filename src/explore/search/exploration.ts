@@ -4,8 +4,8 @@ import type { Supervisor } from "../../base/support/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
 import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import { ModelFollower } from "../model/follower.ts";
-import type { ExploreOutcome, SavedFailure, ViolationKind } from "../outcome/outcome.ts";
-import { assumptionFields, type Warning, warningFields } from "../outcome/remarks.ts";
+import type { ExploreOutcome, Remark, SavedFailure, ViolationKind } from "../outcome/outcome.ts";
+import { asAdvice, asNote, assumptionFields, asWarning, withRemarks } from "../outcome/remarks.ts";
 import { sourceOf } from "../outcome/violations.ts";
 import {
   epoch,
@@ -17,7 +17,7 @@ import {
   testNodeInternals,
   withRuntime,
 } from "../runtime/index.ts";
-import { conditionWarnings, lateFaultWarnings } from "../scenario/conditions.ts";
+import { lateFaultNotes } from "../scenario/conditions.ts";
 import type { Settings } from "../scenario/options.ts";
 import { firstPlan, Learned, Replan, type SearchPlan } from "../scenario/search-plan.ts";
 import { type StartTime, startTimesOf } from "../scenario/start-time.ts";
@@ -26,7 +26,7 @@ import { sharedConnection, sharedWithCheck } from "../sharing/shared-state.ts";
 import { isUnexplorable, keepsIterationFunction } from "../stores/index.ts";
 import { elapseLabel } from "../trace/saved-failure.ts";
 import { Counts } from "./findings.ts";
-import { clientTimeWarnings } from "./omissions.ts";
+import { clientTimeNotes } from "./omissions.ts";
 import { SearchAttempt, type Verdict } from "./search-attempt.ts";
 
 export interface ExplorationInput {
@@ -77,6 +77,8 @@ class Exploration {
   #plan: SearchPlan;
   #start: StartTime = {};
   #attempt: SearchAttempt | undefined;
+  /** The packages whose state the nodes share and change, although `share` does not list them. */
+  #sharedPackages: readonly string[] = [];
 
   constructor(input: ExplorationInput, runtime: Runtime) {
     const { settings, saved, source } = input;
@@ -85,8 +87,9 @@ class Exploration {
     this.#mode = saved ? "replay" : searchModeOf(settings);
     this.#code = new UserCode(runtime, settings, source);
     this.#plan = firstPlan(settings, this.#code.servers.size > 0);
-    for (const kind of saved?.predicates ?? []) this.#learned.results[kind].add(true);
-    this.#follower = input.machine && new ModelFollower(input.machine, settings, () => runtime.realNow());
+    for (const kind of saved?.predicates ?? []) this.#learned.predicates.add(kind);
+    this.#follower =
+      input.machine && new ModelFollower(input.machine, settings.sequences ?? [], () => runtime.realNow());
     this.#began = runtime.realNow();
   }
 
@@ -103,22 +106,21 @@ class Exploration {
       })
       .finally(() => this.#code.close());
     const { settings } = this.#input;
-    const { stores, nodes, faults, delays, stalls, until, maxPause, ordered, always, atEnd, atUntil, as, strict } =
-      settings;
+    const { stores, nodes, faults, delays, stalls, until, maxPause, ordered, always, atEnd, atUntil, as } = settings;
     const { search, activity, thrown } = this.#attempt ?? {};
     const { runs, ...counts } = search?.counts ?? new Counts();
-    const { now, holder } = this.#start;
+    const { now } = this.#start;
     const invariant = this.#follower?.hasInvariants;
     const requested = Object.entries({ always, atEnd, atUntil, model: as, invariant }).flatMap(([kind, given]) =>
       given ? [kind] : [],
     );
     const omissions = verdict.verdict === "violated" ? [] : (activity?.omissions(this.#code) ?? []);
-    const outcome: ExploreOutcome = {
+    const outcome = {
       ...verdict,
       mode: this.#mode,
       stores: [...stores.keys()],
       nodes: [...nodes.keys()],
-      checked: [...(requested as ViolationKind[]), "exception", "unhandledRejection", "deadlock"],
+      checked: [...requested, "exception", "unhandledRejection", "deadlock"] as ViolationKind[],
       ...(this.#follower && { model: this.#follower.summary }),
       bounds: {
         faults,
@@ -142,26 +144,6 @@ class Exploration {
       ),
       ...(omissions.length > 0 && { omissions }),
       ...(verdict.verdict !== "error" && activity?.traffic(this.#code)),
-      ...warningFields([
-        ...(activity?.warnings({ verdict: verdict.verdict, mode: this.#mode }) ?? []),
-        ...(strict ? [] : conditionWarnings(this.#learned)),
-        ...this.#code.warnings,
-        ...this.#code.topLevelWarnings,
-        ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []).map(
-          (message): Warning => ({ kind: "standIn", message }),
-        ),
-        ...(this.#code.modules?.packages.warnings ?? []),
-        ...[...this.#code.servers.values()].flatMap(({ name, needs: { unmergeable } }) =>
-          unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
-        ),
-        ...(verdict.verdict === "violated" ? [...this.#code.servers.values()].flatMap(clientTimeWarnings) : []),
-        ...(verdict.verdict === "violated" ? lateFaultWarnings(verdict.counterexample, settings) : []),
-        ...(holder === undefined
-          ? []
-          : [
-              `the clock starts at the real time, ${new Date(now!).toISOString()}, because \`${holder}\` holds a time near it; set \`now\` to choose the start`,
-            ]),
-      ]),
       statistics: {
         ...counts,
         nodeStates: activity?.nodeStates ?? 0,
@@ -173,7 +155,40 @@ class Exploration {
       },
       seconds: (this.#runtime.realNow() - this.#began) / 1000,
     };
-    return { outcome, thrown: verdict.verdict === "violated" ? thrown : undefined };
+    return {
+      outcome: withRemarks(outcome, this.#remarks(verdict)),
+      thrown: verdict.verdict === "violated" ? thrown : undefined,
+    };
+  }
+
+  #remarks(verdict: Verdict): readonly Remark[] {
+    const { settings } = this.#input;
+    const [code, packages] = [this.#code, this.#sharedPackages];
+    const { now, holder } = this.#start;
+    const servers = [...code.servers.values()];
+    const sharing = `the nodes share state in ${packages.join(", ")}, which has changed and which a crash does not reset; get the code with \`load\` to give each node its own`;
+    const notes = [
+      ...code.notes,
+      ...servers.flatMap(({ name, needs: { unmergeable } }) =>
+        unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
+      ),
+      ...(verdict.verdict === "violated"
+        ? [...servers.flatMap(clientTimeNotes), ...lateFaultNotes(verdict.counterexample, settings)]
+        : []),
+      ...(holder === undefined
+        ? []
+        : [
+            `the clock starts at the real time, ${new Date(now!).toISOString()}, because \`${holder}\` holds a time near it; set \`now\` to choose the start`,
+          ]),
+    ];
+    return [
+      ...(this.#attempt?.activity.remarks({ verdict: verdict.verdict, mode: this.#mode }) ?? []),
+      ...(packages.length > 0 ? [asWarning(sharing, "share", [...(settings.share ?? []), ...packages])] : []),
+      ...code.topLevelWarnings,
+      ...(verdict.verdict === "holds" && this.#mode !== "replay" ? code.unusedStandIns : []),
+      ...(code.modules?.packages.advice ?? []).map((message) => asAdvice(message)),
+      ...notes.map(asNote),
+    ];
   }
 
   async #decide(runner: Supervisor): Promise<Verdict> {
@@ -194,7 +209,7 @@ class Exploration {
    * failure may lack the timers and random values of its top level. The `first` verdict stays unless sharing fits better.
    */
   async #replayShared(runner: Supervisor, first: Verdict): Promise<Verdict> {
-    const [attempt, start, warningCount] = [this.#attempt, this.#start, this.#code.warnings.length];
+    const [attempt, start, noteCount] = [this.#attempt, this.#start, this.#code.notes.length];
     this.#code.useFirstEvaluation("the saved failure fits only in that way");
     const verdict = await this.#search(runner);
     if (
@@ -202,7 +217,7 @@ class Exploration {
       (verdict.verdict === "holds" && "cause" in first && first.cause === "staleReplay")
     )
       return verdict;
-    [this.#attempt, this.#start, this.#code.warnings.length] = [attempt, start, warningCount];
+    [this.#attempt, this.#start, this.#code.notes.length] = [attempt, start, noteCount];
     return first;
   }
 
@@ -222,15 +237,9 @@ class Exploration {
     if (second && !this.#isReproduced(verdict)) verdict = await this.#searchFrom(second, runner);
     if (saved && verdict.verdict !== "violated") verdict = (await this.#replayWithCoarseClocks(runner)) ?? verdict;
     if (!saved && verdict.verdict === "holds") verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
-    return this.#checkFittedModel(this.#checkSharedState(verdict));
-  }
-
-  /** A weakened model makes a strict pass inconclusive, and gives any other pass a warning. */
-  #checkFittedModel(verdict: Verdict): Verdict {
-    const weakenings = verdict.verdict === "holds" ? (this.#follower?.weakenings ?? []) : [];
-    if (this.#input.settings.strict && weakenings[0]) return { verdict: "inconclusive", ...weakenings[0] };
-    this.#code.warnings.push(...weakenings.map(({ reason, advice }) => `${reason}; ${advice}`));
-    return verdict;
+    verdict = this.#checkSharedState(verdict);
+    const weakening = verdict.verdict === "holds" && this.#follower?.weakening;
+    return weakening ? { verdict: "inconclusive", ...weakening } : verdict;
   }
 
   /**
@@ -250,7 +259,7 @@ class Exploration {
     // The later timers may fall after `until`, so that only the first search reaches `atEnd`.
     if (verdict.verdict !== "holds" && !this.#attempt!.isVacuous) return verdict;
     if (verdict.verdict === "inconclusive")
-      this.#code.warnings.push(`if requests to the database take 1 ms, ${verdict.reason}`);
+      this.#code.notes.push(`if requests to the database take 1 ms, ${verdict.reason}`);
     this.#attempt = attempt;
     return undefined;
   }
@@ -323,11 +332,7 @@ class Exploration {
       const variable = check && sharedState.variables(check).read.find((one) => hidden.includes(one));
       if (variable) return { verdict: "error", message: sharedWithCheck(name, variable), steps: [] };
     }
-    const unexpected = packages.filter((name) => !this.#input.settings.share?.includes(name));
-    if (unexpected.length > 0)
-      this.#code.warnings.push(
-        `the nodes share state in ${unexpected.join(", ")}, which has changed and which a crash does not reset; get the code with \`load\` to give each node its own`,
-      );
+    this.#sharedPackages = packages.filter((name) => !this.#input.settings.share?.includes(name));
     const names = read.length === 0 && isNondeterministic && packages.length === 0 ? written : read;
     if (names.length === 0 && callbackLists.length > 0 && verdict.verdict === "holds")
       return {

@@ -150,7 +150,7 @@ function subjectText({ subject, source }: Pick<OmissionSite, "subject" | "source
 }
 
 /** A hint for a failure whose cause may be the microseconds of a timestamp, which are easy to overlook in a trace. */
-export function clientTimeWarnings({ name, omissions, takesTime, hasCoarseClock }: ServerSearch): string[] {
+export function clientTimeNotes({ name, omissions, takesTime, hasCoarseClock }: ServerSearch): string[] {
   const subject = omissions.get("clientTime");
   if (subject === undefined || takesTime || hasCoarseClock) return [];
   return [

@@ -5,7 +5,7 @@ import { type ModelFollower, modelAdvice, SlowModelSearch } from "../model/follo
 import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "../outcome/outcome.ts";
 import { sourceOf } from "../outcome/violations.ts";
 import { NodeError, Restart, type Runtime } from "../runtime/index.ts";
-import { conditionNames, type Settings } from "../scenario/options.ts";
+import type { Settings } from "../scenario/options.ts";
 import { type Learned, makesWholeRuns, Replan, type SearchPlan } from "../scenario/search-plan.ts";
 import type { StartTime } from "../scenario/start-time.ts";
 import type { UserCode } from "../scenario/user-code.ts";
@@ -244,7 +244,7 @@ export class SearchAttempt {
       this.#reduced?.system.servers.flatMap((server) => (server?.isExact === false ? server.search : [])) ?? [];
     for (const server of merging) server.isExact = true;
     if (merging.length > 0 || plan.mergesRequests === "now" || this.#reduced?.system.reductions.orders.hasMerged) {
-      this.#input.code.warnings.push(
+      this.#input.code.notes.push(
         "states that looked equivalent were not, so the search was repeated without merging orders",
       );
       for (const store of settings.stores.keys()) learned.orderedStores.add(store);
@@ -256,9 +256,9 @@ export class SearchAttempt {
 
   *#violated({ failure: { thrown, ...violation }, run, seed, isShortest = false }: Violated): Pausable<Verdict> {
     const { inspector } = this.#runtime;
-    const { saved, start, settings, learned } = this.#input;
+    const { saved, start, learned } = this.#input;
     const { now, dataTime } = start;
-    const predicates = settings.strict ? conditionNames.filter((kind) => learned.results[kind].has(true)) : undefined;
+    const predicates = [...learned.predicates].filter((kind) => learned.silentConditions.has(kind));
     this.thrown = thrown;
     yield* settleStatementLines(run);
     const counterexample = {
@@ -273,7 +273,7 @@ export class SearchAttempt {
           : savedFailureOf(run.labels, run.checked.seed, {
               now,
               dataTime,
-              predicates,
+              predicates: predicates.length > 0 ? predicates : undefined,
               format: run.checked.system.connectsForFail ? format : undefined,
             }),
     };

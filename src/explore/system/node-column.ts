@@ -313,7 +313,7 @@ export class NodeColumn {
   ): NodeStep {
     const setting = this.#setting;
     const { effects, openings } = transition;
-    setting.traffic.add(this.name, value.state, move, effects, this.table.state(transition.state));
+    setting.traffic.add(value.state, move, effects, this.table.state(transition.state));
     const { isAlive, keepsTimers, takesHttp, calls: awaited, resets } = this.table.state(transition.state);
     const phase = phases[move.kind] ?? "poll";
     const fired = move.call || move.kind === "start" || move.kind === "disconnect" ? undefined : move.argument;

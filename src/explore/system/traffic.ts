@@ -1,5 +1,4 @@
 /** Records what the requests of a search have reached, to notice a scenario that tests nothing. */
-import { cached } from "../../base/support/index.ts";
 import { abandoned, decode, httpMethod, type NodeEffect, type NodeState, replyErrorsOf } from "../runtime/index.ts";
 import { isConnect } from "../servers/index.ts";
 import type { Answer } from "../stores/index.ts";
@@ -9,8 +8,8 @@ const workKeyOf = (work: { readonly call: number } | { readonly timer: number })
   "call" in work ? `call ${work.call}` : `timer ${work.timer}`;
 
 export class Traffic {
-  /** For each store that has been sent a call, the nodes that have sent one. */
-  readonly storeUsers = new Map<string, Set<string>>();
+  /** The stores that have been sent a call. */
+  readonly usedStores = new Set<string>();
   /** Whether an HTTP request to a node has ended with an error instead of a response. */
   hasFailedRequest = false;
   readonly #responses = new Set<Answer>();
@@ -47,7 +46,7 @@ export class Traffic {
   }
 
   /** Call it for each distinct step of a node, with the node's states before and after that step. */
-  add(node: string, state: NodeState, move: Move<unknown>, effects: readonly NodeEffect[], next: NodeState): void {
+  add(state: NodeState, move: Move<unknown>, effects: readonly NodeEffect[], next: NodeState): void {
     const { kind, call } = move;
     if (kind === "answer" && call!.request.method === httpMethod) {
       if (call!.answer?.ok) this.#responses.add(call!.answer);
@@ -57,7 +56,7 @@ export class Traffic {
     for (const effect of effects) {
       if (effect.kind !== "call" || effect.call === abandoned || !this.#stores.has(effect.target)) continue;
       if (isConnect(effect)) continue;
-      cached(this.storeUsers, effect.target, () => new Set()).add(node);
+      this.usedStores.add(effect.target);
       this.#hasRequestCalledStore ||= isForRequest;
       if (isForRequest) continue;
       const key = `${effect.target} ${effect.method} ${effect.args}`;

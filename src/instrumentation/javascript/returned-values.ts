@@ -33,6 +33,9 @@ export function returnsValue(
         if (declarator?.type !== "VariableDeclarator" || !declarator.init) return node.name !== "undefined";
         return declarator.end! <= node.start! && isValue(declarator.init);
       }
+      // `if (isBad) return false` has no path that passes by mistake.
+      case "BooleanLiteral":
+        return node.value;
       case "UnaryExpression":
         return node.operator !== "void";
       case "AwaitExpression":

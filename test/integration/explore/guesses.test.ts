@@ -150,17 +150,17 @@ describe("a condition that returns `undefined` in every state", () => {
     ({ a }) => a,
     ({ db }) => isPaid(db),
     ({ orders }) => orders.lookUp(1),
+    ({ db }) => {
+      if (db.has("paid")) return true;
+    },
     async ({ db }) => {
       const paid = await db.get("paid");
       return paid;
     },
   ])("is a predicate that is never true: %s", async (atEnd) => {
-    expect((await outcomeOf({ ...options, atEnd })).warnings).toEqual([
-      expect.stringContaining("`atEnd` returned undefined, which passes"),
-    ]);
-    const { violation, replay } = (await outcomeOf({ ...options, atEnd, strict: true })).counterexample;
+    const { violation, replay } = (await outcomeOf({ ...options, atEnd })).counterexample;
     expect(violation.message).toContain("atEnd returned undefined");
-    expect((await outcomeOf({ ...options, atEnd, strict: true, replay })).verdict).toBe("violated");
+    expect((await outcomeOf({ ...options, atEnd, replay })).verdict).toBe("violated");
   });
 
   it.each([
@@ -174,6 +174,6 @@ describe("a condition that returns `undefined` in every state", () => {
       expect([...db.keys()].map((key) => key.length)).toEqual([4]);
     },
   ])("only asserts: %s", async (atEnd) => {
-    expect(await outcomeOf({ ...options, atEnd, strict: true })).toMatchObject({ verdict: "holds", warnings: [] });
+    expect(await outcomeOf({ ...options, atEnd })).toMatchObject({ verdict: "holds", warnings: [] });
   });
 });

@@ -18,8 +18,8 @@ const get = (url = "http://shop/") =>
     ({ cause }) => cause.code,
   );
 const client = () => get();
-const resultsOf = async (nodes, more = {}) =>
-  (await endsOf({ nodes: { client, ...nodes }, ...more }, ({ client }) => client)).map((end) => JSON.parse(end));
+const resultsOf = async (nodes, more = {}, cause?: string) =>
+  (await endsOf({ nodes: { client, ...nodes }, ...more }, ({ client }) => client, cause)).map((end) => JSON.parse(end));
 
 // The orders of response parts and aborts multiply within one search, so each group has its own.
 it.each([
@@ -62,7 +62,9 @@ describe.each([
   });
 
   it("is refused by a node that never listens", async () => {
-    expect(await resultsOf({ shop: () => ({ fetch: () => "method" }), client })).toEqual(["ECONNREFUSED"]);
+    expect(await resultsOf({ shop: () => ({ fetch: () => "method" }), client }, {}, "allRejected")).toEqual([
+      "ECONNREFUSED",
+    ]);
   });
 
   it("goes to a node `http` that listens", async () => {
@@ -105,9 +107,8 @@ describe("a server", () => {
       await once(server.listen(80), "close");
       expect(performance.now()).toBe(time);
     }
-    expect(await resultsOf({ shop, client: async () => [await get(), await get()] })).toEqual([
-      [first, "ECONNREFUSED"],
-    ]);
+    const nodes = { shop, client: async () => [await get(), await get()] };
+    expect(await resultsOf(nodes, {}, isForced ? "allRejected" : undefined)).toEqual([[first, "ECONNREFUSED"]]);
   });
 
   it("fails the search if a handler throws", async () => {
@@ -165,7 +166,9 @@ describe("the store `http`", () => {
       await send(url, { body: "" }),
       await send("/"),
     ];
-    expect(await resultsOf({ client }, { stores })).toEqual([[[url, "[object Object]"], "TypeError", "TypeError"]]);
+    expect(await resultsOf({ client }, { stores }, "invalidUrl")).toEqual([
+      [[url, "[object Object]"], "TypeError", "TypeError"],
+    ]);
   });
 
   it("gets those for a node that never listens, also in a saved failure", async () => {

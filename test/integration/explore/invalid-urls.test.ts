@@ -1,4 +1,4 @@
-/** Code that catches the error for an invalid URL gets a warning, and does not pass a strict search. */
+/** Code that catches the error for an invalid URL leaves the search undecided. */
 import http from "node:http";
 import { request } from "node:https";
 import { URL as ImportedUrl } from "node:url";
@@ -30,14 +30,13 @@ it.each([
   ["node:https", () => request("/check").end()],
   ["axios", (baseURL, load) => load("../../clients/http/axios-buyer.mjs").buy("/check", { baseURL })],
 ])("%s", async (_, send) => {
-  const outcome = await outcomeOf({ ...systemOf(send), strict: true });
+  const outcome = await outcomeOf(systemOf(send));
   expect(outcome).toMatchObject({ verdict: "inconclusive", cause: "invalidUrl" });
 });
 
-it("a search that is not strict passes, and names the URL and the line", async () => {
+it("the reason names the URL and the line", async () => {
   expect(await outcomeOf(systemOf((base) => fetch(`${base}/check`)))).toMatchObject({
-    verdict: "holds",
-    warnings: [expect.stringMatching(/shop uses the invalid URL "undefined\/check" .*invalid-urls.test.ts:\d+/)],
+    reason: expect.stringMatching(/shop uses the invalid URL "undefined\/check" .*invalid-urls.test.ts:\d+/),
   });
 });
 
@@ -46,5 +45,5 @@ it.each([
   ["a test of a link", () => new URL("//", "http://shop.invalid")],
   ["a valid URL", (_, load) => load("../../clients/http/axios-buyer.mjs").buy("http://bank.invalid/")],
 ])("%s is no mistake", async (_, send) => {
-  expect(await outcomeOf({ ...systemOf(send), strict: true })).toMatchObject({ verdict: "holds", warnings: [] });
+  expect(await outcomeOf(systemOf(send))).toMatchObject({ verdict: "holds", warnings: [] });
 });

@@ -22,7 +22,6 @@ const cases = fc.record({
   /** Whether the shown variables are entries of one map. */
   isMap: fc.boolean(),
   isKeyed: fc.boolean(),
-  strict: fc.boolean(),
   sequences: fc.array(fc.array(fc.nat(5), { minLength: 2, maxLength: 3 }), { maxLength: 3 }),
   /** The invariant forbids both pairs at once. The step invariant forbids the first before a step and the second after it. */
   invariant: fc.option(fc.tuple(pair, pair), { freq: 2 }),
@@ -78,7 +77,7 @@ function projectionsOf(given: Case): readonly State[] {
 
 /** The index of the first projection that the model cannot follow, or -1. */
 function firstRejected(given: Case, projections: readonly State[]): number {
-  const { shown, invariant, stepInvariant, strict, sequences } = given;
+  const { shown, invariant, stepInvariant, sequences } = given;
   const view = (state: State) => state.slice(0, shown);
   const isValid = (state: State) => !invariant?.every((one) => has(state, one));
   const allows = (from: State, to: State) =>
@@ -112,11 +111,7 @@ function firstRejected(given: Case, projections: readonly State[]): number {
         withHidden(states),
       ),
     );
-    const isWholeForbidden = stepInvariant?.every(([variable]) => variable < shown) && !allows(before, after);
-    const isOldOrNew = (value: number, variable: number) => value === before[variable] || value === after[variable];
-    const several =
-      strict || isWholeForbidden ? [] : closure(states, (from, to) => !fits(from) && view(to).every(isOldOrNew));
-    states = [...single, ...declared, ...several].filter(fits);
+    states = [...single, ...declared].filter(fits);
     return states.length === 0;
   });
 }
@@ -137,7 +132,6 @@ function explored(given: Case, projections: readonly State[]) {
     },
     model: { file: "random.spec", text: modelText(given) },
     as: ({ db }) => shown[db.get("at")],
-    strict: given.strict,
     sequences: given.sequences.map((sequence) => sequence.map((at) => `a${at}`)),
   });
 }

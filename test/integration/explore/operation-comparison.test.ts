@@ -69,7 +69,7 @@ describe("an error in the body of a response", () => {
     const { operations } = await outcomeOf({ ...base, operations: { post } });
     expect(operations.neverSucceed[0].failure).toContain("returns a GraphQL error FORBIDDEN");
     const plain = await outcomeOf({ ...base, nodes: { ...base.nodes, client: async () => void (await post()) } });
-    expect(plain.warnings).toEqual([expect.stringContaining("before it reached a store, with a GraphQL error")]);
+    expect(plain.reason).toContain("before it reached a store, with a GraphQL error");
   });
 });
 
@@ -249,7 +249,9 @@ describe("an entry that a race removes", () => {
 
   it("passes without an assumption with the line that the verdict prints", { tags: "slow" }, async () => {
     const options = system("price", () => 40);
-    expect((await outcomeOf(options)).assumptions[0]).toContain('add caches: ["cache.price"]');
+    expect((await outcomeOf(options)).remarks).toMatchObject([
+      { severity: "warning", accept: 'caches: ["cache.price"],' },
+    ]);
     expect(await outcomeOf({ ...options, caches: ["cache.price"] })).toMatchObject({
       verdict: "holds",
       assumptions: [],

@@ -63,26 +63,32 @@ describe("a condition that returns", () => {
   it.each([
     ["0", ({ db }) => db.orders.entries.length],
     ['""', ({ db }) => db.orders.entries.join()],
+    ["1", ({ db }) => db.orders.entries.length + 1],
+    ["[]", ({ db }) => db.orders.entries.filter((isPaid) => !isPaid)],
     ["null", ({ app }) => app ?? null],
     ["undefined", ({ db }) => db.orders.entries[0]],
-  ])("%s passes with a warning, and fails with `strict`", async (value, always) => {
-    expect((await explore({ ...options, always })).warnings).toEqual([expect.stringContaining(value)]);
-    const { violation, steps, replay } = await counterexampleOf({ ...options, always, strict: true });
+  ])("%s fails", async (value, always) => {
+    const { violation, steps, replay } = await counterexampleOf({ ...options, always });
     expect([violation.message, steps]).toEqual([expect.stringContaining(`always returned ${value}`), []]);
-    await counterexampleOf({ ...options, always, strict: true, replay });
+    await counterexampleOf({ ...options, always, replay });
   });
 
   it("`undefined` at one end fails again in a replay, which sees no other end", async () => {
     const nodes = { app: ({ db }) => db.orders.add(true).catch(() => {}) };
-    const failing = { stores, nodes, faults: { fail: 1 }, strict: true, atEnd: ({ db }) => db.orders.entries[0] };
+    const failing = { stores, nodes, faults: { fail: 1 }, atEnd: ({ db }) => db.orders.entries[0] };
     const { replay, violation } = await counterexampleOf(failing);
     expect((await counterexampleOf({ ...failing, replay })).violation).toEqual(violation);
   });
 
+  it("`false` on one path and nothing on the others passes", async () => {
+    function always({ db }) {
+      if (db.orders.entries.length > 1) return false;
+    }
+    expect((await explore({ ...options, always })).verdict).toBe("holds");
+  });
+
   it("nothing in every state passes", async () => {
-    expect(
-      (await explore({ ...options, strict: true, always: ({ db }) => void expect(db.limit).toBe(3) })).warnings,
-    ).toEqual([]);
+    expect((await explore({ ...options, always: ({ db }) => void expect(db.limit).toBe(3) })).warnings).toEqual([]);
   });
 });
 

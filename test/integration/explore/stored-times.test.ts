@@ -90,18 +90,16 @@ describe("data that an endless timer changes", () => {
   it.each([
     ["atomic", atomic, "holds"],
     ["racy", racy, "violated"],
-  ])("leaves a strict search of %s code undecided, and the advised `until` decides it", async (_, spend, verdict) => {
+  ])("leaves a search of %s code undecided, and the advised `until` decides it", async (_, spend, verdict) => {
     const system = systemOf(spend, "credits", 70);
-    const { assumptions } = await outcomeOf(system);
-    const strict = await outcomeOf({ ...system, strict: true });
-    expect(strict).toMatchObject({ verdict: "inconclusive", cause: "timerData" });
-    expect(assumptions).toContain(`${strict.reason}; ${strict.advice}`);
-    const until = Number(/`until: (\d+)`/.exec(strict.advice)[1]);
-    expect((await outcomeOf({ ...system, strict: true, until })).verdict).toBe(verdict);
+    const outcome = await outcomeOf(system);
+    expect(outcome).toMatchObject({ verdict: "inconclusive", cause: "timerData" });
+    const until = Number(/`until: (\d+)`/.exec(outcome.advice)[1]);
+    expect((await outcomeOf({ ...system, until })).verdict).toBe(verdict);
   });
 
-  it("does not fail a strict search if no operation changes it", { tags: "slow" }, async () => {
-    expect((await outcomeOf({ ...systemOf(atomic, "beats", 70), strict: true })).verdict).toBe("holds");
+  it("does not fail a search if no operation changes it", { tags: "slow" }, async () => {
+    expect((await outcomeOf(systemOf(atomic, "beats", 70))).verdict).toBe("holds");
   });
 });
 

@@ -19,18 +19,18 @@ const systemOf = (paths: string[]) => ({
   },
 });
 
-it.each([{}, { delays: 1 }, { seeds: 2 }])("warns of requests that are all rejected, with %j", async (search) => {
+it.each([{}, { delays: 1 }, { seeds: 2 }])("is undecided if all requests are rejected, with %j", async (search) => {
   const system = { ...systemOf(["403", "401"]), ...search };
   expect(await outcomeOf(system)).toMatchObject({
-    verdict: "holds",
+    verdict: "inconclusive",
+    cause: "allRejected",
     statuses: [401, 403],
-    warnings: [expect.stringContaining("every request was rejected before it reached a store, with status 401 or 403")],
+    reason: "every request was rejected before it reached a store, with status 401 or 403",
   });
-  expect(await outcomeOf({ ...system, strict: true })).toMatchObject({ verdict: "inconclusive", cause: "allRejected" });
 });
 
 it.each(["200", "409/read"])("accepts a rejected request beside one for /%s", async (path) => {
-  expect(await outcomeOf({ ...systemOf(["403", path]), strict: true })).toMatchObject({
+  expect(await outcomeOf(systemOf(["403", path]))).toMatchObject({
     verdict: "holds",
     warnings: [],
   });
@@ -39,7 +39,7 @@ it.each(["200", "409/read"])("accepts a rejected request beside one for /%s", as
 it("notices requests that all go to a closed port", async () => {
   const system = systemOf([]);
   const nodes = { ...system.nodes, client: () => fetch("http://app:3001/200").catch(() => "failed") };
-  expect(await outcomeOf({ ...system, nodes, strict: true })).toMatchObject({ cause: "allRejected" });
+  expect(await outcomeOf({ ...system, nodes })).toMatchObject({ cause: "allRejected" });
 });
 
 it.each([
@@ -61,20 +61,20 @@ it.each([
   }
   const system = systemOf(["403"]);
   for (const search of [{}, { delays: 1 }])
-    expect(await outcomeOf({ ...system, ...search, nodes: { ...system.nodes, app }, strict: true })).toMatchObject({
+    expect(await outcomeOf({ ...system, ...search, nodes: { ...system.nodes, app } })).toMatchObject({
       verdict,
     });
 });
 
 it.each([{}, { delays: 1 }, { seeds: 2 }])(
-  "warns if `http` answers for a node that never listens, with %j",
+  "is undecided if `http` answers for a node that never listens, with %j",
   async (search) => {
     const { stores, nodes } = systemOf(["200"]);
-    const system = { stores: { ...stores, http: { fetch: () => ({ status: 200 }) } }, strict: true, ...search };
+    const system = { stores: { ...stores, http: { fetch: () => ({ status: 200 }) } }, ...search };
     expect(await outcomeOf({ ...system, nodes })).toMatchObject({ verdict: "holds", warnings: [] });
     expect(await outcomeOf({ ...system, nodes: { ...nodes, app() {} } })).toMatchObject({
-      verdict: "holds",
-      warnings: [expect.stringContaining("`http` got the requests for app, which never listened")],
+      cause: "neverListened",
+      reason: "`http` got the requests for app, which never listened",
     });
   },
 );

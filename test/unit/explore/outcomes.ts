@@ -16,10 +16,12 @@ export async function counterexampleOf(options: object) {
   return outcome.counterexample;
 }
 
-/** Every value that `project` has at the end of a run, as sorted JSON texts. */
-export async function endsOf(options: object, project: (world: never) => unknown): Promise<string[]> {
+/** Every value that `project` has at the end of a run, as sorted JSON texts. The search must pass, or have this `cause`. */
+export async function endsOf(options: object, project: (world: never) => unknown, cause?: string): Promise<string[]> {
   const ends = new Set<string>();
-  await explore({ ...options, atEnd: (world) => void ends.add(JSON.stringify(project(world))) } as never);
+  const system = { ...options, atEnd: (world) => void ends.add(JSON.stringify(project(world))) };
+  if (cause) expect(await outcomeOf(system)).toMatchObject({ cause });
+  else await explore(system as never);
   return [...ends].sort();
 }
 

@@ -78,7 +78,7 @@ it.each([
   const ends = new Set();
   const { statistics } = await outcomeOf({
     ...racing(counter),
-    atEnd: async ({ counter }) => ends.add(await counter.get()),
+    atEnd: async ({ counter }) => void ends.add(await counter.get()),
   });
   expect(ends).toEqual(new Set([1, 2]));
   expect(statistics.states).toBe((await outcomeOf(racing(new Plain()))).statistics.states);

@@ -11,7 +11,7 @@ export type Exports = Readonly<Record<string, unknown>>;
 export const valuesOf = (exports: Exports): Exports =>
   isSystem(exports) && !isSystem(exports.default) ? { default: exports } : { ...Object(exports.default), ...exports };
 
-/** Returns a warning for each export that is evidently meant to be explored, and is not among the `explored` options. */
+/** Returns an error for each export that is evidently meant to be explored, and is not among the `explored` options. */
 export function unexploredExports(all: Exports, explored: readonly unknown[]): readonly Diagnostic[] {
   // A script may explore a copy of an export, with other faults or limits.
   const codeOf = (system: unknown): unknown => Object(system).operations ?? Object(system).nodes;
@@ -28,11 +28,21 @@ export function unexploredExports(all: Exports, explored: readonly unknown[]): r
     if (Object.values(parts).some((part) => isMissed(part.value) && hasScenarioKey(part.value)))
       return "export each of its systems under a name of its own";
     const typo = Object.keys(parts).find((key) => /^(?:nodes?|operations?)$/i.test(key));
-    return hasScenarioKey(parts) && typo ? `it has \`${typo}\`, but neither \`nodes\` nor \`operations\`` : undefined;
+    return hasScenarioKey(parts) && typo
+      ? `it has \`${typo}\`, but neither \`nodes\` nor \`operations\`; correct that`
+      : undefined;
   };
   const own = new Set(Object.values(Object(isSystem(all.default) && all.default)));
   return Object.entries(all).flatMap(([name, value]): readonly Diagnostic[] => {
     const hint = name === "module.exports" || own.has(value) ? undefined : remedyFor(value);
-    return hint ? [{ rule: "no-effect", message: `the export \`${name}\` is not explored`, hint }] : [];
+    return hint
+      ? [
+          {
+            rule: "explore-module",
+            message: `the export \`${name}\` would not be explored`,
+            hint: `${hint}, or do not export it`,
+          },
+        ]
+      : [];
   });
 }

@@ -13,6 +13,8 @@ import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { ownProtocol } from "../../../host/own-modules.ts";
 import { loadModule } from "../../../host/user-module.ts";
+import { allHold } from "../../../output/report/index.ts";
+import type { ExploredSystem } from "../../../runs/exploration.ts";
 import { withExploreHandler } from "../../../runs/explore-calls.ts";
 import { type Exports, isSystem, unexploredExports, valuesOf } from "./explore-exports.ts";
 import { recordTimers, watchWork } from "./script-work.ts";
@@ -45,8 +47,8 @@ export function withOverrides(options: unknown, overrides: Overrides): unknown {
 type Origin = (position: ScenarioSource["position"]) => Pick<AsyncSystem, "scenario" | "realTime">;
 
 type Found =
-  | { readonly systems: readonly AsyncSystem[]; readonly warnings?: readonly Diagnostic[] }
-  | { readonly diagnostic: Diagnostic };
+  /** `isUnfinished` marks a script that may make further calls. */
+  { readonly systems: readonly AsyncSystem[]; readonly isUnfinished?: boolean } | { readonly diagnostic: Diagnostic };
 
 /** Node evaluates a module only once, even if a process runs the command again. */
 const serversByFile = new Map<string, ScenarioSource["servers"]>();
@@ -63,7 +65,7 @@ export async function loadSystems(
   path: string,
   only: readonly string[] | undefined,
   host: Host,
-  run: (system: AsyncSystem) => Promise<ExploreOutcome | undefined>,
+  run: (system: AsyncSystem) => Promise<ExploredSystem | undefined>,
 ): Promise<Found> {
   requireNode("`explore`");
   preloadFetchClasses();
@@ -89,17 +91,17 @@ export async function loadSystems(
     abandon = () => done(undefined);
     crash = fail;
   });
-  function onCall(options: unknown, file = resolve(path)): Promise<ExploreOutcome> {
+  function onCall(options: unknown, file = resolve(path)): Promise<ExploredSystem> {
     const name = `${basename(path)}${called.push(options) > 1 ? ` (call ${called.length})` : ""}`;
     const turn = queue.then(async () => {
       const { exitCode } = process;
-      const outcome = await run({ name, file, options, ...originOf([...passed]) }).catch(crash);
+      const explored = await run({ name, file, options, ...originOf([...passed]) }).catch(crash);
       // The code under test may set it after an injected fault.
       process.exitCode = exitCode;
-      if (outcome?.verdict === "holds") {
-        passed.push(outcome);
+      if (explored && allHold(explored.checks)) {
+        passed.push(explored.outcome);
         hasWorkSinceCall = watchWork(timers);
-        return outcome;
+        return explored;
       }
       abandon();
       return new Promise<never>(() => {});
@@ -107,14 +109,14 @@ export async function loadSystems(
     queue = turn;
     return turn;
   }
-  const warnings: Diagnostic[] = [];
+  let isUnfinished = false;
   /** Waits while `isBusy`, until the script has made more than `calls` calls. */
   async function nextCall(calls: number, isBusy: () => boolean): Promise<void> {
     for (let polls = 0; calls === called.length; polls++) {
       await sleep(pollMilliseconds);
       if (!isBusy()) return;
       if (polls * pollMilliseconds < patienceMilliseconds) continue;
-      warnings.push(unfinishedScript(path));
+      isUnfinished = true;
       return;
     }
   }
@@ -140,7 +142,8 @@ export async function loadSystems(
   if (!loaded) return { systems: [] };
   if (called.length === 0) return exportedSystems(loaded.exports, path, only, originOf);
   if (scriptExitCode !== 0) return { diagnostic: failedScript(path, scriptExitCode) };
-  return { systems: [], warnings: [...warnings, ...unexploredExports(valuesOf(loaded.exports), called)] };
+  const [diagnostic] = unexploredExports(valuesOf(loaded.exports), called);
+  return diagnostic ? { diagnostic } : { systems: [], isUnfinished };
 }
 
 const pollMilliseconds = 10;
@@ -151,12 +154,6 @@ const failedScript = (path: string, exitCode: number): Diagnostic => ({
   rule: "explore-module",
   message: `\`${path}\` has failed: it set \`process.exitCode\` to ${exitCode}`,
   hint: "its later calls of `explore` may not have run; correct the script's error",
-});
-
-const unfinishedScript = (path: string): Diagnostic => ({
-  rule: "no-effect",
-  message: `\`${path}\` has not finished, and its later calls of \`explore\` are not checked`,
-  hint: "await the calls at the top level, as in `await main()`, or close the script's timers and connections",
 });
 
 function refusalOf(path: string, host: Host): Diagnostic | undefined {
@@ -211,5 +208,6 @@ function exportedSystems(exports: Exports, path: string, only: readonly string[]
     ...originOf(name),
   }));
   const explored = systems.map(({ options }) => options);
-  return { systems, warnings: only ? [] : unexploredExports(all, explored) };
+  const [diagnostic] = only ? [] : unexploredExports(all, explored);
+  return diagnostic ? { diagnostic } : { systems };
 }

@@ -1,7 +1,6 @@
 /** Collects the results of a command, to render them as HTML or Mermaid when it ends. */
 
-import { explorationPage } from "../../../api/exploration-report.ts";
-import type { Host } from "../../../host/host.ts";
+import { disk, type Host } from "../../../host/host.ts";
 import { pageAlone } from "../../../host/page-files.ts";
 import type { JudgedWarnings } from "../../../output/report/index.ts";
 import {
@@ -25,6 +24,7 @@ import {
   standalone,
   withWarnings,
 } from "../../../output/view/run/index.ts";
+import { explorationPage } from "../../../runs/exploration-files.ts";
 import type { CommandEvent } from "../../../runs/listener.ts";
 import { maskFor, maskOfLogs, ownFields } from "../../../runs/masking.ts";
 import { classify } from "../../lsp/language/index.ts";
@@ -49,7 +49,7 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
     case "runs":
       return maskFor(event.runs.model, event.runs.code).data(simulatedData(event.runs), ownFields);
     case "exploration":
-      return explorationPage(event.exploration);
+      return explorationPage(event.exploration, disk);
     case "log":
       return maskOfLogs(event).data(logData(event), ownFields);
     case "keys":

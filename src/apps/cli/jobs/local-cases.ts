@@ -2,7 +2,7 @@
 
 import type { FinishedCase, OperationCase } from "../../../explore/operations/index.ts";
 import type { Host } from "../../../host/host.ts";
-import type { DueCase } from "../../../runs/exploration.ts";
+import type { DueCase } from "../../../runs/exploration-search.ts";
 import type { AsyncSystem, Overrides } from "../invocation/explore-module.ts";
 import { endingOf, minIntervalsLeft, type WorkerDuties, withWorkerProcesses } from "./local-workers.ts";
 import type { CaseBatch } from "./run-case-job.ts";

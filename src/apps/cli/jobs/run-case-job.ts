@@ -2,7 +2,7 @@
 import * as z from "zod/v4";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
-import { runExploration } from "../../../runs/exploration.ts";
+import { searchSystem } from "../../../runs/exploration-search.ts";
 import { type AsyncSystem, loadSystems, withOverrides } from "../invocation/explore-module.ts";
 import { encodeGraph } from "./object-graph.ts";
 
@@ -31,7 +31,7 @@ export async function openCases(shared: unknown, file: string, host: Host): Prom
     if (!operations) return { graph: encodeGraph({}) };
     const selected = withOverrides(options, { ...overrides, case: operations, maxTime });
     const source = { file, scenario, realTime };
-    const result = await runExploration(selected, { ...source, syntax: "flags", files: host, environment });
+    const result = await searchSystem(selected, { ...source, syntax: "flags", files: host, environment });
     return { graph: encodeGraph({ found: "outcome" in result ? result.outcome.operations?.cases[0] : undefined }) };
   };
 }

@@ -36,7 +36,7 @@ export class WarningCollector {
   add(warnings: readonly Warning[], origin: WarningOrigin = {}): readonly Warning[] {
     return warnings.flatMap((given) => {
       const warning = { ...given, ...origin };
-      const key = `${warning.file} ${warning.suite} ${diagnosticKey(warning)}`;
+      const key = `${warning.file} ${warning.suite} ${warning.isStrict} ${diagnosticKey(warning)}`;
       if (this.#byKey.has(key)) return [];
       this.#byKey.set(key, warning);
       return warning;

@@ -18,7 +18,7 @@ import type { Model } from "../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, type CheckRule, type Omission, omissions } from "../checks/checked.ts";
 import { isProblem } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
-import type { Warning } from "../checks/warnings.ts";
+import { checkOfWarning, type Warning } from "../checks/warnings.ts";
 import { afterViolation } from "../conformance/code/stopped-checks.ts";
 import { plural } from "../text/numbers.ts";
 import { modelOmissions } from "../verdict/model-omissions.ts";
@@ -33,6 +33,8 @@ export interface ExploredSystem {
   readonly showPath: ShowPath;
   /** The model that the code was checked against. */
   readonly model?: Model | undefined;
+  /** The warnings that fail it, including those about the model. */
+  readonly failing?: readonly Warning[];
   /** Whether to list the standard assumptions instead of counting them. */
   readonly isVerbose?: boolean;
 }
@@ -71,6 +73,12 @@ function unexploredReason({
   if (mode === "replay") return "only the saved trace was run; without `replay`, every schedule is explored";
   return `the search ran ${schedulesText({ schedules, delays })}; without \`delays\`, every schedule is explored`;
 }
+
+/** The checks of the search, followed by one for each warning that fails it. */
+export const judgedChecks = (system: ExploredSystem): readonly Checked[] => [
+  ...explorationChecks(system),
+  ...(system.failing ?? []).map(checkOfWarning),
+];
 
 export function explorationChecks(system: ExploredSystem): readonly Checked[] {
   const { name: suite, file, outcome } = system;
@@ -114,16 +122,6 @@ function searchOmissions({ name: suite, file, outcome, model, isVerbose }: Explo
     ),
   ];
 }
-
-/** With `strict`, the search itself has failed on whatever casts doubt on its pass. */
-export const explorationWarnings = ({ name: suite, file, outcome }: ExploredSystem): readonly Warning[] =>
-  outcome.warnings.map((message) => ({
-    rule: "explore-warning",
-    message,
-    suite,
-    file,
-    listedIn: "report",
-  }));
 
 /** One check stands for all those of a pair or a retry. */
 function caseCheck(

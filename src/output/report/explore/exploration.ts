@@ -1,5 +1,6 @@
 /** Formats the result of exploring async code as text and JSON. */
 
+import { severityOf } from "../../../base/source/index.ts";
 import type { ExploreBounds, ExploreOutcome } from "../../../explore/index.ts";
 import type { OperationCase, OperationsOutcome } from "../../../explore/operations/index.ts";
 import { isOmitted, omissionNotes, verdictMark } from "../checks/conclusion.ts";
@@ -8,7 +9,7 @@ import { count, duration, plural } from "../text/numbers.ts";
 import { createPaint, type Paint } from "../text/paint.ts";
 import { againLines, labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
-import { type ExploredSystem, explorationChecks, inconclusiveReason } from "./exploration-checks.ts";
+import { type ExploredSystem, explorationChecks, inconclusiveReason, judgedChecks } from "./exploration-checks.ts";
 import { briefTrace, type ExploredTrace } from "./exploration-trace.ts";
 import { modelNotes } from "./model-notes.ts";
 import { caseLines, casesText, comparisonNotes } from "./operation-notes.ts";
@@ -23,6 +24,7 @@ export interface Exploration extends ExploredSystem {
 const caseExploration = (system: Omit<Exploration, "outcome">, found: OperationCase): Exploration => ({
   ...system,
   name: found.name,
+  failing: [],
   outcome: found.outcome,
   again: found.outcome.verdict === "violated" ? system.againOf?.(found) : undefined,
 });
@@ -65,9 +67,13 @@ export function explorationContent(exploration: Exploration) {
     ...omissionNotes(explorationChecks(exploration)).filter((note) => !outcome.assumptions.includes(note)),
   ];
   const { delays } = outcome.bounds;
-  const verdict = (operations && casesVerdictOf(outcome, operations, bounds)) ?? verdictOf(outcome, bounds);
+  const verdict =
+    warnedVerdictOf(exploration, bounds) ??
+    (operations && casesVerdictOf(outcome, operations, bounds)) ??
+    verdictOf(outcome, bounds);
+  const isFinding = outcome.verdict === "holds" && isSample(outcome) && !exploration.failing?.length;
   return {
-    verdict: `${name}${outcome.verdict === "holds" && isSample(outcome) ? ":" : ""} ${verdict}`,
+    verdict: `${name}${isFinding ? ":" : ""} ${verdict}`,
     bounds: delays === undefined ? bounds : `${bounds}, delays ≤ ${delays}`,
     notes,
   };
@@ -84,6 +90,14 @@ const underText = ({ assumptions }: ExploreOutcome): string =>
 
 const delaysText = ({ bounds: { delays } }: ExploreOutcome): string =>
   delays === undefined ? "" : `with at most ${plural(delays, "delay")}, `;
+
+/** Undefined unless only warnings keep the search from passing. */
+function warnedVerdictOf({ outcome, failing = [] }: Exploration, bounds: string): string | undefined {
+  if (outcome.verdict !== "holds" || failing.length === 0) return undefined;
+  const warnings = failing.filter((one) => severityOf(one) === "warning").length;
+  const cause = warnings > 0 ? plural(warnings, "warning") : "advice, and the check is strict";
+  return `does not pass: the search found no failure ${delaysText(outcome)}${bounds}, but there ${warnings > 1 ? "are" : "is"} ${cause}`;
+}
 
 function casesVerdictOf(outcome: ExploreOutcome, operations: OperationsOutcome, bounds: string): string | undefined {
   const { verdict, mode } = outcome;
@@ -195,7 +209,7 @@ export function verdictText(exploration: Exploration, paint: Paint, width: numbe
   const { outcome } = exploration;
   const { verdict, notes } = explorationContent(exploration);
   const checks = explorationChecks(exploration);
-  const mark = verdictMark(checks, paint);
+  const mark = verdictMark(judgedChecks(exploration), paint);
   const indented = (text: string, style: (line: string) => string) =>
     wrap(text, width - 2, "  ").map((line) => `  ${style(line)}`);
   return [
@@ -208,7 +222,11 @@ export function verdictText(exploration: Exploration, paint: Paint, width: numbe
         )
       : []),
     ...notes.flatMap((note) => indented(note, paint.faint)),
-    ...outcome.warnings.flatMap((warning) => indented(`warning: ${warning}`, paint.warning)),
+    ...outcome.remarks.flatMap(({ severity, message, accept }) => [
+      ...indented(`${severity}: ${message}`, severity === "warning" ? paint.warning : paint.faint),
+      // It is pasted, so it stays on one line.
+      ...(accept ? [`    to accept it, add  ${accept}`] : []),
+    ]),
   ].join("\n");
 }
 

@@ -12,7 +12,7 @@ export {
   traceRemarks,
   verdictText,
 } from "./exploration.ts";
-export { explorationChecks, explorationWarnings } from "./exploration-checks.ts";
+export { explorationChecks, judgedChecks } from "./exploration-checks.ts";
 export {
   answerText,
   type ExploredTrace,

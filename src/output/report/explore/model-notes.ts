@@ -2,10 +2,9 @@
 
 import type { ExploredModel } from "../../../explore/index.ts";
 import { plural } from "../text/numbers.ts";
-import { guessNote } from "../verdict/guessed-sizes.ts";
 
 export function modelNotes(model: ExploredModel): readonly string[] {
-  const { name, exercised, neverExercised, hidden, sequences, keys, lifted, widened } = model;
+  const { name, exercised, neverExercised, hidden, keys, lifted, widened } = model;
   const actions = plural(exercised.length + neverExercised.length, "action");
   const instances = keys === undefined ? "" : ` for ${plural(keys, "key")}`;
   const listed = (label: string, items: readonly string[]) =>
@@ -17,14 +16,9 @@ export function modelNotes(model: ExploredModel): readonly string[] {
       neverExercised.map((action) => (hidden.includes(action) ? `${action} (not visible in \`as\`)` : action)),
     ),
     ...listed(
-      "several steps in one change, which `strict` allows only in `sequences`",
-      sequences.map((items) => `[${items.map((item) => JSON.stringify(item)).join(", ")}]`),
-    ),
-    ...listed(
       "bounds raised to fit the code",
       lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`),
     ),
     ...listed("types widened to fit the code", widened),
-    ...(model.guessedGrow ? [guessNote(model.guessedGrow, widened)] : []),
   ];
 }

@@ -123,11 +123,11 @@ export const exploreTerms: Readonly<Record<string, Term>> = {
     projectionNeverChanges:
       "The values that `as` returns never changed. Make sure that `as` reads what the code writes, and that the nodes get as far as writing it.",
     allRejected:
-      "With `strict`, every request failed or was rejected before it reached a store. With `operations`, one of the operations never succeeds. Check the port, path, body and credentials. Check also that the server accepts its node's name as the host.",
+      "Every request failed or was rejected before it reached a store. With `operations`, one of the operations never succeeds. Check the port, path, body and credentials. Check also that the server accepts its node's name as the host.",
     neverListened:
-      "A node never listened, so its requests went to the store `http`, and no other node has used the database. Start the server with `load(path, { main: true })`. If the requests are meant for `http`, rename the node. This cause needs `strict`.",
+      "A node never listened, so its requests went to the store `http`. Start the server with `load(path, { main: true })`. If the requests are meant for `http`, rename the node.",
     invalidUrl:
-      "A node uses a URL that cannot be parsed, and catches the error. Set the missing variable in `env`. If the URL is meant to be invalid, test it with `URL.canParse` first. This cause needs `strict`.",
+      "A node uses a URL that cannot be parsed, and catches the error. Set the missing variable in `env`. If the URL is meant to be invalid, test it with `URL.canParse` first.",
   }),
   "unreliable search": listOf("`explore` is inconclusive, because a pass could be wrong", aboutCauses, {
     unfinishedRun:
@@ -135,9 +135,9 @@ export const exploreTerms: Readonly<Record<string, Term>> = {
     sharedState:
       "The nodes write and read a variable that they all share, or leave a function in a shared collection. Use `load`, or keep the state in the node or in a store. If the variable is a global, later searches in the same process report it too, so start with the first test that reports it.",
     timerData:
-      "Some data was not compared, because both an operation and a timer that never stops change it. Set the `until` that the verdict prints. This cause needs `strict`.",
+      "Some data was not compared, because both an operation and a timer that never stops change it. Set the `until` that the verdict prints.",
     weakenedModel:
-      "The model was enlarged to fit your values, and an invariant or an action may now allow too much. Change the limit or the type that the verdict names. This cause needs `strict`.",
+      "The model was enlarged to fit your values, and an invariant or an action may now allow too much. Change the limit or the type that the verdict names.",
     staleReplay:
       "The saved steps are no longer possible. Search without `replay`, and delete the saved failure if that passes.",
     unsoundMerge:

@@ -10,10 +10,10 @@ import {
   type Exploration,
   type ExploredTrace,
   effectText,
-  explorationChecks,
   explorationContent,
   exploredTrace,
   isSample,
+  judgedChecks,
   methodText,
   requestParts,
   type ShownStep,
@@ -37,14 +37,22 @@ export function explorationData(exploration: Exploration, read: (file: string) =
     const text = read(file);
     return text === undefined ? [] : [[showPath(file), text] as const];
   });
-  const verdict = codeVerdict(explorationContent(exploration), explorationChecks(exploration));
+  const verdict = codeVerdict(explorationContent(exploration), judgedChecks(exploration));
   const data = {
     ...verdict,
     asked: verdict.asked.map((one) =>
       one.answer === "holds" && isSample(outcome) ? { ...one, answer: "no failure found" } : one,
     ),
     name,
-    warnings: outcome.warnings.map((message) => ({ message })),
+    notes: [
+      ...verdict.notes,
+      ...outcome.remarks.flatMap(({ severity, message }) =>
+        severity === "warning" ? [] : { text: `${severity}: ${message}` },
+      ),
+    ],
+    warnings: outcome.remarks.flatMap(({ severity, message, accept }) =>
+      severity === "warning" ? { message, hint: `to accept it, add ${accept}` } : [],
+    ),
     runs: trace ? [runOf(trace, exploration)] : [],
   };
   return { data, runs: [], files: Object.fromEntries(files) };

@@ -221,25 +221,25 @@ export default { name: text, stores: { [text]: new Map() }, nodes: { ["a" + text
   }
 });
 
-it("fails `--strict` on an option without an effect", async () => {
+it("refuses an option that another would replace", async () => {
   const args = [both, "--only", "one", "--max-states", "1", "--max-states", "99"];
-  expect([(await run(args)).exit, (await run([...args, "--strict"])).exit]).toEqual([0, 15]);
+  expect((await run(args)).exit).toBe(151);
 });
 
 it.each([
-  ["promise", 15, "export { one }; export const other = Promise.resolve(two);"],
-  ["list", 15, "export { one }; export const other = [one, two];"],
-  ["typo", 15, "export { one }; export const other = { stores: two.stores, node: two.nodes };"],
-  ["script", 15, "await explore(one); export const other = two;"],
-  ["variants", 15, "export { one }; export const other = [1, 2].map((crash) => ({ ...one, faults: { crash } }));"],
-  ["variant", 15, "await explore(one); export { one }; export const other = { ...one, faults: { crash: 1 } };"],
-  ["no-stores", 15, "export { one }; export const other = [{ nodes: { a() {} }, atEnd: () => false }];"],
+  ["promise", 150, "export { one }; export const other = Promise.resolve(two);"],
+  ["list", 150, "export { one }; export const other = [one, two];"],
+  ["typo", 150, "export { one }; export const other = { stores: two.stores, node: two.nodes };"],
+  ["script", 150, "await explore(one); export const other = two;"],
+  ["variants", 150, "export { one }; export const other = [1, 2].map((crash) => ({ ...one, faults: { crash } }));"],
+  ["variant", 150, "await explore(one); export { one }; export const other = { ...one, faults: { crash: 1 } };"],
+  ["no-stores", 150, "export { one }; export const other = [{ nodes: { a() {} }, atEnd: () => false }];"],
   ["parts", 0, "export { one }; export const base = { stores: {}, atEnd() {} }, all = [one];"],
   ["copy", 0, "await explore({ ...one, faults: {} }); export default one;"],
-])("warns of an export that it does not explore: %s", async (name, code, rest) => {
+])("refuses an export that it would not explore: %s", async (name, code, rest) => {
   const path = write(`unexplored-${name}.ts`, `import { explore } from "lockstep";\n${counter}${rest}\n`);
-  const { exit, text } = await run([path, "--strict"]);
-  expect([exit, text.includes("the export `other` is not explored")]).toEqual([code, code === 15]);
+  const { exit, text } = await run([path]);
+  expect([exit, text.includes("the export `other` would not be explored")]).toEqual([code, code === 150]);
 });
 
 describe("finds the system", () => {
@@ -281,7 +281,7 @@ describe("finds the system", () => {
 it("does not wait for a timer from before the last awaited call", async () => {
   const calls = "setTimeout(() => {}, 20_000);\nawait explore(one);";
   const path = write("earlier-timer.ts", `import { explore } from "lockstep";\n${counter}${calls}\n`);
-  expect((await run([path, "--strict"])).exit).toBe(0);
+  expect((await run([path])).exit).toBe(0);
 });
 
 it.each([
@@ -340,10 +340,10 @@ describe("module state", () => {
     ],
     ["dates.mjs", "const id = Date.now(); await new Promise((resolve) => setTimeout(resolve, 5));"],
     ["draws.mjs", "const id = crypto.randomUUID();"],
-  ])("is shared, with a warning, if %s cannot run inside a node", async (name, head) => {
+  ])("is shared, with a note, if %s cannot run inside a node", async (name, head) => {
     const source = `${head} export default { stores: { db: new Set([id]) }, nodes: { a: ({ db }) => db.has(id) }, atEnd: ({ a }) => a };`;
     const { exit, text } = await run([write(name, source)]);
-    expect([exit, text]).toEqual([0, expect.stringContaining("warning: the nodes share the modules")]);
+    expect([exit, text]).toEqual([0, expect.stringContaining("note: the nodes share the modules")]);
   });
 });
 

@@ -63,7 +63,7 @@ const adders = (name: string, rest: string): string =>
     export default { stores: { db: () => new Map([["n", 0]]) }, ${rest} };`,
   );
 const systems = [
-  adders("safe.mjs", "nodes: { a: add }, always: () => 0"),
+  adders("safe.mjs", "nodes: { a: add }, faults: { outage: 1 }"),
   adders("race.mjs", 'nodes: { a: add, b: add }, atEnd: ({ db }) => db.get("n") === 2'),
   adders("quiet.mjs", 'nodes: { a: add }, atEnd: ({ db }) => db.get("n") === 1'),
 ];

@@ -153,13 +153,13 @@ const files = {
   "idle.spec": idle,
   "idle.jsonl": log.map((line) => `${JSON.stringify(line)}\n`).join(""),
   "size.mjs":
-    "export default { stores: { db: () => new Map() }, nodes: { a: async ({ db }) => { await db.get(1); } }, always: ({ db }) => db.size };",
+    "export default { stores: { db: () => new Map() }, nodes: { a: async ({ db }) => { await db.get(1); } }, faults: { outage: 1 } };",
 };
 
 it.each([
   ["check", { path: "idle.spec", config: "sizes" }, "never enabled"],
   ["conform", { model: "idle.spec", log: "idle.jsonl" }, "not fully checked"],
-  ["explore", { path: "size.mjs" }, "returned 0"],
+  ["explore", { path: "size.mjs" }, "had no effect"],
 ])("lists the warnings of a pass in `%s`", async (tool, given, message) => {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   expect(await agent.ask(tool, { ...given, maxTime })).toMatchObject({

@@ -92,7 +92,7 @@ it("lists a server that was never used, and assumes nothing about it", async () 
 });
 
 it("is inconclusive if the only user of a database never listens, and `http` answers for it", async () => {
-  const system = systemOf(db, [["select 1"]], { delays: 1, strict: true });
+  const system = systemOf(db, [["select 1"]], { delays: 1 });
   const stores = { db, http: { fetch: () => ({ status: 200 }) } };
   const nodes = { ...system.nodes, client: async () => (await fetch("http://a/")).status };
   expect(await outcomeOf({ ...system, stores, nodes })).toMatchObject({

@@ -111,7 +111,6 @@ describe("an unref'ed job of two servers", () => {
     return outcomeOf({
       stores: { log: new Log(), flags: new Set(["due"]) },
       nodes: { a: server, b: server },
-      strict: true,
       ...options,
     });
   }
@@ -205,7 +204,7 @@ describe.each([
   });
 });
 
-it("warns about a request that hangs beside an unref'ed interval, which fails a strict search", async () => {
+it("is undecided about a request that hangs beside an unref'ed interval", async () => {
   const systemOf = (answer) => {
     const app = () => {
       setInterval(() => {}, 1000).unref();
@@ -213,11 +212,10 @@ it("warns about a request that hangs beside an unref'ed interval, which fails a 
     };
     return { nodes: { app, client: ({ app }) => app.answer() }, until: 3000 };
   };
-  const warnings = [expect.stringContaining("may be a deadlock: client waits for the answer to app.answer()")];
-  expect(await outcomeOf(systemOf(forever))).toMatchObject({ verdict: "holds", warnings });
-  expect(await outcomeOf({ ...systemOf(forever), strict: true })).toMatchObject(possibleDeadlock);
+  const reason = expect.stringContaining("may be a deadlock: client waits for the answer to app.answer()");
+  expect(await outcomeOf(systemOf(forever))).toMatchObject({ ...possibleDeadlock, reason });
   const slow = systemOf(() => wait(2500, "done", { ref: false }));
-  expect(await outcomeOf({ ...slow, strict: true })).toMatchObject({ verdict: "holds", warnings: [] });
+  expect(await outcomeOf(slow)).toMatchObject({ verdict: "holds", warnings: [] });
 });
 
 it.each([
@@ -234,6 +232,6 @@ it.each([
       await sleep(500);
     }
   }
-  const outcome = await outcomeOf({ nodes: { app, client }, until: 1700, strict: true, ...options });
+  const outcome = await outcomeOf({ nodes: { app, client }, until: 1700, ...options });
   expect(outcome).toMatchObject({ verdict: "holds", warnings: [] });
 });

@@ -19,8 +19,12 @@ const showing = (text: string, shown: readonly unknown[], options: object = {}) 
 
 type Given = Parameters<typeof showing>;
 
+/** If the search has guessed `grow`, that must be its only warning, and it must pass with the line that the warning prints. */
 async function passes(...given: Given) {
-  return (await explore(showing(...given) as never)).model!;
+  const system = showing(...given);
+  const guess = (await outcomeOf(system)).remarks.find(({ accept }) => accept?.startsWith("grow: "));
+  const grow = guess && JSON.parse(guess.accept.slice("grow: ".length, -1));
+  return (await explore({ grow, ...system } as never)).model!;
 }
 
 async function fails(...given: Given) {
@@ -82,24 +86,25 @@ describe("a change", () => {
   });
 
   it("may be a declared sequence, but not a part of one", async () => {
-    const options = { sequences: [["submit", "approve", "pay"]], strict: true };
+    const options = { sequences: [["submit", "approve", "pay"]] };
     expect(await passes(payout, statuses("Draft Sent"), options)).toMatchObject({
       name: "Payout",
       neverExercised: ["reject", "reopen"],
-      sequences: [],
     });
     await fails(payout, statuses("Draft Approved"), options);
     await fails(payout, statuses("Draft Submitted Sent"), options);
   });
 
-  it("may be several steps on different variables, unless `strict` is set", async () => {
-    expect((await passes(flags, bothFlags)).sequences).toEqual([["pay", "ship"]]);
-    expect((await fails(flags, bothFlags, { strict: true })).message).toContain('sequences: [["pay", "ship"]]');
+  it("may be several steps on different variables only if that is declared", async () => {
+    expect((await fails(flags, bothFlags)).message).toContain('sequences: [["pay", "ship"]]');
+    await passes(flags, bothFlags, { sequences: [["pay", "ship"]] });
   });
 
-  it("may be several steps on different members of a set", async () => {
+  it("may be several steps on different members of a set only if that is declared", async () => {
     const text = "model Done state done: Set<1..3> = {} action finish(n in 1..3) { done := done union {n} }";
-    expect((await passes(text, [{ done: [] }, { done: [1, 3] }])).sequences).toEqual([["finish", "finish"]]);
+    const shown = [{ done: [] }, { done: [1, 3] }];
+    expect((await fails(text, shown)).message).toContain('sequences: [["finish", "finish"]]');
+    await passes(text, shown, { sequences: [["finish", "finish"]] });
   });
 
   it("may repeat an action if that is declared, within the budget", async () => {
@@ -114,7 +119,7 @@ describe("a change", () => {
   it("may need a hidden step before an earlier change", async () => {
     const text = `${counter} state ready: Bool = False action prepare when n = 0 { ready := True }
       action first when n = 0 { n := 1 } action second when n = 1 ∧ ready { n := 2 }`;
-    expect(await passes(text, counts(0, 1, 2), { strict: true })).toMatchObject({
+    expect(await passes(text, counts(0, 1, 2))).toMatchObject({
       hidden: ["prepare"],
       neverExercised: [],
     });
@@ -156,13 +161,14 @@ describe("properties", () => {
 
   it("an invariant holds after a hidden step, but need not between the steps of one change", async () => {
     const text = `${flags} invariant Together: paid = shipped`;
-    await passes(text, bothFlags);
+    await passes(text, bothFlags, { sequences: [["pay", "ship"]] });
     expect((await fails(text, [{ shipped: false }, { shipped: true }])).kind).toBe("invariant");
   });
 
-  it("a step invariant applies to a whole change, unless its steps are declared", async () => {
+  it("a step invariant applies to each step of a declared sequence", async () => {
     const text = `${flags} step invariant PaidFirst: shipped => old(paid)`;
-    expect((await fails(text, bothFlags)).message).toMatch(/PaidFirst.*sequences: \[\["pay", "ship"\]\]/s);
+    const reversed = `${flags} step invariant ShippedFirst: paid => old(shipped)`;
+    expect((await fails(reversed, bothFlags, { sequences: [["pay", "ship"]] })).message).toContain("ShippedFirst");
     await passes(text, bothFlags, { sequences: [["pay", "ship"]] });
   });
 });
@@ -172,7 +178,7 @@ describe("keys", () => {
 
   it("have an instance each, and may change together", async () => {
     const shown = tables([], [row("Pending")], [row("Paid"), row("Pending")], [row("Paid"), row("Cancelled")]);
-    expect(await passes(order, shown, { strict: true })).toMatchObject({ keys: 2, neverExercised: ["refund"] });
+    expect(await passes(order, shown)).toMatchObject({ keys: 2, neverExercised: ["refund"] });
   });
 
   it("are named in a rejection, which leaves out the others", async () => {
@@ -276,7 +282,7 @@ describe("real values", () => {
       { n: 0, isDone: false },
       { n, isDone: true },
     ];
-    const options = { sequences: [["add", "triple"]], strict: true };
+    const options = { sequences: [["add", "triple"]] };
     await passes(text, shown(3 * 4999), options);
     await fails(text, shown(3 * 4999 + 1), options);
   });
@@ -295,8 +301,10 @@ describe("real values", () => {
       action begin(id in Id) when jobs[id] = New { jobs[id] := Running }
       action finish(id in Id) when jobs[id] = Running { jobs[id] := Done }`;
     const shown = (status: string) => [{ jobs: {} }, { jobs: { [first]: "Running", [second]: status } }];
-    expect((await passes(text, shown("Running"))).sequences).toEqual([["begin", "begin"]]);
-    expect((await fails(text, shown("Done"))).message).toMatch(new RegExp(`finish\\("?${second}"?\\) is not enabled`));
+    const options = { sequences: [["begin", "begin"]] };
+    await passes(text, shown("Running"), options);
+    const { message } = await fails(text, shown("Done"), options);
+    expect(message).toMatch(new RegExp(`finish\\("?${second}"?\\) is not enabled`));
   });
 });
 
@@ -326,16 +334,15 @@ describe("a model that is weakened to fit the code", () => {
     expect((await outcomeOf(showing(ids("2", guard), shown))).reason).toContain("the run exceeds `0..2`");
   });
 
-  it.each(["Max", "Derived"])("is no strict pass if an invariant needs a larger %s", async (limit) => {
+  it.each(["Max", "Derived"])("is undecided if an invariant needs a larger %s", async (limit) => {
     const [weakened, shown] = [spending(limit), counts(0, 4999)];
     const reason = expect.stringContaining("Max grew: with the written size, Capped is violated");
     await fails(spending("Limit"), shown);
-    expect(await outcomeOf(showing(weakened, shown))).toMatchObject({ verdict: "holds", warnings: [reason] });
-    expect(await outcomeOf(showing(weakened, shown, { strict: true }))).toMatchObject({
+    expect(await outcomeOf(showing(weakened, shown))).toMatchObject({
       cause: "weakenedModel",
       reason,
     });
-    expect(await outcomeOf(showing(weakened, counts(0, 1), { strict: true }))).toMatchObject({
+    expect(await outcomeOf(showing(weakened, counts(0, 1)))).toMatchObject({
       verdict: "holds",
       warnings: [],
     });
@@ -350,8 +357,8 @@ it.each([2, 3, 4])("finds the changed key of a map with %i keys, whichever value
   const ids = Array.from({ length: size }, (_, at) => at + 1);
   for (const order of [ids, ids.toReversed()]) {
     const after = (count: number) => ({ done: new Map(order.map((id, at) => [id, at < count])) });
-    expect((await passes(text, [0, ...ids].map(after), { strict: true })).exercised).toEqual(["finish"]);
-    await fails(text, [0, 2].map(after), { strict: true });
+    expect((await passes(text, [0, ...ids].map(after))).exercised).toEqual(["finish"]);
+    await fails(text, [0, 2].map(after));
   }
 });
 
@@ -362,6 +369,6 @@ it("finds a key whose entry the step has already changed by a chosen amount", as
     state m: Map<Id, Cents> = { i: 2 for i in Id }
     action pay(i in Id, fee in Cents) { m[1] += fee; m[i] += 1 }`;
   const balances = (...all: number[][]) => all.map(([first, second]) => ({ m: { 1: first, 2: second } }));
-  expect((await passes(text, balances([2, 2], [4, 2]), { strict: true })).exercised).toEqual(["pay"]);
-  await fails(text, balances([2, 2], [4, 4]), { strict: true });
+  expect((await passes(text, balances([2, 2], [4, 2]))).exercised).toEqual(["pay"]);
+  await fails(text, balances([2, 2], [4, 4]));
 });
