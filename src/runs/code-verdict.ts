@@ -57,7 +57,8 @@ export class MessageJudge {
     this.#usesFlags = syntax === "flags" && (definition.file.endsWith(".spec") || isOwn(resolve(definition.file)));
   }
 
-  judge({ guesses, suite, ...found }: Messages): JudgedMessages {
+  judge({ suite, ...found }: Messages): JudgedMessages {
+    const guesses = found.guesses.filter((one) => !isDeclaredGuess(one, this.#definition));
     const grow = this.#growLine(guesses);
     const code = [...guessWarnings(guesses), ...found.ofCode]
       .map((one) => (one.rule === "widened-type" ? { ...one, accept: grow } : one))
@@ -76,8 +77,7 @@ export class MessageJudge {
   }
 
   #withKind<One extends Message>(message: One): One {
-    const isDeclared = message.accept === undefined && this.#accepted.includes(nameOf(message));
-    const isNote = isDeclared || isAboutBundledPart(message, this.#definition);
+    const isNote = this.#accepted.includes(nameOf(message)) || isAboutBundledPart(message, this.#definition);
     return { ...message, severity: isNote ? "note" : severityOf(message) };
   }
 
@@ -101,6 +101,12 @@ const listText = (items: readonly string[]): string =>
 /** The entry of `accept` for a warning, such as `side-effect Date.now`. */
 const nameOf = ({ rule, call = rule }: Message): string => (call === rule ? rule : `${rule} ${call}`);
 
+/** The `grow` of a bundled protocol does not restrict another model, but a guess that stays within it needs no warning. */
+function isDeclaredGuess({ grow, widened }: GrowthGuess, definition: Definition): boolean {
+  const declared = definition.kind === "protocol" ? definition.protocol.grow : undefined;
+  return declared !== undefined && widened.length === 0 && grow.every((name) => declared.includes(name));
+}
+
 function guessWarnings(guesses: readonly GrowthGuess[]): readonly ProtocolWarning[] {
   if (guesses.length === 0) return [];
   const all = (part: keyof GrowthGuess): string => [...new Set(guesses.flatMap((one) => one[part]))].join(", ");
@@ -109,7 +115,7 @@ function guessWarnings(guesses: readonly GrowthGuess[]): readonly ProtocolWarnin
   return [
     {
       ...{ rule: "widened-type", call: "widened-type" },
-      message: `the code exceeds the model's sizes, and passes only on the guess that ${grown} may grow`,
+      message: `the code was matched with larger sizes than the model's, on the guess that ${grown} may grow`,
       hint: `${forTypes}list the parameters that only keep the model small in \`grow\`; if the sizes are rules of your system, write \`grow: []\``,
     },
   ];

@@ -300,6 +300,7 @@ function* validateSeed(
   const taken = new Set<string>();
   const sequences: Sequences[number][] = [];
   let unchecked: TraceVerdict | undefined;
+  let guess: GrowthGuess | undefined;
   for (const plan of plansForSeed(config, seed).slice(Number.isFinite(maxEvents) ? -1 : 0)) {
     const one = yield* validateRun(config, models, validator, { seed, plan, maxEvents });
     const { verdict } = one;
@@ -307,11 +308,13 @@ function* validateSeed(
     if (verdict.kind === "violated" || verdict.kind === "stopped") return { ...one, work };
     if (verdict.kind === "accepted") {
       events += verdict.events;
+      // The validator keeps the sizes that it has raised, so the last guess covers the earlier ones.
+      guess = verdict.guess ?? guess;
       sequences.push(...(verdict.sequences ?? []));
       for (const key of verdict.taken) taken.add(key);
     } else if (unchecked?.kind !== "undecided") unchecked = verdict;
   }
-  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken], sequences }, work };
+  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken], sequences, guess }, work };
 }
 
 function* validateRun(

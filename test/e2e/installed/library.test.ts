@@ -48,7 +48,7 @@ it("exports protocols that can be checked against their models", { tags: "slow" 
     "paxos.mjs",
     `import { lockstep, simulate } from "lockstep";
 import paxos from "lockstep/protocols/paxos";
-const { pairs } = await lockstep(paxos, {}, { maxStates: 5, partial: true });
+const { pairs } = await lockstep({ ...paxos, searches: undefined }, {}, { maxStates: 5, partial: true });
 const { runs } = await simulate({ ...paxos }, { seeds: 1 });
 const own = await simulate({ model: "models/paxos.spec", processes: paxos.processes }).catch((error) => error.message);
 console.log(JSON.stringify({ pairs, runs, own }));

@@ -31,5 +31,5 @@ describe("etcd with serializable reads", () => {
 
   it("fails without faults", () => expect(lockstep(definition)).rejects.toThrow(staleRead));
 
-  it("fails with faults", () => expect(simulate(definition, { maxTime: 120 })).rejects.toThrow(staleRead));
+  it("fails with faults", () => expect(simulate(definition, { seeds: 100, maxTime: 120 })).rejects.toThrow(staleRead));
 });

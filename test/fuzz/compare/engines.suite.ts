@@ -30,7 +30,14 @@ export function lockstepEngineTests(sample: Sample): void {
       const { text, definition, isNondeterministic } = rolled(randomProtocol, 1, seed);
       const model = path.join(folder, `${seed}.spec`);
       writeFileSync(model, text);
-      const protocol = { ...definition, model, maxStates: pairs, partial: true, partialDesign: true };
+      const protocol = {
+        ...definition,
+        model,
+        maxStates: pairs,
+        partial: true,
+        partialDesign: true,
+        accept: ["widened-type"],
+      };
       const tables = await outcomeOf(protocol, {});
       const plain = await outcomeOf(protocol, { engine: "interpreter" });
       const context = `seed ${seed}\n${text}`;

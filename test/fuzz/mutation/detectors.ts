@@ -107,7 +107,7 @@ export function searchesOf(protocol: Protocol, name: string, includesNamed = tru
     ...applied(all.slice(0, subject.searches.length)),
     ...(subject.further ?? []).map((set) => ({ ...protocol, set: { ...protocol.set, ...set } })),
     ...(includesNamed ? applied(all.slice(subject.searches.length)) : []),
-  ].map((search) => ({ ...search, unchecked: "all" }));
+  ].map((search) => ({ ...search, unchecked: "all", searches: undefined }));
 }
 
 /** Compares code and model in lock-step, including the contract and the goal. */

@@ -1,5 +1,5 @@
 /** Tests each kind of check on assertions and conditions that read ghosts, and on the bound of a task's step. */
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { lockstep, simulate } from "../../../src/index.ts";
 import { format, parse } from "../../../src/language/syntax/index.ts";
 import { checkResult as check } from "../../check-result.ts";
@@ -86,10 +86,8 @@ describe("a process", () => {
     },
   );
 
-  it("gets a warning from compare for a false assertion", async () => {
-    const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-    onTestFinished(() => emitWarning.mockRestore());
-    expect((await lockstep(protocol(nodeModel(failing)))).warnings).toMatchObject([{ rule: "broken-design" }]);
+  it("fails compare, for a false assertion", async () => {
+    await expect(lockstep(protocol(nodeModel(failing)))).rejects.toThrow("is broken: assertion failed");
   });
 
   it("fails the runs that simulate validates, for a false assertion", async () => {
@@ -105,7 +103,7 @@ describe("a process", () => {
 });
 
 it("a system fails by the calls that make an assertion false", async () => {
-  await toured(globalModel(holding), counter(), { strict: true });
+  await toured(globalModel(holding), counter());
   expect((await failureOf(globalModel(failing), counter())).replay).toEqual(["add {}", "add {}", "clear {}"]);
 });
 

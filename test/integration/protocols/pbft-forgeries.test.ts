@@ -8,7 +8,7 @@ import { expect, it } from "vitest";
 import pbft from "../../../src/protocols/pbft/index.ts";
 
 it("a forged NewView contains the Byzantine node's own view change, even if it cannot forge ViewChange messages", async () => {
-  const set = { ...pbft.set, MaxView: 1, "byzantine.who": "{r1}", "byzantine.forges": "{NewView}" };
-  const { never } = await lockstep({ ...pbft, set }, {}, { maxStates: 60, partial: true });
+  const set = { MaxView: 1, "byzantine.who": "{r1}", "byzantine.forges": "{NewView}" };
+  const { never } = await lockstep(pbft, {}, { set, maxStates: 60, partial: true });
   expect(never).not.toContain("on NewView");
 });

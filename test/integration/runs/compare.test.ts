@@ -31,7 +31,7 @@ const guess: Case = {
   model: unbounded,
   definition: processes({ condition: "true" }),
   exit: 15,
-  says: "passes only on the guess that Max may grow",
+  says: "on the guess that Max may grow",
 };
 
 const cases: readonly Case[] = [

@@ -30,7 +30,7 @@ const guess: Case = {
   title: "a guessed `grow`",
   model: counter.replace("add when n < Max", "add").replace("invariant Small: box.n <= Max", ""),
   definition: processes({ condition: "true" }),
-  ...{ ...twice(), exit: 15, says: "passes only on the guess that Max may grow" },
+  ...{ ...twice(), exit: 15, says: "on the guess that Max may grow" },
 };
 const wrongWhenLarge = system("box.n < Math.min(box.Max, 2)");
 

@@ -21,21 +21,15 @@ it.each([{ config: "small" }, { set: { Max: 1 } }])("an undefined option keeps t
   await expect(lockstep({ model: file, processes, ...own }, {}, options)).rejects.toThrow("does not allow");
 });
 
-it("warns if the option `set` drops an entry of the definition's", async () => {
-  const warn = emitted();
-  const protocol = { model: file, processes, set: { Max: 3 } };
-  await lockstep(protocol, {}, { set: { Max: 2, Step: 1 } });
-  expect(warn).not.toHaveBeenCalled();
-  await expect(lockstep(protocol, {}, { set: { Step: 1 } })).rejects.toThrow("runs without its `Max`");
-  expect(warn).toHaveBeenCalledOnce();
+it("the option `set` keeps the other entries of the definition's", async () => {
+  await expect(lockstep({ model: file, processes, set: { Max: 1 } }, {}, { set: { Step: 1 } })).rejects.toThrow(
+    "Max=1",
+  );
 });
 
 it.each([Promise.resolve(processes), new Map(Object.entries(processes)), () => processes])(
-  "warns if the processes are %o",
-  async (given) => {
-    emitted();
-    await expect(lockstep({ model: file, processes }, given)).rejects.toThrow("`processes` is ignored");
-  },
+  "refuses the processes %o",
+  (given) => expect(lockstep({ model: file, processes }, given)).rejects.toThrow("`processes` must be an object"),
 );
 
 it("every function uses the configuration that comes with a model", async () => {
@@ -52,6 +46,7 @@ it("a check of code fails if a later model of the file is left out", async () =>
   const protocol = { model: new URL("two-tallies.spec", import.meta.url), processes };
   await expect(lockstep(protocol)).rejects.toThrow("not against Tight");
   await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow("not against Tight");
+  await lockstep({ ...protocol, accept: ["first-model"] });
 });
 
 it("`steps` warns once about a step that fails", async () => {
@@ -70,17 +65,15 @@ it("simulates sizes that differ only in the target of a fault", async () => {
 });
 
 it("warns if the definition's `set` overrides the configuration that the caller selects", async () => {
-  const warn = emitted();
   const protocol = { model: file, processes, set: { Max: 2 } };
   await lockstep({ ...protocol, config: "small" }, {}, { config: "small" });
   await lockstep(protocol, {}, { config: "small", set: { Max: 2 } });
   await lockstep({ ...protocol, set: { Max: 1 } }, { Server: counterUpTo(1) }, { config: "small" });
-  expect(warn).not.toHaveBeenCalled();
   await expect(lockstep(protocol, {}, { config: "small" })).rejects.toThrow("`Max` is 2, because");
   const searched = { ...protocol, searches: { small: { config: "small" } } };
   await expect(lockstep(searched, {}, { search: "all" })).rejects.toThrow("`Max` is 2, because");
-  await lockstep(protocol, {}, { config: "small" });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("`Max` is 2, because"), "LockstepWarning"]]);
+  await expect(lockstep(searched)).rejects.toThrow('accept: ["overridden-setting"],');
+  await lockstep({ ...searched, accept: ["overridden-setting"] });
 });
 
 it("warns of the properties of a model that a call ignores", async () => {
@@ -94,10 +87,9 @@ it("warns of the properties of a model that a call ignores", async () => {
   await expect(conformResult({ file, config: "small" }, { lines }, options)).rejects.toThrow("`config` in the model");
 });
 
-it("warns if `simulate` gets its options where `lockstep` takes them", async () => {
-  emitted();
+it("`simulate` refuses options where `lockstep` takes them", async () => {
   const simulated = simulate({ model: file, processes }, { seeds: 1 }, { config: "small" });
-  await expect(simulated).rejects.toThrow("the third argument is ignored");
+  await expect(simulated).rejects.toThrow("there is no third argument");
 });
 
 it("a strict `check` is undecided if a limit ends the search for warnings", async () => {
@@ -111,16 +103,12 @@ it("a strict `check` is undecided if a limit ends the search for warnings", asyn
 });
 
 it("`simulate` warns if the definition's `set` overrides the configuration that the caller selects", async () => {
-  const warn = emitted();
   const protocol = { model: file, processes, set: { Max: 2 } };
   const options = { config: "small", seeds: 1 };
   await simulate({ ...protocol, config: "small" }, options);
   await simulate({ ...protocol, runs: { Max: 2 } }, options);
   await simulate(protocol, { ...options, set: { Max: 2 } });
-  expect(warn).not.toHaveBeenCalled();
   await expect(simulate(protocol, options)).rejects.toThrow("`Max` is 2, because");
-  await simulate(protocol, { ...options, strict: false });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("`Max` is 2, because"), "LockstepWarning"]]);
 });
 
 it.each([[{ model: file, processes }], [["tally.spec"]]])("`check` says that %j is not a model", async (given) => {

@@ -150,10 +150,10 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
     });
   });
 
-  it("keeps the definition's own `set` in a test that is saved with --set", async () => {
+  it("saves only the values of --set in a test, since the function merges them", async () => {
     const test = path.join(home, "set.test.ts");
     await run([definition("preset", "set: { Last: 5 }", 3), "--set", "Rings=False", "--test-out", test]);
-    expect(readFileSync(test, "utf8")).toContain('set: {"Last":5,"Rings":"False"}');
+    expect(readFileSync(test, "utf8")).toContain('set: {"Rings":"False"}');
   });
 
   it("goes on after an inconclusive search, and a later violation prevails", async () => {
@@ -231,10 +231,16 @@ export default { ...dial, searches: { ...searches }, [Symbol.for("lockstep.bundl
 });
 
 describe("the function", () => {
-  it("runs named searches only on request", async () => {
+  it("runs all named searches, unless the options select", async () => {
     const protocol = await load(right);
-    expect(await lockstep(protocol)).toEqual({ pairs: 3, steps: 2, cut: 0, unsent: 0, never: ["reset", "ring"] });
-    expect(await lockstep(protocol, {}, { search: "all" })).toMatchObject({
+    expect(await lockstep({ ...protocol, searches: undefined })).toEqual({
+      pairs: 3,
+      steps: 2,
+      cut: 0,
+      unsent: 0,
+      never: ["reset", "ring"],
+    });
+    expect(await lockstep(protocol)).toMatchObject({
       pairs: 13,
       never: ["ring"],
       searches: { small: { pairs: 3 }, long: { pairs: 6 }, reset: { never: ["ring"] } },

@@ -3,15 +3,17 @@
  * depends on it.
  */
 // @module-tag node
+
 import { getRandomValues, randomBytes, randomInt, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { setTimeout as importedTimeout } from "node:timers";
 import { types } from "node:util";
 import { runInNewContext } from "node:vm";
 import { lockstep, type Process } from "lockstep";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, expect, it, vi } from "vitest";
 import { guardProtocol, restoreGlobals } from "../../../../src/conformance/compare/index.ts";
 import { cancellable } from "../../../../src/host/cancellable.ts";
+import { resultOf } from "../../../outcome.ts";
 import { failureOf } from "../../../unit/conformance/compare/failure.ts";
 import { server } from "../../../unit/conformance/compare/lock.ts";
 
@@ -44,7 +46,6 @@ const serverThat = (isWrong: () => unknown): Process => ({
       : server.step(state, input, me),
 });
 
-beforeEach(() => void vi.spyOn(process, "emitWarning").mockImplementation(() => {}));
 afterEach(() => void vi.useRealTimers());
 
 it.each<[string, () => unknown]>([
@@ -85,7 +86,7 @@ it.each<[string, () => unknown]>([
 it("warns once for each call site, with its line, when the result does not depend on it", async () => {
   const line = Number(/:(\d+):\d+\)?$/m.exec(new Error().stack!)![1]) + 1;
   const Server = serverThat(() => void [Date.now(), new Date(0), Math.random()]);
-  const { warnings, never } = await lockstep(lockModel, { Server }, { set });
+  const { warnings, never } = await resultOf(lockstep(lockModel, { Server }, { set }));
   const file = "test/integration/conformance/compare/clocks-and-timers.test.ts";
   expect(never).toEqual([]);
   expect(warnings).toMatchObject(["Date.now", "Math.random"].map((call) => ({ call, file, line })));
@@ -93,7 +94,7 @@ it("warns once for each call site, with its line, when the result does not depen
 
 it("warns of real I/O once for each line, and lets it happen", { tags: "slow" }, async () => {
   const Server = serverThat(() => readFileSync(import.meta.filename).length === 0);
-  const { warnings } = await lockstep(lockModel, { Server }, { set });
+  const { warnings } = await resultOf(lockstep(lockModel, { Server }, { set }));
   expect(warnings).toMatchObject([
     { call: "I/O", message: expect.stringMatching(/test\.ts:\d+ uses the file system/) },
   ]);
@@ -112,7 +113,7 @@ it("warns of timers, and never runs them", { tags: "slow" }, async () => {
     importedTimeout(fire, 0);
     capturedTimeout(fire, 0);
   });
-  const { warnings = [] } = await lockstep(lockModel, { Server }, { set });
+  const { warnings = [] } = await resultOf(lockstep(lockModel, { Server }, { set }));
   // Timers of the same length run in the order in which they were started.
   await new Promise((resolve) => setTimeout(resolve, 0));
   expect(fired).toBe(0);
@@ -152,7 +153,7 @@ const globals = () => [
 
 it("restores the globals after a pass and after a failure", async () => {
   const before = globals();
-  await lockstep(lockModel, { Server: serverThat(() => void randomUUID()) }, { set });
+  await resultOf(lockstep(lockModel, { Server: serverThat(() => void randomUUID()) }, { set }));
   expect(globals()).toEqual(before);
   await failureOf(lockModel, { Server: serverThat(() => Date.now() === 0) }, { set });
   expect(globals()).toEqual(before);
@@ -178,7 +179,7 @@ it.each<[string, () => unknown]>([
   ["table", () => table.get("now")!() === 0],
   ["isZero", () => isZero()],
 ])("warns of a clock that cannot be replaced, in `%s`", async (holder, isWrong) => {
-  const { warnings } = await lockstep(lockModel, { Server: serverThat(isWrong) }, { set });
+  const { warnings } = await resultOf(lockstep(lockModel, { Server: serverThat(isWrong) }, { set }));
   expect(warnings).toMatchObject([{ call: "Date.now", message: expect.stringContaining(`\`${holder}\` holds`) }]);
 });
 
@@ -201,7 +202,9 @@ it("works with fake timers, and leaves them in place", async () => {
   const fake = globals();
   expect(await failureOf(lockModel, { Server: serverThat(() => Date.now() > 4e12) }, { set })).toContain("depends on");
   const Server = serverThat(() => void setTimeout(() => randomUUID(), 1));
-  expect(await lockstep(lockModel, { Server }, { set })).toMatchObject({ warnings: [{ call: "setTimeout" }] });
+  expect(await resultOf(lockstep(lockModel, { Server }, { set }))).toMatchObject({
+    warnings: [{ call: "setTimeout" }],
+  });
   expect([globals(), Date.now(), vi.getTimerCount()]).toEqual([fake, 5000, 0]);
   vi.useRealTimers();
   expect(globals()).toEqual(real);

@@ -9,11 +9,7 @@ import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-design-"));
-const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-afterAll(() => {
-  emitWarning.mockRestore();
-  rmSync(home, { recursive: true });
-});
+afterAll(() => rmSync(home, { recursive: true }));
 
 let files = 0;
 function write(extension: string, text: string): string {
@@ -50,7 +46,13 @@ ${declarations}
 
 const fits = "invariant Fits: bookings <= 2";
 const crowded = { set: { Guests: 3 } };
-const broken = (text: string) => [{ rule: "broken-design", message: expect.stringContaining(text) }];
+const broken = (text: string) => ({
+  verdict: "violated",
+  rule: "broken-design",
+  reason: expect.stringContaining(text),
+});
+const errorOf = (call: Promise<unknown>) => call.catch((error) => error);
+const stepsOf = ({ message }: Error): readonly string[] => message.match(/(?<=^ +\d+ +g\d +)\w+/gm) ?? [];
 
 it.each([
   ["invariant Fits", "Fits violated", fits, ""],
@@ -75,12 +77,9 @@ it.each([
   const protocol = rooms(declarations, booking);
   const small = await lockstep(protocol);
   expect(small.checks.slice(1)).toMatchObject([{ name, verdict: "holds" }]);
-  const large = await lockstep(protocol, {}, crowded);
-  expect(large.warnings).toMatchObject(broken(title));
-  expect(large.warnings[0].trace.rows.map(({ what }) => what)).toEqual(
-    Array(booking.includes("assert") ? 1 : 3).fill("book"),
-  );
-  expect(large.checks).toMatchObject([{ name: "conforms to Rooms", verdict: "holds" }]);
+  const large = await errorOf(lockstep(protocol, {}, crowded));
+  expect(stepsOf(large)).toEqual(Array(booking.includes("assert") ? 1 : 3).fill("book"));
+  expect(large.checks).toMatchObject([{ name: "conforms to Rooms", verdict: "holds" }, broken(title)]);
 });
 
 it.each([
@@ -92,7 +91,7 @@ it.each([
     { name: "invariant Bounded", verdict: "holds" },
     { name: "Fits", verdict: "not requested", reason: expect.stringContaining(reason) },
   ]);
-  expect((await lockstep(protocol, {}, { set: { Guests: 4 } })).warnings).toMatchObject(broken("Bounded"));
+  await expect(lockstep(protocol, {}, { set: { Guests: 4 } })).rejects.toThrow("Bounded violated");
 });
 
 it("leaves out what a definition or a search lists as `unchecked`", async () => {
@@ -108,10 +107,10 @@ it("leaves out what a definition or a search lists as `unchecked`", async () => 
 
 it("finds a violation that only the compiled engine reaches", async () => {
   const protocol = rooms("ghost total: 0..120 = 0\ninvariant Few: total < 120", "total += 1");
-  expect((await lockstep(protocol)).warnings[0].trace.rows).toHaveLength(238);
+  await expect(lockstep(protocol)).rejects.toThrow("238 steps");
 });
 
-it("warns of state that is declared volatile although the design needs it", async () => {
+it("rejects state that is declared volatile although the design needs it", async () => {
   const model = write(
     "spec",
     `model Voucher
@@ -145,20 +144,23 @@ invariant Low: count(n in Node where n.total = 1) <= ${limit}`,
     recover: () => ({ total: 0 }),
     step: ({ total }, { type }) => (type === "add" ? { state: { total: total + 1 } } : undefined),
   };
-  expect((await lockstep(counter(3), { Node })).checks.at(-1).name).toBe("invariant Low");
-  expect((await lockstep(counter(2), { Node })).warnings).toMatchObject(broken("Low"));
+  const options = { accept: ["widened-type"] };
+  expect((await lockstep(counter(3), { Node }, options)).checks.at(-1).name).toBe("invariant Low");
+  await expect(lockstep(counter(2), { Node }, options)).rejects.toThrow("Low violated");
 });
 
-it("does not pass off an unfinished search as holding, and warns unless the definition accepts it", async () => {
+it("does not pass off an unfinished search as holding, and warns unless the user has narrowed or accepted it", async () => {
   const protocol = rooms(
     "ghost past: 0..9999999 = 0\ninvariant Any: past >= 0",
     "past := (past * 3 + bookings) mod 9999991",
   );
+  await expect(lockstep(protocol)).rejects.toThrow('accept: ["unchecked-design Rooms"],');
   const results = [
+    await lockstep({ ...protocol, accept: ["unchecked-design Rooms"] }),
     await lockstep({ ...protocol, partial: true }),
     await lockstep({ ...protocol, partial: true, partialDesign: true }),
   ];
-  expect(results.map(({ warnings }) => warnings?.[0].rule)).toEqual(["unchecked-design", undefined]);
+  expect(results.map(({ warnings }) => warnings?.[0].severity)).toEqual(["note", "note", undefined]);
   for (const { checks, notChecked } of results)
     expect([checks.length, notChecked]).toMatchObject([1, [{ name: "Any", reason: expect.stringContaining("large") }]]);
 });
@@ -174,11 +176,13 @@ it.each([{}, { partial: true }, { replay: [] }])("finds a deep violation in a wi
   await expect(lockstep(wide(), {}, options)).rejects.toThrow("Vacancy violated");
 });
 
-it("warns although `partialDesign` is inherited, if the model is not the bundled one", { tags: "slow" }, async () => {
+it("notes an unfinished search if `partialDesign` is inherited, and the model is not the bundled one", {
+  tags: "slow",
+}, async () => {
   const original = { ...wide(), partialDesign: true };
   expect((await lockstep(original)).notChecked).toMatchObject([{ name: "Vacancy" }, { name: "some states" }]);
   const adapted = { ...original, ...wide(), [Symbol.for("lockstep.bundledProtocol")]: original };
-  await expect(lockstep(adapted)).rejects.toThrow("are undecided");
+  expect((await lockstep(adapted)).warnings).toMatchObject([{ rule: "unchecked-design", severity: "note" }]);
   await expect(lockstep({ ...adapted, maxStates: 100_000 })).rejects.toThrow("Vacancy violated");
 });
 
@@ -189,7 +193,7 @@ it("gives the same verdict on a slow machine", async () => {
   expect(checks.at(-1)).toMatchObject({ name: "invariant Fits", verdict: "holds" });
 });
 
-it("names what was and was not checked in every report, and fails only if strict", async () => {
+it("names what was and was not checked in every report", async () => {
   const { model } = rooms(`${fits}\nproperty Used: eventually (bookings = 1)`);
   const code = `{ Guest: { recover: ${Guest.recover}, step: ${Guest.step} } }`;
   const file = write("mjs", `export default { model: ${JSON.stringify(model)}, processes: ${code} };`);
@@ -205,11 +209,12 @@ it("names what was and was not checked in every report, and fails only if strict
   });
   expect(readFileSync(junit, "utf8")).toMatch(/name="invariant Fits".*\/>\n.*name="Used".*\n *<skipped/);
   expect(JSON.parse((await compare("--set=Guests=3", "--json")).text)).toMatchObject({
-    exit: 0,
-    lockstep: { warnings: broken("Fits") },
-    notChecked: [{ name: "the rest of the design" }, { name: "Used" }],
+    exit: 12,
+    lockstep: { verdict: "violated", violation: { title: "Fits violated" } },
+    checks: [{ verdict: "holds" }, broken("Fits")],
+    notChecked: [{ name: "Used" }],
   });
-  expect((await compare("--set=Guests=3", "--engine=interpreter")).exit).toBe(15);
+  expect((await compare("--set=Guests=3", "--engine=interpreter")).exit).toBe(12);
 });
 
 it("is named as not checked by `simulate`", async () => {

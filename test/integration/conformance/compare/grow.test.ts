@@ -77,8 +77,8 @@ describe.each(Object.entries(commands))("%s", (name, run) => {
 
   it("does not pass code that ignores a guard on the size of a type", async () => {
     const model = modelWith("when n < len(Seat)");
-    await run(model, 2);
-    await expect(run(model, 3)).rejects.toThrow(name === "compare" ? "✗" : "passes only because Size grew");
+    await run(model, 2, []);
+    await expect(run(model, 3)).rejects.toThrow(name === "compare" ? "✗" : /passes\s+only\s+because\s+Size\s+grew/);
   });
 });
 
@@ -100,8 +100,11 @@ it("cuts a step that only a much larger parameter allows", async () => {
 it("applies a bundled `grow` only to the bundled model", async () => {
   const bundled = protocolOf("models/raft.spec", 3, ["MaxTerm"]);
   const adapted = { ...bundled, model: modelWith("bound n < Size"), [Symbol.for("lockstep.bundledProtocol")]: bundled };
-  expect((await lockstep(adapted)).cut).toBeGreaterThan(0);
-  await simulate(adapted, { seeds: 1 });
+  await expect(lockstep(adapted)).rejects.toThrow('grow: ["Size"],');
+  await expect(simulate(adapted, { seeds: 1 })).rejects.toThrow('grow: ["Size"],');
+  const original = { ...bundled, grow: ["Size", "MaxTerm"] };
+  const covered = { ...adapted, grow: original.grow, [Symbol.for("lockstep.bundledProtocol")]: original };
+  expect((await lockstep(covered)).cut).toBeGreaterThan(0);
   await expect(lockstep({ ...adapted, grow: ["MaxTerm"] })).rejects.toThrow("no such integer parameter");
 });
 
@@ -117,11 +120,11 @@ it.each([["compare"], ["simulate", "--seeds", "2"]])(
     );
     const printed = async (...flags: string[]) => {
       const host = Object.assign(createFakeHost(new Map()), disk, { packageFolder: "." });
-      expect(await main([...command, file, ...flags], host)).toBe(0);
+      expect(await main([...command, file, ...flags], host)).toBe(flags.length > 0 ? 0 : 15);
       return host.written.map(({ text }) => text).join("");
     };
-    expect(await printed()).toContain('write `grow: ["Size"]`');
-    expect(await printed("--grow", "Size")).not.toContain("guessed");
+    expect(await printed()).toContain('grow: ["Size"],');
+    expect(await printed("--grow", "Size")).not.toContain("guess");
   },
 );
 

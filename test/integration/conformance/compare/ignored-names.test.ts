@@ -1,8 +1,8 @@
 /** Tests that no name in a definition is ignored silently, and that a check which matched no action is undecided. */
-import { expect, it, vi } from "vitest";
-import { lockstep, type Process, type Protocol, rules, simulate } from "../../../../src/index.ts";
 
-vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+import { expect, it } from "vitest";
+import { lockstep, type Process, type Protocol, rules, simulate } from "../../../../src/index.ts";
+import { resultOf } from "../../../outcome.ts";
 
 /** A server that keeps the holder in `field`. */
 const serverWith = (field: string): Process => ({
@@ -62,13 +62,13 @@ it.each<[string, Protocol, RegExp]>([
   ["a type in `inputs`", desk(inputsOf({ type: "unlok" })), /mean `unlock`/],
   ["a parameter in `inputs`", desk(inputsOf({ type: "claim", persn: "p2" })), /mean `person`/],
 ])("warns of %s", async (_name, protocol, text) => {
-  expect(texts(await lockstep(protocol))).toEqual([expect.stringMatching(text)]);
-  expect(texts(await simulate(protocol, { seeds: 3 }))).toEqual([expect.stringMatching(text)]);
+  expect(texts(await resultOf(lockstep(protocol)))).toEqual([expect.stringMatching(text)]);
+  expect(texts(await resultOf(simulate(protocol, { seeds: 3 })))).toEqual([expect.stringMatching(text)]);
 });
 
 it("warns of a request of the goal that the code ignores", async () => {
   const protocol = desk({}, goalOf({ requests: [{ type: "unlok", once: true }] }));
-  expect(texts(await lockstep(protocol))).toEqual([expect.stringContaining("mean `unlock`")]);
+  expect(texts(await resultOf(lockstep(protocol)))).toEqual([expect.stringContaining("mean `unlock`")]);
 });
 
 it.each<[string, Protocol, RegExp]>([
@@ -76,12 +76,12 @@ it.each<[string, Protocol, RegExp]>([
   ["a rule in place of `properties`", desk({}, { properties: () => undefined }), /`properties` checks nothing/],
   ["a key of Byzantine code", desk({}, { byzantine: { Server: { ...server, reading: {} } } }), /mean `readings`/],
 ])("warns of %s in a simulation", async (_name, protocol, text) => {
-  expect(texts(await simulate(protocol, { seeds: 3 }))).toEqual([expect.stringMatching(text)]);
+  expect(texts(await resultOf(simulate(protocol, { seeds: 3 })))).toEqual([expect.stringMatching(text)]);
 });
 
 it("does not list unused readings as tried, and fails the check", async () => {
   const protocol = desk({ step: closesLate, readings: { Unlock: { now: clock } } });
-  expect((await lockstep(protocol)).readings).toBeUndefined();
+  expect((await resultOf(lockstep(protocol))).readings).toBeUndefined();
   await expect(lockstep(protocol)).rejects.toThrow("did you mean `unlock`?");
 });
 
@@ -126,7 +126,10 @@ it("rejects a simulated run whose wrong step is visible only through a qualified
 
 it("is undecided if the code changes its state but matches no action", async () => {
   const protocol = desk({ ...renamed, inputs: () => [{ type: "claim", person: "p1", from: "client" }] });
-  const checks = [{ verdict: "undecided", reason: expect.stringContaining("matches an action of the model") }];
+  const checks = [
+    { verdict: "undecided", reason: expect.stringContaining("matches an action of the model") },
+    { rule: "absent-variable" },
+  ];
   await expect(lockstep(protocol)).rejects.toMatchObject({ checks });
   await expect(simulate(protocol, { seeds: 3 })).rejects.toMatchObject({ checks });
 });

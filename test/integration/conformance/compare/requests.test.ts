@@ -1,4 +1,5 @@
 /** Tests the rule that a request is matched with its own action, in `compare`, `simulate` and logs of steps. */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -8,15 +9,19 @@ import { disk } from "../../../../src/host/host.ts";
 import { lockstep, type Protocol, rules, simulate } from "../../../../src/index.ts";
 import { conformResult } from "../../../conform-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
+import { resultOf } from "../../../outcome.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const model = "test/integration/conformance/compare/requests.spec";
+/** The code has no limit on the balance. */
+const accept = ["widened-type"];
 const initial = { status: "Open", paid: [] as number[], shipped: [] as number[], balance: 0, audited: false };
 type Handlers = Record<string, (state: typeof initial, input: { id: number; amount: number }) => object | false>;
 
 /** Each handler returns its changes. The timer `tick` runs once, if it has a handler. */
 const shop = (handlers: Handlers, inputs?: readonly object[], action?: string | string[]): Protocol => ({
   model,
+  accept,
   processes: {
     Shop: {
       ...(inputs && { inputs: () => inputs.map((input) => ({ ...input, from: "client" })) }),
@@ -47,6 +52,7 @@ const shipsOnPayment: Protocol = {
 /** A deposit starts a timer of the same name, which credits the amount. */
 const withDepositTimer = (timer: "repeats" | "defers"): Protocol => ({
   model,
+  accept,
   processes: {
     Shop: {
       recover: (disk) => ({ ...initial, ...disk }),
@@ -200,7 +206,7 @@ describe("compare", () => {
     ["has `orderId` but no `id`", shop({ PAY: () => ({ paid: [2] }) }, [{ type: "PAY", orderId: 1 }])],
     ["the label `pya:`", { ...shop({ pay }), sequences: [["pya:", "pay", "ship"]] }],
   ])("warns: %s", async (text, code) => {
-    expect((await lockstep(code)).warnings).toMatchObject([
+    expect((await resultOf(lockstep(code))).warnings).toMatchObject([
       { rule: "ignored-name", message: expect.stringContaining(text) },
     ]);
   });
@@ -240,7 +246,7 @@ export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { 
   it("takes `--sequence` only for programs, and checks its names", async () => {
     const run = (...args: string[]) => createSession(300).run(["compare", ...args, "--sequence", "post:,pack,posd"]);
     expect((await run(model, "--run", "Shop=cat")).text).toContain("did you mean `post`?");
-    expect((await run("raft")).text).toContain("`--sequence` needs `--run`");
+    expect((await run("raft")).text).toContain("`--sequence` requires `--run`");
   });
 });
 

@@ -310,7 +310,7 @@ process Node as n[1..2] {
   action put(x in 1..2000000000) { lit := x > 1 }
 }`);
   const protocol = nodesWith((state, { type }) => (type === "light" ? lit(state) : undefined), { model });
-  await simulate(protocol, { seeds: 1 });
+  await simulate(protocol, { seeds: 1, accept: ["incomplete-simulation inputs"] });
   await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow("every request put");
 });
 

@@ -109,7 +109,8 @@ describe("cluster sizes", () => {
     ["refuses other sizes", threeOnly, "even without faults"],
   ])("skips derived sizes, but not listed ones, for code that %s", async (_what, peersOf, reason) => {
     const fixed = ballot({ peersOf, properties: majorities });
-    const { checks, notChecked, warnings } = await simulate(fixed, { seeds });
+    const { checks, notChecked, warnings } = await simulate(fixed, { seeds, accept: ["incomplete-simulation sizes"] });
+    await expect(simulate(fixed, { seeds })).rejects.toThrow('accept: ["incomplete-simulation sizes"],');
     const skipped = { verdict: "not requested", reason: expect.stringContaining(reason) };
     expect(checks).toMatchObject([{ verdict: "holds" }, { verdict: "holds" }, skipped, skipped]);
     expect(notChecked.slice(0, 2).map((one) => one.reason)).toEqual([skipped.reason, skipped.reason]);
@@ -192,7 +193,7 @@ describe("validation", () => {
   it("does not blame the code for a workload that the model's clients cannot follow", async () => {
     const { checks } = await simulate(
       { ...lease, model: new URL("../../../unit/conformance/simulation/lease.spec", import.meta.url) },
-      { seeds },
+      { seeds, accept: ["incomplete-simulation validate"] },
     );
     expect(checks.at(-1)).toMatchObject({ verdict: "not requested", reason: expect.stringContaining("`workload`") });
   });

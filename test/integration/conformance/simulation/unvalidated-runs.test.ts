@@ -1,4 +1,5 @@
 /** Tests that a simulated run is either validated, or affects the verdict. */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -9,6 +10,7 @@ import { InternalError } from "../../../../src/base/support/index.ts";
 import { runSeeds } from "../../../../src/conformance/simulation/campaign.ts";
 import { TraceValidator } from "../../../../src/conformance/simulation/trace-validator.ts";
 import { prepareRuns } from "../../../../src/runs/protocol-runs.ts";
+import { resultOf } from "../../../outcome.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-unvalidated-"));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -63,7 +65,7 @@ it("validates every run of correct code, and rejects every run of wrong code", a
 
 it("names the step if no run can be validated: in a warning, or as undecided under `all`", async () => {
   const [protocol, step] = [board({ scoreOf: () => 3 }), /c\d sends Post \{"score":3\} to s1/];
-  expect((await simulate(protocol, { seeds: 2 })).warnings).toMatchObject([
+  expect((await resultOf(simulate(protocol, { seeds: 2 }))).warnings).toMatchObject([
     { rule: "incomplete-simulation", message: expect.stringMatching(step) },
   ]);
   await expect(simulate(protocol, { seeds: 2 })).rejects.toThrow("no run could be validated");

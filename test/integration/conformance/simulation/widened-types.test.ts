@@ -1,9 +1,11 @@
 /** Tests that a simulation does not pass code which ignores a guard over a type that its runs exceed. */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { simulate } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
+import { resultOf } from "../../../outcome.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-widened-"));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -42,21 +44,19 @@ describe.each([
   ["the model", {}],
   ["a workload", { workload, contract: { any: () => undefined } }],
 ])("runs that %s drives", (_, driver) => {
-  const run = (end: string, condition: string, strict: boolean) =>
-    simulate({ ...counter(end, condition), ...driver }, { seeds: 2, strict });
+  const run = (end: string, condition: string) => simulate({ ...counter(end, condition), ...driver }, { seeds: 2 });
 
   it("get a warning if a condition misses the larger values", async () => {
     const fewIds = "count(i in Id where i <= n) <= 3";
-    await expect(run("Max", fewIds, false)).rejects.toThrow("does not allow");
+    await expect(run("Max", fewIds)).rejects.toThrow("does not allow");
     const literal = fewIds.replace("Id", "0..2");
-    expect((await run("2", literal, false)).warnings).toMatchObject([{ rule: "widened-type" }]);
-    await expect(run("2", literal, true)).rejects.toThrow("the run exceeds `0..2`");
-    await expect(run("2", fewIds, true)).rejects.toThrow(
-      "workload" in driver ? "does not allow" : "the run exceeds `0..2`",
-    );
+    await expect(run("2", literal)).rejects.toThrow("the run exceeds `0..2`");
+    await expect(run("2", fewIds)).rejects.toThrow("workload" in driver ? "does not allow" : "the run exceeds `0..2`");
   });
 
-  it("get none if the type only limits what is stored", async () => {
-    expect((await run("2", "n != -1", false)).warnings).toBeUndefined();
+  it("get only the warning about the guess if the type only limits what is stored", async () => {
+    expect((await resultOf(run("2", "n != -1"))).warnings).toMatchObject([
+      { rule: "widened-type", accept: 'accept: ["widened-type"],' },
+    ]);
   });
 });

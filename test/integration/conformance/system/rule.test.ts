@@ -154,7 +154,7 @@ it("reports an error of the model, and checks the design", async () => {
   const { checks } = await failureOf(counterModel.replace("when n < Max", ""), counter());
   expect(checks[0].rule).toBe("model-error");
   const { text } = await failureOf(`${counterModel}\ninvariant Low: n < 2`, counter());
-  expect(text).toContain("the design is broken");
+  expect(text).toContain("the design of the system is broken");
 });
 
 describe("walks", () => {
@@ -196,7 +196,7 @@ it("does not take a crash for an effect of the handlers", async () => {
   expect(checks[0].verdict).toBe("undecided");
 });
 
-it("warns that `grow` has no effect", async () => {
+it("refuses `grow`, which has no effect", async () => {
   const [definition, options] = [definitionOf(counterModel, counter()), { grow: ["Max"] }];
   await expect(lockstep(definition, {}, options)).rejects.toThrow("`grow`");
   await expect(simulate(definition, { ...options, seeds: 1 })).rejects.toThrow("`grow`");

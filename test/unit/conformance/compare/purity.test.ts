@@ -3,9 +3,11 @@
  * data.
  */
 // @module-tag node
+
 import { Set as ImmutableSet } from "immutable";
 import { expect, it } from "vitest";
 import { lockstep, type Process, type Protocol, persistentMap } from "../../../../src/index.ts";
+import { resultOf } from "../../../outcome.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
@@ -95,7 +97,8 @@ it.each<[string, (look: Look) => Partial<Protocol>]>([
   ["within", (look) => ({ within: (states) => [...states.values()].every(look) })],
 ])("warns if `%s` modifies a state", async (_name, partsWith) => {
   const warningsWith = async (look: Look) =>
-    (await lockstep({ model: "lock.spec", processes: { Server: listing }, ...partsWith(look) })).warnings ?? [];
+    (await resultOf(lockstep({ model: "lock.spec", processes: { Server: listing }, ...partsWith(look) }))).warnings ??
+    [];
   expect(await warningsWith(({ names }) => names.toSorted())).toEqual([]);
   expect(await warningsWith(({ names }) => names.sort())).toMatchObject([
     { rule: "side-effect", message: expect.stringContaining("a result of server was modified") },

@@ -28,7 +28,7 @@ const follower: Process = {
       ? { state: { entries: [...entries, command] }, append: { entries: [command] }, send: { type: "Done", to: from } }
       : undefined,
 };
-const options = { values: { Command: (n: number) => ({ key: "x", value: n }) } };
+const options = { grow: ["MaxLog"], values: { Command: (n: number) => ({ key: "x", value: n }) } };
 
 it("accepts code on queues with losses and crashes, up to the model's bounds", async () => {
   const both = { Leader: leader, Follower: follower };

@@ -16,7 +16,10 @@ const shelf = (content: (slot: number) => boolean): Process => ({
 });
 
 it("cuts off a step beyond the last key, unless the step is also wrong in a larger model", async () => {
-  expect(await lockstep("shelves.spec", { Shelf: shelf(() => true) })).toMatchObject({ pairs: 3, cut: 1 });
+  expect(await lockstep("shelves.spec", { Shelf: shelf(() => true) }, { grow: ["Slots"] })).toMatchObject({
+    pairs: 3,
+    cut: 1,
+  });
   await expect(lockstep("shelves.spec", { Shelf: shelf((slot) => slot < 3) })).rejects.toThrow(
     "the model does not allow",
   );

@@ -4,6 +4,7 @@ import { diagnosticKey, severityOf } from "../../../../base/source/index.ts";
 import { distinct } from "../../../../base/support/index.ts";
 import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
 import type { Checked } from "../../checks/checked.ts";
+import { allHold } from "../../checks/conclusion.ts";
 import { checkOfWarning, type Warning } from "../../checks/warnings.ts";
 import { printable } from "../../text/escape.ts";
 import { plural } from "../../text/numbers.ts";
@@ -32,10 +33,8 @@ export interface WithFailing {
 }
 
 /** The checks from which a headline takes its mark. */
-export const withFailing = (checks: readonly Checked[], { failing = [] }: WithFailing): readonly Checked[] => [
-  ...checks,
-  ...failing.map(checkOfWarning),
-];
+export const withFailing = (checks: readonly Checked[], { failing = [] }: WithFailing): readonly Checked[] =>
+  allHold(checks) ? [...checks, ...failing.map(checkOfWarning)] : checks;
 
 /** Why a result whose checks all hold does not pass, such as `2 warnings`. Undefined if it passes. */
 export function failingText({ failing = [] }: WithFailing): string | undefined {
