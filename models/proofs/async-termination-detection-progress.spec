@@ -1,3 +1,4 @@
+// lockstep-ignore bounded-progress: once the nodes have terminated, no step adds a message, so the constraint cuts none
 use "../from-tla/async-termination-detection.spec"
 
 /// A proof that termination is detected, for any number of nodes and any limit on their pending messages.

@@ -15,7 +15,7 @@ import {
   printableLines,
   type WithCheckLists,
 } from "../output/report/index.ts";
-import { type ProofSummary, proofText, savingLines } from "../output/report/prover/index.ts";
+import { counterexampleOf, type ProofSummary, proofText, savingLines } from "../output/report/prover/index.ts";
 import type { ModelOptions } from "../runs/jobs.ts";
 import { callerOf } from "./caller.ts";
 import { concludeCall } from "./conclude.ts";
@@ -78,7 +78,8 @@ export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithChe
 
 /**
  * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes. It also
- * proves temporal properties and the absence of deadlocks, if `proves` or the option `only` names them.
+ * proves temporal properties and the absence of deadlocks, if `proves` or the option `only` names them. It includes
+ * the default check, up to a fixed number of states.
  *
  * `model` is a path, a file URL or the model's text, as for `check`. The promise rejects exactly when the command would
  * fail. The error then has the report as its message, and the result in `result`. If the model or the options are
@@ -108,7 +109,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
     .finally(() => signal?.throwIfAborted());
   const [proof] = run.proofs;
   if (!proof) throw diagnosticsError(caller, run.errors);
-  const { result, summary, saving } = proof;
+  const { result, check, summary, saving } = proof;
   if (run.errors[0])
     throw diagnosticsError(caller, [{ ...run.errors[0], hint: `the verdict was "${summary.verdict}"` }]);
 
@@ -116,14 +117,14 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   const nextOptions = valueText({ ...nextRoundOptions(request), save: true });
   const nextRound = (file: string) => `prove(${valueText(file)}, ${nextOptions})`;
   const reportLines = () => [
-    proofText(result, summary, checks, { width, paint }),
+    proofText(result, summary, checks, { width, paint, check: check?.result }),
     ...failing.map((one) => diagnosticText(one, paint, width, "warning")),
     ...savingLines(result, summary, saving, { option: "`save: true`", noSearch: "`search: false`", nextRound }),
     ...(saving?.diagnostics ?? []).map(({ message }) => message),
   ];
   const report = allHold(checks) ? "" : printableLines(reportLines().join("\n"));
   const listed = warningData(warnings);
-  const { finding, machine } = result.violation ?? {};
+  const { finding, machine } = result.violation ?? (check && counterexampleOf(check)) ?? {};
   const data: ProveResult = {
     ...summary,
     verdict: proof.verdict,

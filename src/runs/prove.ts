@@ -1,5 +1,11 @@
-/** The plan of `prove`: selects the proofs, runs and saves each, and judges them. Entry points only present the result. */
-import { type Diagnostic, EnvironmentError, type Phase, reportableDiagnostics } from "../base/source/index.ts";
+/** The plan of `prove`: selects the proofs, runs each with its check, and judges and saves it. Entry points only present the result. */
+import {
+  type Diagnostic,
+  diagnosticKey,
+  EnvironmentError,
+  type Phase,
+  reportableDiagnostics,
+} from "../base/source/index.ts";
 import type { TimeLimit } from "../base/support/index.ts";
 import {
   type CheckerEnvironment,
@@ -10,11 +16,13 @@ import {
   type SkippedModel,
   skippedWarning,
   unknownNames,
+  withUnusedPartsAsNotes,
 } from "../checker/driver/index.ts";
 import { createLibrary, expandPaths, type Files } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
 import { saveOutput } from "../host/outputs.ts";
 import {
+  allHold,
   type Checked,
   type JudgedWarnings,
   judgeWarnings,
@@ -22,13 +30,23 @@ import {
   type Strictness,
   type Warning,
 } from "../output/report/index.ts";
-import { checksOfProof, type ProofFile, type ProofSummary, summaryOf } from "../output/report/prover/index.ts";
 import {
+  checksOfDefaultCheck,
+  checksOfProof,
+  counterexampleOf,
+  leavesUsesOpen,
+  type ProofFile,
+  type ProofSummary,
+  summaryOf,
+} from "../output/report/prover/index.ts";
+import {
+  type DefaultCheck,
   type ProofJob,
   type ProofRequest,
   type ProofResult,
   type ProverEnvironment,
   proveJob,
+  runDefaultCheck,
   selectProofs,
 } from "../prover/index.ts";
 import { findLemmas, queryWriter, solverFor } from "./proofs.ts";
@@ -73,11 +91,14 @@ export interface ProofSelection {
   readonly skippedFiles: readonly string[];
 }
 
-/** One proof. Its `checks` end with the warnings that fail it. */
 export interface JudgedProof extends JudgedWarnings {
+  /** The same as `checks`, without the warnings that fail the proof. */
+  readonly unjudged: readonly Checked[];
   readonly result: ProofResult;
+  /** Absent after a violation of a claim, which comes first. */
+  readonly check?: DefaultCheck;
   readonly summary: ProofSummary;
-  /** The verdict to publish. Unlike that of `summary`, it is not `proved` if a warning fails the proof. */
+  /** The verdict to publish. Unlike that of `summary`, it is not `proved` if a warning or the check fails the proof. */
   readonly verdict: ProofSummary["verdict"];
   /** Present with `save`. */
   readonly saving?: Phase<ProofFile>;
@@ -129,11 +150,13 @@ export async function runProve(request: ProveRequest, environment: ProveEnvironm
         onQuery: onQueryOf?.(job),
         onOnlyCapacity: () => environment.onOnlyCapacity?.(job),
       };
-      const result = await proveJob(job, request, prover);
-      const summary = summaryOf(result);
-      const own = checksOfProof(result, summary);
-      const proof = judgedProof(result, summary, own, request, host);
-      checks.push(...own);
+      const { value: check, diagnostics: invalid } = await runDefaultCheck(job, prover.watch);
+      if (invalid.length > 0) {
+        fail(invalid.filter((one) => !errors.some((known) => diagnosticKey(known) === diagnosticKey(one))));
+        continue;
+      }
+      const proof = await proveAndJudge(job, check, request, prover, host);
+      checks.push(...proof.unjudged);
       proofs.push(proof);
       environment.onProof?.(proof);
     }
@@ -156,23 +179,39 @@ export async function runProve(request: ProveRequest, environment: ProveEnvironm
   };
 }
 
-function judgedProof(
-  result: ProofResult,
-  summary: ProofSummary,
-  checks: readonly Checked[],
+async function proveAndJudge(
+  job: ProofJob,
+  check: DefaultCheck | undefined,
   request: ProveRequest,
+  prover: ProverEnvironment,
   host: ProveEnvironment["host"],
-): JudgedProof {
-  const { job } = result;
+): Promise<JudgedProof> {
+  const ofCheck = check ? checksOfDefaultCheck(check, job) : [];
+  const failsCheck = ofCheck.some(({ verdict }) => verdict === "violated");
+  const result = await proveJob(job, request, { ...prover, firstSearch: check?.search, failsCheck });
+  const plain = summaryOf(result);
+  const shown = result.violation || result.searches[0]?.emptiness ? undefined : check;
+  const searched = shown?.result;
+  const isComplete = ofCheck.every(({ verdict }) => verdict === "holds");
+  const summary: ProofSummary = searched
+    ? { ...plain, check: { config: shown.config, states: searched.verdict.statistics.states, isComplete } }
+    : plain;
+
+  const found = check?.warnings ?? job.warnings;
+  const settled = check?.result && leavesUsesOpen(check.result) ? withUnusedPartsAsNotes(found, job) : found;
   const origin = { suite: job.name, file: job.path, listedIn: "configuration" } as const;
-  const warnings = job.warnings.map((one): Warning => ({ ...one, ...origin }));
-  const judged = judgeWarnings(checks, warnings, request);
+  const warnings = (result.violation ? [] : settled).map((one): Warning => ({ ...one, ...origin }));
+  const unjudged = [...checksOfProof(result, plain), ...(shown ? ofCheck : [])];
+  const judged = judgeWarnings(unjudged, warnings, request);
   const isProved = summary.verdict === "proved";
+  const ofProof = isProved && !allHold(judged.checks) ? "not proved" : summary.verdict;
   return {
     ...judged,
+    unjudged,
     result,
+    check: shown,
     summary,
-    verdict: isProved && judged.failing.length > 0 ? "not proved" : summary.verdict,
+    verdict: (shown && counterexampleOf(shown)?.verdict) ?? ofProof,
     ...(request.save && { saving: saveProof(result, isProved, host) }),
   };
 }

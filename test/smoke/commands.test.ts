@@ -53,7 +53,7 @@ const commands: Readonly<Record<string, () => Promise<void>>> = {
   async prove() {
     const folder = project({
       "a.spec":
-        "model A\nparam N = 2\nassume N ≥ 0\nstate x: 0..N + 1 = 0\naction up when x < N { x += 1 }\ninvariant Low: x ≤ N",
+        "model A\nparam N = 2\nassume N ≥ 0\nstate x: 0..N + 1 = 0\naction up when x < N { x += 1 }\ninvariant Low: x ≤ N\nterminal when x = N",
     });
     expect(await run(folder, "prove", "a.spec")).toEqual(ending(0, "A is proved for all sizes"));
   },

@@ -91,7 +91,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   prove: agentTool(
     {
       description:
-        "Proves a model's invariants for all sizes, and temporal properties or `deadlock` if `only` names them. Call `check` first. Searches for lemmas. Returns what is proved, or a partial proof and a state that needs a `lemma` or a rank (`explain` models/prove).",
+        "Proves a model's invariants for all sizes, and temporal properties or `deadlock` if `only` names them. Includes a short `check`. Searches for lemmas. Returns what is proved, or a partial proof and a state that needs a `lemma` or a rank (`explain` models/prove).",
       input: toolInput("prove", ["config", "only", "action", "effort", "search"], { ...model, set }).refine(
         ({ path, text }) => (path ?? text) !== undefined,
         "pass `path` or `text`",

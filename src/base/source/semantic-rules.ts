@@ -258,6 +258,16 @@ export const semanticRules = {
     explanation:
       "Every `proof`, and every `check` other than `deep`, leaves the property out, so even `--all` passes if it is false. Add it to a `checks` or `proves` list, or add a check without a list. A check with `expect violates` claims only that violation.\n\n    check rest { } checks Forgotten expect holds",
   },
+  "fixed-bound": {
+    title: "A proof stops at a bound that is the same at every size",
+    explanation:
+      "A proof says nothing about the steps that a `bound` or `constraint` cuts, or about runs that need more `fresh` values than a type has. If the limit is a parameter, every run is within one of its values. If it is a number, a bug just beyond it goes unnoticed. Make it a parameter. To prove one value only, set that parameter in the `proof`. If the real system has the limit, write it as a guard.\n\n    action deposit bound deposits < 2 { deposits += 1 }        // covers two deposits\n    action deposit bound deposits < Max { deposits += 1 }      // covers any number",
+  },
+  "bounded-progress": {
+    title: "A proof of progress stops a fair action at a bound",
+    explanation:
+      "The proof covers every value of the bound, but in each of them the action stops in the end. The real system goes on, perhaps forever: two proposers that outbid each other decide nothing, although the last one wins for any `MaxBallot`. A `constraint` stops all actions. Remove the bound. If the real system has this limit, write it as a guard.\n\n    action retry when attempts < MaxAttempts { attempts += 1 }",
+  },
   "only-lemmas": {
     title: "A proof claims lemmas, but no property",
     explanation:

@@ -35,13 +35,15 @@ import { configurationsOfAll, type Family, isJob, type Job } from "./selection.t
 import { keysOfUsedParts, type SearchLimits, searchForUses } from "./unused-parts.ts";
 
 type Check = Job | Family;
+/** A job of a check or of a proof. */
+type Configured = Pick<Job, "model"> & { readonly configuration: Pick<Configuration, "settings"> };
 type Program = ReturnType<Job["program"]>;
 type Warned = Pick<JobResult, "job" | "verdict" | "warnings" | "unfinished">;
 
 const modelNameOf = (check: Check): string => (isJob(check) ? check.model.name : check.modelName);
 
 /** Whether another configuration may use the part. None uses a setting of this one, or of the command line. */
-function mayBeUsedElsewhere(warning: Diagnostic, { model, configuration }: Job): boolean {
+function mayBeUsedElsewhere(warning: Diagnostic, { model, configuration }: Configured): boolean {
   const { rule, span } = warning;
   if (!span || span.source.path === commandLinePath || !isAboutUnusedPart(warning)) return false;
   const isSetHere = (kind: string) => configuration.settings.some((one) => settingName(one).startsWith(`${kind}.`));
@@ -49,7 +51,7 @@ function mayBeUsedElsewhere(warning: Diagnostic, { model, configuration }: Job):
 }
 
 /** For a run that covers only what the user has chosen, and so cannot be expected to use everything. */
-export const withUnusedPartsAsNotes = (warnings: readonly Diagnostic[], job: Job): readonly Diagnostic[] =>
+export const withUnusedPartsAsNotes = (warnings: readonly Diagnostic[], job: Configured): readonly Diagnostic[] =>
   warnings.map((one) => (mayBeUsedElsewhere(one, job) ? asNote(one) : one));
 
 export class RunWarnings {

@@ -128,6 +128,7 @@ export function onlyLemmasWarning({ requested, notRequested }: Claims): Diagnost
     rule: "only-lemmas",
     span: goal?.span ?? lemma.span,
     message: `the proof claims only lemmas or loop invariants${goal ? `, and passes even if \`${goal.name}\` fails` : ""}`,
+    gist: "it claims only lemmas",
     hint: "name what you want to prove after `proves`, or with `--only`; that may be a lemma",
   };
 }

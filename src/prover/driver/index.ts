@@ -1,12 +1,14 @@
 /** Runs proofs: turns a file and a request into verdicts, with searches before and after the induction. */
 
 export { takenNamesOf } from "./additions.ts";
+export { boundsOnProgress, fixedBoundsOf } from "./bounds.ts";
 export type { Claim } from "./claims.ts";
+export { type DefaultCheck, runDefaultCheck } from "./default-check.ts";
 export type { ProofJob, Values } from "./job.ts";
 export type * from "./lemma-search.ts";
 export { PartialProof } from "./partial-proof.ts";
 export { type ProofRequest, type ProofResult, type ProverEnvironment, proveJob } from "./prove-job.ts";
-export type { Search, Violation } from "./searches.ts";
+export { isFullNetwork, type Search, type Violation } from "./searches.ts";
 export { selectProofs } from "./selection.ts";
 export { freeName } from "./variant.ts";
 export { formatDeclarations } from "./variant-text.ts";

@@ -13,7 +13,7 @@ export interface ProofJob extends Claims {
   /** The display name: `Raft`, `Raft (crashes)`. */
   readonly name: string;
   /** The `proof` or `check` declaration. */
-  readonly configuration: Pick<Configuration, "name" | "span">;
+  readonly configuration: Pick<Configuration, "name" | "span" | "settings">;
   /** Lowered for a proof, at the default size. */
   readonly model: Model;
   /** Set if only the steps of these actions are tried. */
@@ -53,6 +53,8 @@ export interface VariantFile {
 export interface Origin {
   readonly library: Library;
   readonly program: Program;
+  /** What the user has asked for, beyond the file. */
+  readonly options: { readonly only: readonly string[]; readonly settings: readonly Setting[] };
   /** Lowers a variant with the job's own settings, and selects these claims. */
   likeJob(file: VariantFile, only: readonly string[]): Phase<ProofJob>;
   /** Lowers a variant as `prove` does without options. */

@@ -1,7 +1,8 @@
 /**
- * Runs one proof. A quick search of the default size comes first, because it finds most false lemmas and shows that there is
- * an initial state. Then comes the induction. If that fails, the neighbours of the default size are searched, and then
- * lemmas. Short searches at other sizes test what is proved, and longer ones look for a real violation of the rest.
+ * Runs one proof. A quick search of the default size comes first, unless the default check has made it, because it
+ * finds most false lemmas and shows that there is an initial state. Then comes the induction. If that fails, the
+ * neighbours of the default size are searched, and then lemmas. Short searches at other sizes test what is proved, and
+ * longer ones look for a real violation of the rest.
  */
 import { Cancelled } from "../../base/support/index.ts";
 import { type CheckerSupervisor, limitOf } from "../../checker/driver/index.ts";
@@ -46,6 +47,10 @@ export interface ProverEnvironment extends Pick<InductionEnvironment, "onQuery" 
   readonly solver: CancellableSolver;
   /** Without it, a failed induction is final. */
   readonly findLemmas?: LemmaSearch;
+  /** A search of the default size that has been made already, and has found no violation. */
+  readonly firstSearch?: Search;
+  /** Whether the default check has failed. Lemmas are of no use then, so the proof ends after its first search. */
+  readonly failsCheck?: boolean;
 }
 
 export interface ProofRequest {
@@ -55,7 +60,7 @@ export interface ProofRequest {
   readonly search?: boolean;
 }
 
-export interface ProofResult {
+export interface ProofResult extends Pick<ProverEnvironment, "failsCheck"> {
   readonly job: ProofJob;
   /** Absent if the induction did not start, or the solver failed. */
   readonly induction?: Induction;
@@ -102,10 +107,10 @@ export async function proveJob(
   induceClaims = induce,
 ): Promise<ProofResult> {
   const { seed = 0, effort = 1 } = request;
-  const { watch } = environment;
+  const { watch, failsCheck } = environment;
   const supervised = supervisedSolver(environment.solver, watch, effort);
   const names = new Set([...job.requested, ...job.provable.filter(isAuxiliary)].map(({ name }) => name));
-  const searches: Search[] = [];
+  const searches: Search[] = environment.firstSearch ? [environment.firstSearch] : [];
   const otherSizes: Search[] = [];
   const findLemmas = request.search === false || job.actions ? undefined : environment.findLemmas;
   // A postponed proof could assume a claim that is not requested, which the search would then have missed.
@@ -163,7 +168,7 @@ export async function proveJob(
     return done;
   };
   const result = (more: Partial<ProofResult> = {}): ProofResult => {
-    const whole = { job, induction, lemmaSearch, searches, otherSizes, seconds: watch.seconds, ...more };
+    const whole = { job, induction, lemmaSearch, searches, otherSizes, failsCheck, seconds: watch.seconds, ...more };
     for (const query of queries.get(whole.induction)?.splice(0) ?? []) environment.onQuery!(query);
     const isOnlyCapacityOpen =
       hasNoOtherError && !whole.violation && !!whole.induction && isOnlyErrorOpen(whole.induction);
@@ -317,10 +322,11 @@ export async function proveJob(
     if (job.requested.length === 0) return result();
     // Under a short time limit, most of the time must remain for the induction.
     const seconds = Math.min(quickSearch.seconds, Math.max(briefSearch.seconds, (watch.secondsLeft ?? Infinity) / 4));
-    const first = await search(defaultSize, { ...quickSearch, seconds });
+    const first = environment.firstSearch ?? (await search(defaultSize, { ...quickSearch, seconds }));
     if (first?.violation) return result({ violation: first.violation });
     // Without an initial state, every claim would be true.
     if (first?.emptiness) return result({ obstacle: `the model has no initial state: ${first.emptiness}` });
+    if (failsCheck) return result({ obstacle: "the check failed first" });
     if (!first?.states) return result({ obstacle: "the search of the default size found no initial state" });
     plain = await prove(job);
     induction = plain;

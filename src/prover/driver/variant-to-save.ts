@@ -28,10 +28,10 @@ export interface VariantToSave {
 
 type Additions = Pick<VariantParts, "declarations" | "lemmas" | "uses">;
 
-/** Has neither a value nor a diagnostic after a violation, or if the model is proved as it stands. */
+/** Has neither a value nor a diagnostic after a violation or a failed check, or if the model is proved as it stands. */
 export function variantToSave(result: ProofResult, isProved: boolean): Phase<VariantToSave> {
   const { job, induction, lemmaSearch, violation } = result;
-  if (violation) return { diagnostics: [] };
+  if (violation || result.failsCheck) return { diagnostics: [] };
   // The file would pass without what this run has failed for.
   if (job.isEmpty) return refused("there is no claim to prove");
   if (job.refused[0]) return refused(`a proof cannot claim ${job.refused[0].name}`);

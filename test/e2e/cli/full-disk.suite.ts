@@ -19,7 +19,7 @@ const files: Readonly<Record<string, string>> = {
   "dense.spec": dense,
   "one.spec": "model One\nprocess P as p {\n  durable n: 0..1 = 0\n  action go { n := 1 }\n}\n",
   "lemma.spec": `model Lemma\nstate a: Bool = False\nstate b: Bool = False\naction copy { b := a }
-action keep when b { a := True }\ninvariant Off: ¬b\n`,
+action keep { a := b }\ninvariant Off: ¬b\n`,
   "wrong.mjs": `export default { model: "one.spec", processes: { P: { recover: () => ({ n: 0 }), step: () => ({ state: { n: 7 } }) } } };`,
   "saver.mjs": `export default { model: "one.spec", processes: { P: { recover: () => ({ n: 0 }), step() {} } },
   commands: { save: { usage: "save", help: "", anonymous: true, *run(_, client) { client.writeFile("old.json", "new"); return "saved"; } } } };`,

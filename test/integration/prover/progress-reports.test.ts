@@ -55,20 +55,11 @@ describe("a proof", () => {
     expect([exit, text]).toEqual([3, expect.stringMatching(/not checked: Live, deadlock: .* proves Live`/)]);
   });
 
-  it.each([
-    ["Live", gate("when x < Max"), /for all sizes {2}\d/],
-    ["Live", gate("bound x < Max"), /but a bound may be why runs end/],
-    ["Live", gate("when x < Max", "constraint x < Max"), /but a constraint may be why runs end/],
-    ["deadlock", gate("bound x < Max"), /but a bound may hide a deadlock/],
-  ])(
-    "of %s states its fairness, and any caveat in the first line (%#)",
-    { tags: "slow" },
-    async (claim, model, headline) => {
-      const { exit, output, text } = await run(model, `prove a.spec --only ${claim}`);
-      expect([exit, output.split("\n")[0]]).toEqual([0, expect.stringMatching(headline)]);
-      expect(text.includes("fair weak up")).toBe(claim === "Live");
-    },
-  );
+  it.each(["Live", "deadlock"])("of %s states its fairness", { tags: "slow" }, async (claim) => {
+    const { exit, output, text } = await run(gate("when x < Max"), `prove a.spec --only ${claim}`);
+    expect([exit, output.split("\n")[0]]).toEqual([0, expect.stringMatching(/for all sizes {2}\d/)]);
+    expect(text.includes("fair weak up")).toBe(claim === "Live");
+  });
 
   it("of `deadlock` states only the fairness of recoveries", async () => {
     const { exit, output } = await run(crashing("fair weak flip, restart"), "prove a.spec --only deadlock");
@@ -80,18 +71,23 @@ describe("a proof", () => {
       gate("bound x < Max", "property Never: ◇ x < 0"),
       "prove a.spec --only Live --only Never",
     );
-    expect([exit, text]).toEqual([3, expect.stringMatching(/proved Live .* a bound may be why runs end/)]);
+    expect([exit, text]).toEqual([3, expect.stringMatching(/proved Live .* up stays within a bound/)]);
   });
 
   it("gives the library its scope", { tags: "slow" }, async () => {
     const result = await prove(
-      { file: "a.spec", text: gate("bound x < Max") },
+      { file: "a.spec", text: gate("when x < Max") },
       { z3: "z3", only: ["Live", "deadlock"] },
     );
     expect(result).toMatchObject({
       verdict: "proved",
-      scope: { fairness: ["weak up"], caveat: "a bound may be why runs end" },
-      checks: [{ name: "property Live" }, { name: "no deadlock" }, { name: "no model error" }],
+      scope: { fairness: ["weak up"] },
+      checks: [
+        { name: "property Live" },
+        { name: "no deadlock" },
+        { name: "no model error" },
+        { name: "check default" },
+      ],
     });
   });
 

@@ -35,6 +35,7 @@ process Client as c[1..Clients] {
 }
 fault crash { total: 1 }
 invariant Distinct: ∀ p, q ∈ Client: p ≠ q ∧ p.ticket > 0 → p.ticket ≠ q.ticket
+terminal when True
 `;
 export const drawn = "lemma Drawn: ∀ p ∈ Client: p.ticket < next";
 

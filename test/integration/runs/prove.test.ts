@@ -21,6 +21,7 @@ action reset when n = Max { n := 0 }
 ${rest}
 `;
 const low = "invariant Low: n <= Max";
+const unused = "action alarm when n > Max { n := 0 }";
 const lemmasOnly = (comment = "") =>
   counter(`lemma Low: n <= Max\nfair weak up\n${comment}\nproperty Full: eventually n = Max`);
 const unchanged = `use "./base.spec"\nmodel Same from Counter\nreplace action reset when n = Max { n := 0 }`;
@@ -33,6 +34,16 @@ const cases = [
   { name: "nothing to prove", text: counter(""), exit: 3 },
   { name: "a warning", text: lemmasOnly(), exit: 15, messages: ["only-lemmas"] },
   { name: "an accepted warning", text: lemmasOnly("// lockstep-ignore only-lemmas: a first step"), exit: 0 },
+  { name: "a violation in the check", text: counter(`${low}\nproperty Full: eventually n = Max`), exit: 13 },
+  { name: "an unused action", text: counter(`${low}\n${unused}`), exit: 15, messages: ["never-enabled"] },
+  {
+    name: "a note",
+    text: counter(`${low}\n${unused}`),
+    options: { only: ["Low"] },
+    exit: 0,
+    messages: ["never-enabled"],
+  },
+  { name: "the limit of the check", text: counter(`${low}\ncheck default { Max = 99999 } expect holds`), exit: 0 },
   ...[false, true].map((strict) => ({
     name: `advice with strict = ${strict}`,
     text: unchanged,

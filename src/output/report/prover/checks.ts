@@ -32,7 +32,12 @@ export function checksOfProof(result: ProofResult, summary: ProofSummary): reado
       return { ...about, place, details, verdict: "violated", rule: "model-error", reason: title };
     }
     if (status === "undecided")
-      return { ...about, verdict: "undecided", reason, ...(violation && { cause: "violation" }) };
+      return {
+        ...about,
+        verdict: "undecided",
+        reason,
+        ...((violation || result.failsCheck) && { cause: "violation" }),
+      };
     const outcome = induction?.claims.find((claim) => claim.name === name);
     const place = outcome?.status === "unsupported" ? outcome.at : about.place;
     return { ...about, place, details, verdict: "undecided", rule: "unproved", reason };

@@ -1,8 +1,9 @@
 /** Formats the result of a proof: its checks, its text and its data. */
 
 export { checksOfProof } from "./checks.ts";
+export { checksOfDefaultCheck, counterexampleOf, leavesUsesOpen } from "./default-check.ts";
 export { onlyCapacityText, type ProofObstacle } from "./obstacles.ts";
 export { type ProofFile, savingLines } from "./saving.ts";
 export type { ProofScope } from "./scope.ts";
-export { type ProofClaim, type ProofLemmaSearch, type ProofSummary, summaryOf } from "./summary.ts";
+export { type ProofCheck, type ProofClaim, type ProofLemmaSearch, type ProofSummary, summaryOf } from "./summary.ts";
 export { type ProofTextOptions, proofText } from "./text.ts";

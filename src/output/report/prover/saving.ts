@@ -27,7 +27,7 @@ export interface SavingTextOptions {
 
 /** The lines after the verdict. They are not wrapped, so that they can be pasted. `saving` is absent unless requested. */
 export function savingLines(
-  { job, searches, violation, limit }: ProofResult,
+  { job, searches, violation, failsCheck, limit }: ProofResult,
   { verdict, lemmaSearch }: ProofSummary,
   saving: Phase<ProofFile> | undefined,
   { option, noSearch, nextRound }: SavingTextOptions,
@@ -45,7 +45,8 @@ export function savingLines(
     `  ${nextRound(path)}`,
   ];
   if (!saving) {
-    if (violation || job.isEmpty || job.refused.length > 0 || (isProved && lemmaSearch?.variant)) return [];
+    if (violation || failsCheck || job.isEmpty || job.refused.length > 0 || (isProved && lemmaSearch?.variant))
+      return [];
     if (isPartialProof(job.configuration.span.source) && !lemmaSearch?.declarations) return next(job.path);
     return lemmaSearch && !isProved ? [`${option} writes a partial proof, which you can finish by hand`] : [];
   }

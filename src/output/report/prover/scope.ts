@@ -12,7 +12,7 @@ import {
   showSize,
   symmetricTypesIn,
 } from "../../../language/ir/index.ts";
-import type { ProofJob } from "../../../prover/index.ts";
+import { boundsOnProgress, fixedBoundsOf, type ProofJob } from "../../../prover/index.ts";
 import { faultNouns } from "../text/fault-names.ts";
 import { plural } from "../text/numbers.ts";
 import { type InferredQuorum, quorumFields } from "../verdict/inferred-quorums.ts";
@@ -35,9 +35,11 @@ export interface ProofScope {
   readonly anyCapacity: boolean;
   /** The `bound` clauses and constraints. The proof covers only the runs that they do not cut. */
   readonly bounds: readonly string[];
+  /** The parts of those that no parameter moves, such as `deposits < 2`. Absent if there are none. */
+  readonly fixedBounds?: readonly string[];
   /** If a temporal property or `deadlock` is claimed: the fairness that its proof assumes, such as `weak Client.enter`. */
   readonly fairness?: readonly string[];
-  /** Set if a temporal property or `deadlock` may hold only because of `bounds`: `a bound may be why runs end`. */
+  /** Set if a temporal property may hold only because of `bounds`: `progress assumes that Client.ask stays within a bound`. */
   readonly caveat?: string;
   /** The axioms that the model exempts itself from, and the parts that a variant removes. */
   readonly exemptions: readonly string[];
@@ -57,6 +59,10 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
   // A structured value is shown as it is written, as in `param Ids = 1..N`.
   const varies = (shown: string) =>
     parameters.some(({ name, kind }) => kind !== "fixed" && wordsOfText(shown).includes(name));
+  const fixedBounds = fixedBoundsOf(model).map(({ span }) => oneLine(spanText(span)));
+  const { actions, constraints } = boundsOnProgress(model);
+  const bounded = new Set([...actions.map(({ name }) => name), ...(constraints.length > 0 ? ["the state"] : [])]);
+  const stay = bounded.size > 1 ? "stay" : "stays";
   return {
     arbitrary,
     assumptions: [
@@ -79,8 +85,9 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     ],
     anyCapacity: model.networks.some(({ capacity, handshake }) => capacity !== undefined && !handshake),
     bounds: boundsOf(model),
+    ...(fixedBounds.length > 0 && { fixedBounds }),
     ...(model.progress && { fairness: fairnessOf(model.progress) }),
-    ...caveatOf(model),
+    ...(bounded.size > 0 && { caveat: `progress assumes that ${[...bounded].join(", ")} ${stay} within a bound` }),
     exemptions: [
       ...model.exceptions.map((item) => `except ${item.axiom} of ${item.theory}: ${item.because}`),
       ...model.removed.map((item) => `without ${item.name} of ${item.model}: ${item.because}`),
@@ -96,14 +103,6 @@ function fairnessOf({ properties, fairness }: Progress): readonly string[] {
       properties.length > 0 || steps.some(({ action }) => action.kind === "restart" || action.kind === "heal"),
   );
   return [...new Set(assumed.map(({ strength, name }) => `${strength} ${name}`))];
-}
-
-/** A spin lock starves no client if `bound` limits the number of requests, but the real one does. */
-function caveatOf(model: Model): Pick<ProofScope, "caveat"> {
-  const bounds = boundsOf(model);
-  if (!model.progress || bounds.length === 0) return {};
-  const limit = boundsOf({ ...model, constraints: [] }).length === 0 ? "constraint" : "bound";
-  return { caveat: `a ${limit} may ${model.progress.properties.length > 0 ? "be why runs end" : "hide a deadlock"}` };
 }
 
 /** A proof says nothing about a size without an initial state, and does not show that every size has one. */

@@ -66,13 +66,22 @@ export interface ProofLemmaSearch {
   };
 }
 
+/** The check that a proof has included. */
+export interface ProofCheck {
+  /** The name of the `check` declaration. */
+  readonly config: string;
+  readonly states: number;
+  /** Whether it has passed and decided everything. Otherwise `checks` or `notChecked` says why not. */
+  readonly isComplete: boolean;
+}
+
 export interface ProofSummary {
   readonly model: string;
   /** The name of the `proof` or `check` declaration. */
   readonly config: string;
   /**
    * `violated` and `error` (a model error) come with a real trace. After `not proved`, the claims may still be true.
-   * That is also the verdict if all claims are proved, but a warning fails the proof.
+   * That is also the verdict if all claims are proved, but a warning or the included check fails the proof.
    */
   readonly verdict: "proved" | "violated" | "error" | "not proved";
   /** The requested claims, and those that their proofs assume. */
@@ -82,6 +91,8 @@ export interface ProofSummary {
   /** What `check` would decide, but this proof does not claim. */
   readonly notRequested: readonly string[];
   readonly scope: ProofScope;
+  /** The check that the proof has included, if that has run. */
+  readonly check?: ProofCheck;
   /** The sizes at which short searches have tested the proved claims, if there are any. `isComplete`: in every state. */
   readonly otherSizes?: readonly {
     readonly values: { readonly [parameter: string]: number };

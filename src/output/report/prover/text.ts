@@ -1,24 +1,31 @@
 /** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
 
+import type { JobResult } from "../../../checker/driver/index.ts";
 import { allCodeIn, isAboutAllBehaviours, type Model } from "../../../language/ir/index.ts";
 import { isProgress, type ProofResult, type Search } from "../../../prover/index.ts";
-import type { Checked } from "../checks/checked.ts";
-import { conclusionOf, omissionNotes, verdictMark } from "../checks/conclusion.ts";
+import { type Checked, exitCodeOf } from "../checks/checked.ts";
+import { allHold, isProblem, omissionNotes, verdictMark } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
+import { untestedText } from "../checks/warnings.ts";
 import { footnoteLines } from "../notes.ts";
-import { firstItems } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import { statesText } from "../text/statistics.ts";
 import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
+import { checkFailureTexts, checkPassText, onlyChecked } from "./default-check.ts";
 import { againAtStep, failureText, maxTimeOption } from "./failures.ts";
 import { type LemmaTextOptions, lemmaEndTexts, lemmaHints, lemmaSections } from "./lemmas.ts";
 import { obstacleHints, obstacleText } from "./obstacles.ts";
 import type { ProofScope } from "./scope.ts";
 import { nothingToProve, type ProofClaim, type ProofSummary, sizeText, undecidedOf } from "./summary.ts";
 
-export type ProofTextOptions = LemmaTextOptions;
+export interface ProofTextOptions extends LemmaTextOptions {
+  /** The check that the proof has included. */
+  readonly check?: JobResult;
+  /** The command line that repeats it. */
+  readonly checkAgain?: string;
+}
 
 /** Further failures are only listed. */
 const maxExplained = 3;
@@ -57,12 +64,20 @@ export function proofText(
   const proved = summary.claims.filter(({ status }) => status === "proved");
   const hasProgress = proved.some(isProgress);
   const { caveat } = summary.scope;
+  const passed = summary.check?.isComplete ? options.check : undefined;
+  const checked = passed ? onlyChecked(passed, job).filter((name) => summary.notRequested.includes(name)) : [];
+  const unchecked = checks.filter(({ name }) => !checked.includes(name));
   const notes = [
-    ...(hasProgress && caveat && summary.verdict !== "proved" ? [{ text: caveat, style: "warning" as const }] : []),
+    ...(hasProgress && caveat && !allHold(checks) ? [{ text: caveat, style: "warning" as const }] : []),
     ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
-    ...(violation ? [] : omissionNotes(checks)).map((text) => ({ text, style: "warning" as const })),
+    ...(checked.length > 0 ? [{ text: `checked, but not proved: ${listText(checked)}`, style: "faint" as const }] : []),
+    ...(violation || result.failsCheck ? [] : omissionNotes(unchecked)).map((text) => ({
+      text,
+      style: "warning" as const,
+    })),
   ];
   return [
+    ...(options.check ? checkFailureTexts(options.check, options, options.checkAgain) : []),
     ...failures,
     ...lemmaSections(summary, options),
     ...headline(result, summary, checks, options),
@@ -81,6 +96,7 @@ export function proofText(
           ...section("with", environmentTexts(summary.scope)),
           ...section("fair", hasProgress ? [summary.scope.fairness!.join("; ") || "no fairness is assumed"] : []),
           ...section("within", summary.scope.bounds),
+          ...section("check", passed ? [checkPassText(passed)] : []),
           ...section("tested", violation || !options.isVerbose ? [] : testedTexts(result)),
         ]),
     ...section("note", result.isWithdrawn ? [withdrawal] : []),
@@ -99,25 +115,29 @@ export function proofText(
 
 function headline(
   { job, violation }: ProofResult,
-  { verdict, scope, obligations, seconds }: ProofSummary,
+  { verdict, claims, scope, obligations, seconds }: ProofSummary,
   checks: readonly Checked[],
   { width, paint }: ProofTextOptions,
 ): readonly string[] {
   const mark = verdictMark(checks, paint);
   const hasFixedSize = scope.fixedTypes.length > 0 || scope.fixed.some(({ value }) => /^-?\d+$/.test(value));
   const sizes = scope.arbitrary.length === 0 ? "one size" : hasFixedSize ? "the sizes below" : "all sizes";
+  // A range such as `0..3` ends a run as a bound does, unless no run exceeds it.
+  const end = claims.some(({ kind }) => kind === "no model error") ? "" : ", up to the first model error";
+  const extent = `${scope.fixedBounds ? "only within a fixed bound" : `for ${sizes}`}${end}`;
   const parameters = violation?.machine.model.parameters.map(({ name, shown }) => `${name}=${shown}`) ?? [];
-  const caveat = verdict === "proved" && scope.caveat ? `, but ${scope.caveat}` : "";
-  const doubts = checks.flatMap((one) =>
-    one.verdict === "violated" && one.exit === exitCodes.warning ? one.reason : [],
-  );
-  const outcome =
-    conclusionOf(checks).exit === exitCodes.warning
-      ? `is not established: ${firstItems(doubts, 2).join(" ")}`
-      : verdict === "proved"
-        ? `is proved for ${sizes}${caveat}`
-        : "is not proved";
-  const text = `${job.name} ${violation ? `fails${parameters.length > 0 ? ` for ${parameters.join(", ")}` : ""}` : outcome}`;
+  const caveat = allHold(checks) && scope.caveat ? `, but ${scope.caveat}` : "";
+  const problems = checks.filter(isProblem).filter((one) => exitCodeOf(one) !== exitCodes.warning);
+  const failure = problems.find((one) => one.verdict === "violated");
+  const outcome = (): string => {
+    if (violation) return `fails${parameters.length > 0 ? ` for ${parameters.join(", ")}` : ""}`;
+    if (failure) return `fails its check: ${failure.reason}`;
+    if (verdict !== "proved") return "is not proved";
+    if (allHold(checks)) return `is proved ${extent}${caveat}`;
+    const undecided = problems[0] && `its check is undecided: ${problems[0].reason}`;
+    return `is not established: ${undecided ?? untestedText(checks) ?? "it has advice, which fails a strict proof"}`;
+  };
+  const text = `${job.name} ${outcome()}`;
   const size = [...(obligations > 0 ? [plural(obligations, "obligation")] : []), duration(seconds)].join(" · ");
   if (displayWidth(`${text}  ${size}`) + 2 <= width) return [`${mark} ${text}  ${paint.faint(size)}`];
   // The caveat stays in the first line, which is often all that a log shows.

@@ -17,3 +17,4 @@ process Node as n[1..Nodes] {
   on Transfer when msg.epoch > epoch { holds := True; epoch := msg.epoch; insert (epoch, self) into locked }
 }
 invariant OnePerEpoch: ∀ e ∈ Epoch, p, q ∈ Node: (e, p) ∈ locked ∧ (e, q) ∈ locked → p = q
+terminal when ∃ n ∈ Node: n.epoch = MaxEpoch

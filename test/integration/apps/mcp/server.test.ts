@@ -61,14 +61,19 @@ it("suggests an `overflow` clause for a full network", async () => {
 
 it("reports what a proof of progress assumes, and what it lacks", async () => {
   const text = `model Gate param Max = 2 state x: 0..Max = 0 state open: Bool = True
-    action up when open bound x < Max { x += 1 } fair weak up property Full: ◇ x = Max`;
+    action up when open ∧ x < Max { x += 1 } action idle bound x < Max { } fair weak up property Full: ◇ x = Max`;
   expect(await agent.ask("prove", { text, only: ["Full"], search: false })).toMatchObject({
     verdict: "inconclusive",
     results: [{ missing: { Full: "lemma" } }],
   });
   expect(await agent.ask("prove", { text: `${text} lemma Open: open`, only: ["Full"] })).toMatchObject({
-    results: [{ verdict: "proved", within: { fairness: ["weak up"], caveat: "a bound may be why runs end" } }],
-    next: expect.stringContaining("a bound may be why runs end"),
+    results: [
+      {
+        verdict: "proved",
+        within: { fairness: ["weak up"], caveat: "progress assumes that idle stays within a bound" },
+      },
+    ],
+    next: expect.stringContaining("progress assumes that idle stays within a bound"),
   });
 });
 
