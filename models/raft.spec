@@ -147,7 +147,7 @@ process Server as s[1..Servers] {
   // -------------------------------------------------------------------------------------- §5.3 log replication
 
   /// §5.3: the leader appends a client's command to its log.
-  action clientRequest(value in Value) when role = Leader bound lastLogIndex < MaxLog ∧ value ∉ asked {
+  action clientRequest(value in Value) when role = Leader bound lastLogIndex < MaxLog ∧ (AskOnce → value ∉ asked) {
     if AskOnce { insert value into asked }
     append { term: currentTerm, value: value } to log
     insert { term: currentTerm, value: value } into proposed
