@@ -116,7 +116,7 @@ process Gateway as gateway {
 
   action request(session in Session, sequence in Sequence)
       when len(requests) < Capacity ∧ ¬(∃ r ∈ requests: r.session = session ∧ r.sequence = sequence) {
-    pick caller in allowed  // lockstep-ignore no-choice: only with `Restrictable` are there several callers
+    pick caller in allowed
     admitted := if None ∈ granted then admitted else if caller ∈ granted then ByName else Intruder
     insert { session: session, sequence: sequence, attempts: 0, current: None } into requests
   }

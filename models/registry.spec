@@ -142,7 +142,9 @@ process Server {
   procedure propose(command: Command) { append { term: currentTerm, command: command } to log }
 
   /// A read waits for an entry without effect. So does a new leader, which cannot otherwise commit earlier entries.
-  replace action clientRequest when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog {
+  replace action clientRequest
+      when role = Leader
+      bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ MaxRequests > 0 {
     submitted += 1
     propose(Noop)
   }
@@ -196,7 +198,10 @@ process Server {
 
   action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Content)
       when role = Leader
-      bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
+      bound submitted < MaxRequests
+        ∧ lastLogIndex < MaxLog
+        ∧ MaxRequests > 0
+        ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
     submit(client, sequence, user, Put(key, value))
   }
 
@@ -204,6 +209,7 @@ process Server {
       when role = Leader
       bound submitted < MaxRequests
         ∧ lastLogIndex < MaxLog
+        ∧ MaxRequests > 0
         ∧ Swaps
         ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
     submit(client, sequence, user, Cas(key, expected, value))
@@ -213,6 +219,7 @@ process Server {
       when role = Leader
       bound submitted < MaxRequests
         ∧ lastLogIndex < MaxLog
+        ∧ MaxRequests > 0
         ∧ isNewOrRetry(client, sequence, user, Permit(subject, allowed)) {
     submit(client, sequence, user, Permit(subject, allowed))
   }
@@ -345,7 +352,7 @@ process Server {
 
   define isProbing(peer: Server) = links[peer] ∈ {Probing, Overdue}
 
-  action probe(peer in Server) when peer ≠ self ∧ ¬isProbing(peer) bound rounds[peer] < MaxProbes {
+  action probe(peer in Server) when peer ≠ self ∧ ¬isProbing(peer) bound rounds[peer] < MaxProbes ∧ MaxProbes > 0 {
     rounds[peer] += 1
     links[peer] := Probing
     timeouts[peer] := 0

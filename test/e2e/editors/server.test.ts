@@ -35,9 +35,9 @@ reachable C: x > 0 => x > 1
 `,
   );
   expect(await file.shows("only in the initial state", "only the left side", "reaches this goal")).toMatchObject([
-    { code: "initial-only", severity: 2, range: file.range("x = 0") },
-    { code: "always-scope", severity: 2, range: file.range("always (x = 1)") },
-    { code: "implication-as-goal", severity: 2, range: file.range("x > 0 => x > 1") },
+    { code: "initial-only", severity: 1, range: file.range("x = 0") },
+    { code: "always-scope", severity: 1, range: file.range("always (x = 1)") },
+    { code: "implication-as-goal", severity: 1, range: file.range("x > 0 => x > 1") },
   ]);
   file.replace("x > 0 => x > 1", "\n  x > 0 => x > 1 and\n  x < 2");
   expect(await file.ask("formatting")).toEqual([]);
@@ -128,7 +128,7 @@ describe("the server", { tags: "slow" }, () => {
   it("offers the comment that accepts a warning, from the text or from a check", async () => {
     const editor = await startEditor(project({}));
     const text = "model M\nstate n: 0..1 = 0\naction never when n = 1 { }\naction stay { }\n";
-    const file = editor.open("m.spec", `${text}invariant Both: n = 0 => n < 1 and n = 0 => n < 1\n`);
+    const file = editor.open("m.spec", `${text}type Id = symmetric i[1..2] ordered\n`);
     async function accept(at: string, rule: string) {
       const actions = await file.ask<CodeAction[]>("codeAction", { range: file.range(at), context });
       const { edit } = actions.find(({ title }) => title.includes(`lockstep-ignore ${rule}`))!;
@@ -136,8 +136,8 @@ describe("the server", { tags: "slow" }, () => {
       file.replace(`${rule}: `, `${rule}: it is meant`);
       await file.shows();
     }
-    await file.shows("=>");
-    await accept("invariant", "misleading-precedence");
+    await file.shows("has no effect");
+    await accept("type Id", "no-effect");
     await file.click("model M");
     await file.shows("never is never enabled");
     await accept("action never", "never-enabled");

@@ -117,7 +117,8 @@ function pairOf(dice: Dice): { readonly inlined: string; readonly named: string;
   const next = (name: string) => dice.one([`(${name} + 1) mod 3`, `min(${name} + 1, 2)`]);
   const [counts, rises, lights] = [next("x"), next("level"), dice.one(["True", "not lit", "x = 1"])];
   const fairness = dice.some(["fair weak advance", "fair weak Node"], 70);
-  const head = `${isStep ? "step invariant" : "property"} P: ${dice.one(["forall", "exists"])} p in Node:`;
+  // `initially` says that the parts outside all temporal operators are meant as they are.
+  const head = `${isStep ? "step invariant P: (" : "property P: initially("}${dice.one(["forall", "exists"])} p in Node:`;
   const namer = new Namer(dice);
   const modelWith = (property: string) =>
     [
@@ -125,7 +126,7 @@ function pairOf(dice: Dice): { readonly inlined: string; readonly named: string;
       ["state x: 0..2 = 0", `action advance { x := ${counts} }`, "terminal when True"],
       ["process Node as n[1..2] {", "durable level: 0..2 = 0", "durable lit: Bool = False"],
       [`action rise { level := ${rises}; lit := ${lights} }`, ...namer.defines.process, "}"],
-      [...fairness, `${head} ${property}`],
+      [...fairness, `${head} ${property})`],
     ]
       .flat()
       .join("\n");
@@ -136,10 +137,12 @@ export async function fuzzNames(seed: number, run: number, print = false): Promi
   const { inlined, named, mayFreeze } = rolled(pairOf, seed, run);
   if (print) console.log(`${inlined}\n\n${named}`);
   if (inlined === named) throw new NothingCompared("no subformula was named");
-  const check = (text: string) => {
+  const check = async (text: string) => {
     const session = createSession(200);
     session.files.set("names.spec", text);
-    return session.run(["names.spec", ...(run % 3 === 0 ? ["--engine", "interpreter"] : [])]);
+    const result = await session.run(["names.spec", ...(run % 3 === 0 ? ["--engine", "interpreter"] : [])]);
+    // A random formula often holds vacuously.
+    return result.code === 15 ? { ...result, code: 0 } : result;
   };
   const [expected, found] = [await check(inlined), await check(named)];
   if (found.code === expected.code && [0, 12, 13].includes(found.code)) return undefined;

@@ -152,8 +152,9 @@ export async function runLibrary(kind, { spec, protocol, system, log }, strict) 
       omissions: textsOf(notChecked),
     };
   } catch (error) {
-    expect(error.message).toContain("the check is strict");
-    return { passes: false, warnings: error.checks.filter(({ verdict }) => verdict === "violated"), isAccepted: false };
+    const checks = error.result?.checks ?? error.checks;
+    expect(checks, error.message).toBeDefined();
+    return { passes: false, warnings: checks.filter(({ verdict }) => verdict === "violated"), isAccepted: false };
   } finally {
     emit.mockRestore();
   }

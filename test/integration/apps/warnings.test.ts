@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { conformResult } from "../../conform-result.ts";
+import { conform } from "../../../src/index.ts";
 import { slowIf } from "../../tiers.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { observe } from "./cli/jobs/fake-queue.ts";
@@ -7,46 +7,17 @@ import { argsOf, entryPoints, hostOf, kinds, projectOf, runLibrary, useProjects 
 
 useProjects();
 
-const misleading = "invariant Both: lamp.lit => True and lamp.lit => True";
+const ineffective = "type Id = symmetric i[1..2] ordered";
 
-/** `reaches` lists the kinds of check that have the warning, and `passes` those whose strict run passes with it. */
+/** `reaches` lists the kinds of check that have the warning, and `passes` those that pass with it, unless it is advice in a strict run. */
 const sources = [
   { name: "nothing", rule: undefined, passes: kinds },
-  { name: "the parser", rule: "misleading-precedence", model: misleading },
-  {
-    name: "the type checker",
-    rule: "type-mismatch",
-    model: "define lamps = count(one.lit for one in Lamp)",
-    reaches: kinds.filter((kind) => kind !== "history"),
-  },
-  {
-    name: "a dead assertion",
-    rule: "no-effect",
-    model: 'procedure test() { return; assert False, "dead" }',
-    reaches: ["check", "conform", "explore"],
-  },
-  {
-    name: "half an invariant",
-    rule: "initial-only",
-    model: "property Half: always (lamp.lit or not lamp.lit) and not lamp.lit",
-    reaches: ["check", "conform"],
-  },
-  {
-    name: "a narrow `always`",
-    rule: "always-scope",
-    model: "property Narrow: always lamp.lit => not lamp.lit",
-    reaches: ["conform"],
-  },
-  {
-    name: "a malformed comment",
-    rule: "invalid-ignore",
-    model: "// lockstep-ignore held-up",
-    passes: ["conform()", "explore"],
-  },
+  { name: "the text", rule: "no-effect", model: ineffective, reaches: kinds.filter((kind) => kind !== "history") },
   {
     name: "an accepted warning",
-    rule: "misleading-precedence",
-    model: `${misleading} // lockstep-ignore misleading-precedence: it is meant`,
+    rule: "no-effect",
+    model: `${ineffective} // lockstep-ignore no-effect: it is meant`,
+    reaches: kinds.filter((kind) => kind !== "history"),
     passes: kinds,
     isAccepted: true,
   },
@@ -56,7 +27,13 @@ const sources = [
     model: "state n: 0..1 = 0\naction never when n = 1 { }",
     reaches: ["check"],
   },
-  { name: "a stale comment", rule: "unused-ignore", model: "// lockstep-ignore held-up: it was", reaches: ["check"] },
+  {
+    name: "a stale comment",
+    rule: "unused-ignore",
+    model: "// lockstep-ignore held-up: it was",
+    reaches: ["check"],
+    passes: kinds,
+  },
   {
     name: "a family",
     rule: "never-enabled",
@@ -91,10 +68,12 @@ describe.each(sources)("a warning from $name", (source) => {
         `in ${kind}, through ${name}`,
         slowIf(kind === "prove" || (name === "the queue" && kind !== "check")),
         async () => {
-          const isTolerated = passes.includes(kind) || (run === runLibrary && passes.includes(`${kind}()`));
           for (const strict of modes) {
             const found = await run(kind, projectOf(source), strict);
-            expect(found, `strict: ${strict}`).toMatchObject({ passes: !strict || isTolerated, isAccepted });
+            expect(found, `strict: ${strict}`).toMatchObject({
+              passes: passes.includes(kind) && !(strict && rule === "unused-ignore"),
+              isAccepted,
+            });
             if (!rule || isAccepted) expect(found.warnings).toEqual([]);
             else expect(JSON.stringify(found.warnings)).toMatch(new RegExp(`${rule}|${text}`));
           }
@@ -103,10 +82,10 @@ describe.each(sources)("a warning from $name", (source) => {
   }
 });
 
-it("`explore` obeys the `strict` of a system, without the flag", async () => {
-  const project = projectOf({ model: misleading, system: "strict: true" });
+it("`explore` fails on a warning about its model", async () => {
+  const project = projectOf({ model: ineffective });
   const { exit, errors } = await observe([...argsOf("explore", project), "--quiet"], hostOf());
-  expect([exit, errors]).toEqual([15, expect.stringContaining("misleading-precedence")]);
+  expect([exit, errors]).toEqual([15, expect.stringContaining("no-effect")]);
 });
 
 it("`conform()` does not accept an unpaid shipment because of a misleading invariant", async () => {
@@ -117,9 +96,9 @@ action pay when status = Pending { status := Paid; charged := True }
 action ship when status != Shipped { status := Shipped }
 invariant Charged: status = Paid => charged and status = Shipped => charged`;
   const mapping = { read: ({ event }) => ({ key: "o1", action: event }) };
-  const result = await conformResult({ file: "order.spec", text }, { lines: [{ event: "ship" }] }, { mapping });
-  expect(result).toMatchObject({ verdict: "unknown", warnings: [{ rule: "misleading-precedence", line: 6 }] });
-  expect(result.report).toContain("warning[misleading-precedence]");
+  await expect(conform({ file: "order.spec", text }, { lines: [{ event: "ship" }] }, { mapping })).rejects.toThrow(
+    "error[misleading-precedence]",
+  );
 });
 
 it("the axiom table has the warnings that need a second search", async () => {

@@ -48,14 +48,19 @@ it.each([
     `${comment}\nprocess P as p {\n  volatile b: Bool = False\n  action a when b { }\n}`,
     "unused-ignore",
   ],
-  ["no reason", `// lockstep-ignore never-enabled\n${down}`, "invalid-ignore"],
-  ["an empty reason", `// lockstep-ignore never-enabled:  \n${down}`, "invalid-ignore"],
-  ["no rule", `// lockstep-ignore: because\n${down}`, "invalid-ignore"],
-  ["a misspelt rule", `// lockstep-ignore never-enbled: because\n${down}`, "invalid-ignore"],
-  ["a property of objects", `// lockstep-ignore constructor: because\n${down}`, "invalid-ignore"],
 ])("a comment for %s accepts nothing", async (_name, text, rule) => {
   const { exit, failed } = await run(counter + text);
   expect([exit, failed.sort()]).toEqual([15, [rule, "never-enabled"].sort()]);
+});
+
+it.each([
+  ["no reason", `// lockstep-ignore never-enabled\n${down}`],
+  ["an empty reason", `// lockstep-ignore never-enabled:  \n${down}`],
+  ["no rule", `// lockstep-ignore: because\n${down}`],
+  ["a misspelt rule", `// lockstep-ignore never-enbled: because\n${down}`],
+  ["a property of objects", `// lockstep-ignore constructor: because\n${down}`],
+])("a comment with %s is an error", async (_name, text) => {
+  expect(await run(counter + text)).toMatchObject({ exit: 150, failed: ["invalid-ignore"] });
 });
 
 it("does not take a string for a comment", async () => {
@@ -64,10 +69,10 @@ it("does not take a string for a comment", async () => {
 });
 
 it.each([
-  ["safety", "invariant Zero: n = 0", [], 12],
+  ["safety", "invariant Zero: n = 0", [], 150],
   ["type-mismatch", "invariant Zero: n = True", [], 150],
-  ["inconclusive", "invariant Low: n < 2", ["--max-depth", "1"], 3],
-])("does not hide `%s`", async (rule, text, flags, exit) => {
+  ["inconclusive", "invariant Low: n < 2", ["--max-depth", "1"], 150],
+])("cannot name `%s`", async (rule, text, flags, exit) => {
   expect(await run(`${counter}// lockstep-ignore ${rule}: no\n${text}`, flags)).toMatchObject({ exit, accepted: 0 });
 });
 

@@ -34,23 +34,23 @@ describe.each([
   const rule = isLayout ? "misleading-layout" : "comment-as-division";
   const text = model(written);
 
-  it.each(["interpreter", "compiled"])("holds with a warning, but not as it was meant (%s)", async (engine) => {
+  it.each(["interpreter", "compiled"])("is an error, and violated as it was meant (%s)", async (engine) => {
     const session = sessionWith({ "m.spec": text, "meant.spec": model(meant) });
-    const warned = { code: 0, text: expect.stringContaining(`warning[${rule}]`) };
-    expect(await session.run(["m.spec", "--engine", engine])).toMatchObject(warned);
+    const refused = { code: 150, text: expect.stringContaining(`error[${rule}]`) };
+    expect(await session.run(["m.spec", "--engine", engine])).toMatchObject(refused);
     expect((await session.run(["meant.spec", "--engine", engine])).code).toBe(12);
   });
 
-  it("fails --strict after `fmt`, also through an import", async () => {
+  it("is still an error after `fmt`, also through an import", async () => {
     const session = sessionWith({ "m.spec": text, "v.spec": variant });
     expect((await session.run(["fmt", "--write", "m.spec"])).code).toBe(isLayout ? 150 : 0);
     expect(session.files.get("m.spec") === text).toBe(isLayout);
-    expect(await session.run(["v.spec", "--strict"])).toMatchObject({ code: 15, text: expect.stringContaining(rule) });
+    expect(await session.run(["v.spec"])).toMatchObject({ code: 150, text: expect.stringContaining(rule) });
   });
 
   it("is shown in the editor", () => {
     for (const { file } of [opened(text), opened(variant, [{ path: "m.spec", text }])])
-      expect(file.diagnostics()).toContainEqual(expect.objectContaining({ rule, severity: "warning" }));
+      expect(file.diagnostics()).toContainEqual(expect.objectContaining({ rule, severity: "error" }));
     expect(opened(text).file.format()).toEqual(isLayout ? refusal : expect.any(String));
   });
 });
@@ -72,14 +72,14 @@ it("`fmt` does not choose a grouping for mixed connectives", async () => {
   expect(session.files.get("m.spec")).toBe(text);
 });
 
-it("warns of a misleading precedence, which fails --strict, also through an import", async () => {
+it("refuses a misleading precedence, also through an import", async () => {
   const session = sessionWith({
     "m.spec": model("if guests = {} then seats <= 1 else True and seats >= 0"),
     "meant.spec": model("(if guests = {} then seats <= 1 else True) and seats >= 0"),
     "v.spec": variant,
   });
-  const text = expect.stringContaining("warning[misleading-precedence]");
-  expect(await session.run(["m.spec"])).toMatchObject({ code: 0, text });
-  expect(await session.run(["v.spec", "--strict"])).toMatchObject({ code: 15, text });
+  const text = expect.stringContaining("error[misleading-precedence]");
+  expect(await session.run(["m.spec"])).toMatchObject({ code: 150, text });
+  expect(await session.run(["v.spec"])).toMatchObject({ code: 150, text });
   expect((await session.run(["meant.spec"])).code).toBe(12);
 });

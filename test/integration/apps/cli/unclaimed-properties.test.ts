@@ -31,7 +31,7 @@ it.each([
   ["a list that omits it", small, ["Other"]],
   ["two such lists", `${small}check again { } checks Small expect holds`, ["Other"]],
   ["a check without a list", `${small}check rest { } expect holds`, []],
-  ["a deep check", `${small}check deep { } checks Other expect holds`, []],
+  ["a deep check", `${small}check deep { } checks Other expect holds`, ["Other"]],
   ["another expected violation", `${small}check large { N = 3 } expect violates Small`, ["Other"]],
   ["its expected violation", `${small}check large { N = 3 } expect violates Other`, []],
   ["a family", "check sizes for N in 1..2 { } checks Small expect holds", ["Other"]],

@@ -22,10 +22,10 @@ it.each([
   const models = checks.map(
     (check, at) => `model M${at}\nparam N = 1\nstate i: 0..N = 0\ninvariant Small: next(i) < 0\n${check}`,
   );
-  const text = ["theory T\ndefine next(i: Int) = i + 1 mod 2", ...models].join("\n");
+  const text = ["theory T\ndefine next(i: Int) = i + 1\nstate unused: Bool = False", ...models].join("\n");
   const output = await outputOf({ "m.spec": text }, ...command, "m.spec", "--config", "sizes");
   expect(output).toMatch(/M0.*M1/s);
-  expect(output.match(/misleading-precedence/g)).toHaveLength(1);
+  expect(output.match(/no-effect\]/g)).toHaveLength(1);
 });
 
 it("`check` reports a variable that is too large in each file, even at the same position", async () => {
