@@ -73,8 +73,8 @@ export function failureCauses(failing: JudgedWarnings["failing"]): string {
 
 /** The colour of a verdict in the web UI. */
 export function verdictTone(checks: readonly Checked[]): "good" | "bad" | "open" {
-  const { verdict, exit } = conclusionOf(checks);
-  return verdict === "holds" ? "good" : verdict === "violated" && exit !== exitCodes.warning ? "bad" : "open";
+  if (conclusionOf(checks).verdict === "holds") return "good";
+  return checks.some((one) => one.verdict === "violated" && exitCodeOf(one) !== exitCodes.warning) ? "bad" : "open";
 }
 
 /** The most items of one kind that get their own reason, and the most names in a note. */

@@ -121,7 +121,7 @@ it("the verdict counts an accepted warning once for all configurations", async (
 
 it("reports a comment that only `deep` may need, and passes", async () => {
   const text = `${counter}${comment}\n${down}\ncheck default { Max = 2 } expect holds\ncheck deep { Max = 1 } expect holds`;
-  expect(await runLine("m.spec --all --strict", { "m.spec": text })).toMatchObject({
+  expect(await runLine("m.spec --all", { "m.spec": text })).toMatchObject({
     exit: 0,
     output: expect.stringContaining("unless `deep`"),
   });

@@ -80,9 +80,9 @@ it.each([
   expect([code, /claims\s+`Low`/.test(output)], output).toEqual([exit, exit === 15]);
 });
 
-it("is in the JSON output, and fails only a strict check", async () => {
+it("is in the JSON output, and fails the check", async () => {
   const { code, output } = await run(small, "--json");
-  expect(code).toBe(0);
+  expect(code).toBe(15);
   expect(JSON.parse(output).results[0].warnings).toMatchObject([{ rule: "unclaimed-property", line: 11 }]);
 });
 
