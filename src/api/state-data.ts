@@ -6,7 +6,14 @@
 
 import type { Json, MessageView, Variables } from "../base/log/index.ts";
 import type { Trace } from "../checker/counterexample/index.ts";
-import type { Envelope, Machine, State, Step } from "../checker/interpreter/index.ts";
+import {
+  type Envelope,
+  type Machine,
+  type State,
+  type Step,
+  type StoredEnvelope,
+  storedEnvelopes,
+} from "../checker/interpreter/index.ts";
 import { Values } from "../conformance/compare/index.ts";
 import type { Field, Model, Variable } from "../language/ir/index.ts";
 import { ConversionError } from "../traces/logs/index.ts";
@@ -49,6 +56,9 @@ export interface ModelTrace {
 /** The default codec, which encodes members of interchangeable types as their names. */
 const values = new Values();
 
+/** The messages of given states that are duplicates. The mark decides whether they take room, but is no part of the data. */
+const duplicates = new WeakSet<MessageView>();
+
 export function modelState({ model }: Machine, state: State): ModelState {
   const of = (owner: string | undefined, kind: Variable["process"]): Variables =>
     Object.fromEntries(
@@ -57,9 +67,13 @@ export function modelState({ model }: Machine, state: State): ModelState {
   return {
     variables: of(undefined, undefined),
     nodes: Object.fromEntries(model.processes.flatMap((kind) => kind.members.map((name) => [name, of(name, kind)]))),
-    messages: model.networks.flatMap(({ id }) =>
-      state.envelopes(id).flatMap(({ envelope, count }) => Array.from({ length: count }, () => messageData(envelope))),
-    ),
+    messages: model.networks
+      .flatMap(({ id }) => storedEnvelopes(state, id))
+      .map((envelope) => {
+        const data = messageData(envelope);
+        if (envelope.isDuplicate) duplicates.add(data);
+        return data;
+      }),
   };
 }
 
@@ -103,13 +117,13 @@ export function stateFrom(machine: Machine, data: ModelState): State {
       ]),
     ),
   );
-  const envelopes = data.messages.map((given): Envelope => {
+  const envelopes = data.messages.map((given): StoredEnvelope => {
     const message = model.messages.find(({ name }) => name === given.message);
     if (!message) throw new Error(`the model has no message ${given.message}`);
     const fields = withContext(given.message, () =>
       values.readFields(message.fields as readonly Field[], given.fields),
     );
-    return { message, from: given.from, to: given.to, fields };
+    return { message, from: given.from, to: given.to, fields, isDuplicate: duplicates.has(given) };
   });
   return machine.stateWith(
     model.variables.map((variable) => slots.get(variable) ?? []),

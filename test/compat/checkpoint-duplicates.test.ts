@@ -1,38 +1,45 @@
 /**
- * Resumes searches of models with duplicated messages, which a pass may follow with further searches. Release a2a68938
- * wrote each folder with `--disk` and a low `--max-states`, and finished it with these counts.
+ * Resumes searches of models with duplicated messages. Release a2a68938 wrote each folder with `--disk` and a low
+ * `--max-states`. There a duplicate took room, which can change a result only if a network is full.
  */
 import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";
 import { slowIf } from "../tiers.ts";
 import { copyOfFixture, fixtures } from "./fixtures.ts";
 
-async function resume(name: string, line: string): Promise<unknown> {
-  const folder = copyOfFixture(`a2a68938/checkpoint-duplicates/${name}`);
-  const args = [...`${fixtures}/a2a68938/models/${line}`.split(" "), "--disk", folder, "--resume", "--json"];
+async function search(line: string, ...flags: readonly string[]) {
+  const args = [...`${fixtures}/a2a68938/models/${line}`.split(" "), ...flags, "--json"];
   return JSON.parse((await createSession().run(args)).output).results[0];
 }
 
-for (const [name, line, resumedFrom, states, transitions] of [
-  ["block", "block.spec", 14, 39, 61],
-  ["block-second", "block.spec", 39, 39, 61],
-  ["bound-second", "bound.spec", 27, 27, 33],
-  ["drop", "drop.spec -s Orders=3", 63, 110, 181],
-  ["roomy", "roomy.spec", 67, 99, 225],
-  ["unlimited", "unlimited.spec", 109, 383, 1033],
-] as const)
-  it(`finishes the search \`${name}\``, slowIf(name !== "block-second"), async () => {
-    expect(await resume(name, line)).toMatchObject({ verdict: "holds", states, transitions, disk: { resumedFrom } });
-  });
+const resume = (name: string, line: string) =>
+  search(line, "--disk", copyOfFixture(`a2a68938/checkpoint-duplicates/${name}`), "--resume");
 
-// A pass has the counts of the first search. Only a further stop shows where the second one continued.
-it.each([
-  ["block-second", "block.spec --max-states 60", 50],
-  ["bound-second", "bound.spec --max-states 33", 30],
-])(
-  "continues the search with more room that was under way in `%s`",
-  { tags: "slow" },
-  async (name, line, resumedFrom) => {
-    expect(await resume(name, line)).toMatchObject({ verdict: "inconclusive", disk: { resumedFrom } });
-  },
-);
+it("continues a search in which a full network would be an error", async () => {
+  const counts = { verdict: "holds", states: 99, transitions: 225 };
+  expect(await resume("roomy", "roomy.spec")).toMatchObject({ ...counts, disk: { resumedFrom: 67 } });
+  expect(await search("roomy.spec")).toMatchObject(counts);
+});
+
+it("starts such a search again if it then overflows without the room for duplicates", { tags: "slow" }, async () => {
+  const resumed = await resume("tight", "tight.spec");
+  expect(resumed).toMatchObject({
+    verdict: "holds",
+    states: (await search("tight.spec")).states,
+    disk: { restarted: true },
+  });
+});
+
+for (const [name, line] of [
+  ["block", "block.spec"],
+  ["block-second", "block.spec"],
+  ["bound-second", "bound.spec"],
+  ["drop", "drop.spec -s Orders=3"],
+  ["unlimited", "unlimited.spec"],
+] as const)
+  it(`starts the search \`${name}\` again, and says so`, slowIf(name !== "block-second"), async () => {
+    const { states, transitions } = await search(line);
+    const resumed = await resume(name, line);
+    expect(resumed).toMatchObject({ verdict: "holds", states, transitions, disk: { restarted: true } });
+    expect(resumed.disk).not.toHaveProperty("resumedFrom");
+  });

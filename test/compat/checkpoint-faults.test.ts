@@ -8,8 +8,8 @@ import { copyOfFixture, fixtures } from "./fixtures.ts";
 
 it.each([
   ["fca27e01", "byzantine-total", "continues"],
-  ["9312cc89", "replies", "continues"],
-  ["a7a83108", "replies", "continues"],
+  ["9312cc89", "replies", "starts again"],
+  ["a7a83108", "replies", "starts again"],
   ["9312cc89", "overflow", "starts again"],
   ["9312cc89", "blocked", "starts again"],
 ])("%s: the search of %s %s", async (release, name, outcome) => {

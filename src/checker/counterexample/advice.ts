@@ -5,18 +5,13 @@ import type { Failure, Machine } from "../interpreter/index.ts";
 import { lastState, type Trace } from "./behaviours/trace.ts";
 import { oneLine } from "./text/expressions.ts";
 
-/** For a run that has duplicated a message, and ends with a send that is blocked by a network with duplicates. */
+/** For a run that has duplicated a message, and ends with a send that a full network blocks. */
 export function blockingDuplicatesAdvice(trace: Trace, machine: Machine): string | undefined {
-  const duplicated = trace.steps.flatMap(({ label }) =>
-    label.action.kind === "duplication" ? label.envelope!.message.network : [],
-  );
-  if (duplicated.length === 0) return undefined;
+  if (!trace.steps.some(({ label }) => label.action.kind === "duplication")) return undefined;
   const { stopped = [] } = machine.expand(lastState(trace), undefined, { explainsCuts: true });
-  const network = stopped.find(({ full }) => full?.overflow === "block" && duplicated.includes(full.id))?.full;
-  if (!network) return undefined;
-  return network.sendsInSlack
-    ? "unlimited duplicates fill any capacity; unless the real sender waits for room, remove `overflow block`"
-    : "duplicates have filled the network; unless the real sender waits for room, raise the capacity and remove `overflow block`";
+  return stopped.some(({ full }) => full?.overflow === "block" && full.maxDuplicates > 0)
+    ? "the messages that a duplicate causes need room too; unless the real sender waits for room, remove `overflow block`"
+    : undefined;
 }
 
 /** For a missing value in a formula such as `□ ∀ i ∈ 1..len(log): ◇ log[i] ∈ published`, which reads `log[i]` in other states. */

@@ -13,7 +13,7 @@ import {
   type Stmt,
   type Variable,
 } from "../../language/ir/index.ts";
-import { createMachine, equal, List, type State, type Value } from "../interpreter/index.ts";
+import { createMachine, equal, List, type State, storedEnvelopes, type Value } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { sameEnvelope, sameLabel } from "./match.ts";
 
@@ -49,10 +49,7 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
   const recorder = createMachine({ ...model, actions, variables: [...variables, ...logs] });
   const valuesOf = (state: State, some = variables) =>
     some.map((variable) => ownersOf(variable).map((owner) => state.get(variable, owner)));
-  const inFlight = (state: State) =>
-    networks.map(({ id }) =>
-      state.envelopes(id).flatMap(({ envelope, count }) => Array.from({ length: count }, () => envelope)),
-    );
+  const inFlight = (state: State) => networks.map(({ id }) => storedEnvelopes(state, id));
   return trace.steps.map(({ label, target }, index) => {
     const before = stateAt(trace, index);
     const action = copyOf(label.action);

@@ -43,7 +43,6 @@ export { isTraced, minimize, minimizeQuickly, type Traced } from "./minimize.ts"
 export { ModelTraffic, messagesOn } from "./model-traffic.ts";
 export type { LastWrite, Origins } from "./origins.ts";
 export { type Closure, stateReads } from "./reads.ts";
-export { keepsCapacities } from "./real-duplicates.ts";
 export { reorder } from "./reorder.ts";
 export { modelToReplay, replay, replayChoices, replaySteps } from "./replay.ts";
 export { extendedTrace, retraceOn } from "./retrace.ts";

@@ -7,17 +7,17 @@
 import type { Json } from "../../base/log/index.ts";
 import { distinct } from "../../base/support/index.ts";
 import {
+  allowingDuplicates,
   canEnumerate,
   defaultSampleAbove,
   integer,
   type Model,
+  marksDuplicates,
   type Variable,
-  variantsForDuplicates,
   withSampling,
 } from "../../language/ir/index.ts";
 import {
   asSearchable,
-  createMachine,
   type Expansion,
   type Failure,
   type Label,
@@ -46,6 +46,7 @@ import { decodeValue } from "./itf/values.ts";
 import { sameValue } from "./match.ts";
 import { actionText, actor, arrow } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
+import { runsLike } from "./unmarked-trace.ts";
 import type { Finding } from "./verdict.ts";
 
 type Replay =
@@ -57,25 +58,16 @@ type Replay =
 /** The maximum number of states to explore for a reachability query. */
 const maxReachabilityStates = 100_000;
 
-/**
- * Returns the variant of the model that a search may have used to find the document's trace: the first in which its steps
- * are possible and, with `origin`, end in its violation. If there is none, it is the first in which the trace gets furthest.
- */
-export function modelToReplay(model: Model, document: ItfDocument, origin?: TraceOrigin): Model {
-  const sampled = withSavedSamples(model, document);
-  const names = model.actions.flatMap((action) =>
-    action.kind === "duplication" ? actionName({ ...emptyLabel, action }) : [],
-  );
-  if (!document.states.some((state) => names.includes(state["mbt::actionTaken"] as string))) return sampled;
-  let best = { model: sampled, steps: -1 };
-  for (const variant of variantsForDuplicates(sampled)) {
-    const machine = createMachine(variant);
-    const result = origin ? replay(document, origin, machine) : replaySteps(document, machine);
-    if (!("reason" in result) || result.reason === undefined) return variant;
-    const steps = result.trace?.steps.length ?? 0;
-    if (steps > best.steps) best = { model: variant, steps };
-  }
-  return best.model;
+/** Returns the variant of the model that has the samples and the number of duplicates that the document's trace needs. */
+export function modelToReplay(model: Model, document: ItfDocument): Model {
+  return withSavedSamples(allowingDuplicates(model, duplicatesIn(document, model)), document);
+}
+
+function duplicatesIn({ states }: ItfDocument, { actions }: Model): number {
+  const action = actions.find(({ kind }) => kind === "duplication");
+  return action
+    ? states.filter((state) => state["mbt::actionTaken"] === actionName({ ...emptyLabel, action })).length
+    : 0;
 }
 
 /**
@@ -109,8 +101,25 @@ export function replay(document: ItfDocument, origin: TraceOrigin, machine: Mach
     );
   };
   const asSaved = attempt(false);
-  const forged = asSaved.kind === "stale" && lacksForgeries(machine.model, document) ? attempt(true) : undefined;
-  return forged?.kind === "confirmed" ? forged : asSaved;
+  if (isConfirmed(asSaved)) return asSaved;
+  const forged = lacksForgeries(machine.model, document) ? attempt(true) : undefined;
+  return forged?.kind === "confirmed" ? forged : (replayUnmarked(document, origin, machine) ?? asSaved);
+}
+
+/** Returns the counterexample that follows the steps of a trace from before duplicates had marks, if there is one. */
+function replayUnmarked(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay | undefined {
+  const { model } = machine;
+  if (!document.isOlder || !model.networks.some(marksDuplicates) || duplicatesIn(document, model) === 0)
+    return undefined;
+  const [first, ...later] = document.states;
+  const differenceFrom = decodeState(machine, first!);
+  const initial = machine.initialStates().states.find((state) => differenceFrom(state) === undefined);
+  if (!initial) return undefined;
+  for (const { loop, ...trace } of runsLike(machine, { initial, steps: later.map(similarTo), loop: document.loop })) {
+    const result = confirmViolation(machine, trace, origin, { ...document, loop });
+    if (isConfirmed(result)) return result;
+  }
+  return undefined;
 }
 
 /**
@@ -258,24 +267,35 @@ function canonical(json: Json): string {
   return `{${entries.join(",")}}`;
 }
 
-/** Returns the steps from `state` that have the saved action, and those that also have its choices. */
-function savedSteps(machine: Machine, state: State, saved: { readonly [name: string]: Json }) {
-  const action = saved["mbt::actionTaken"];
-  const choices = (saved["mbt::nondetPicks"] ?? {}) as { readonly [name: string]: Json };
-  const wanted = canonical(choices);
-  const { steps, cuts, failures } = machine.expand(state);
-  const isNamed = (label: Label): boolean => typeof action !== "string" || actionName(label) === action;
-  // A trace that `--json` embeds has no version, so either encoding is accepted. The saved state settles any doubt.
-  const encodingsOf = (label: Label) => [nondetPicks(label), nondetPicks(label, (_, value) => untypedPick(value))];
-  // The label of a step that ends early lacks its later choices, and other settings may add a choice.
-  const startsAlike = (label: Label): boolean =>
-    isNamed(label) &&
+type SavedState = ItfDocument["states"][number];
+
+const choicesOf = (saved: SavedState): SavedState => (saved["mbt::nondetPicks"] ?? {}) as SavedState;
+
+const hasActionOf = ({ "mbt::actionTaken": action }: SavedState, label: Label): boolean =>
+  typeof action !== "string" || actionName(label) === action;
+
+/** A trace that `--json` embeds has no version, so either encoding is accepted. The saved state settles any doubt. */
+const encodingsOf = (label: Label) => [nondetPicks(label), nondetPicks(label, (_, value) => untypedPick(value))];
+
+/** The label of a step that ends early lacks its later choices, and other settings may add a choice. */
+function similarTo(saved: SavedState): (label: Label) => boolean {
+  const choices = choicesOf(saved);
+  return (label) =>
+    hasActionOf(saved, label) &&
     encodingsOf(label).some((picks) =>
       Object.entries(picks).every(
         ([name, value]) => !Object.hasOwn(choices, name) || canonical(value) === canonical(choices[name]!),
       ),
     );
-  const named = steps.filter(({ label }) => isNamed(label));
+}
+
+/** Returns the steps from `state` that have the saved action, and those that also have its choices. */
+function savedSteps(machine: Machine, state: State, saved: SavedState) {
+  const action = saved["mbt::actionTaken"];
+  const wanted = canonical(choicesOf(saved));
+  const { steps, cuts, failures } = machine.expand(state);
+  const startsAlike = similarTo(saved);
+  const named = steps.filter(({ label }) => hasActionOf(saved, label));
   const matching = named.filter(
     ({ label }) => wanted === "{}" || encodingsOf(label).some((picks) => canonical(picks) === wanted),
   );

@@ -5,14 +5,7 @@
  */
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
-import {
-  type Model,
-  type Run,
-  type RunStep,
-  type RunTarget,
-  readsOld,
-  variantsForDuplicates,
-} from "../../language/ir/index.ts";
+import { allowingDuplicates, type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
 import {
   createMachine,
   exceedsCapacity,
@@ -25,7 +18,6 @@ import { lastState, type Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { namedFullNetworks } from "./full-networks.ts";
 import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
-import { keepsCapacities } from "./real-duplicates.ts";
 import { type Arrival, ScenarioPaths } from "./scenario-paths.ts";
 import { type FailedStep, type ScenarioChecks, type ScenarioViolation, violationsOf } from "./scenario-violations.ts";
 import { oneLine } from "./text/expressions.ts";
@@ -57,46 +49,17 @@ type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit" | "isAtCap
 /** A scenario with more candidate states than this is rejected as too vague. */
 const maxCandidates = 20_000;
 
-/**
- * Runs a scenario of `declared`, of which the machine's model may be a variant. One that duplicates a message may also
- * need the room that a check gives to duplicates. If it fails in all variants, the result is the one that got furthest.
- */
-export function runScenario(
-  machine: Machine,
-  run: Run,
-  declared: Model = machine.model,
-  checks?: ScenarioChecks,
-): RunResult {
-  const duplicates = run.steps.some(
+/** Runs a scenario. It may have more duplicates than a search of the model makes. */
+export function runScenario(machine: Machine, run: Run, checks?: ScenarioChecks): RunResult {
+  const duplicates = run.steps.filter(
     (step) =>
       step.kind !== "expect" &&
       step.kind !== "disabled" &&
       step.target.actions.some(({ kind }) => kind === "duplication"),
   );
-  let best: RunResult | undefined;
-  for (const model of duplicates ? variantsForDuplicates(declared) : [declared]) {
-    const result = follow(model === machine.model ? machine : createMachine(model), run, checks);
-    const usesRoom = model.networks.some(({ copied }) => copied);
-    if (usesRoom && result.trace && !keepsCapacities(declared, result.trace)) continue;
-    const violations = result.violations?.filter(
-      ({ finding }) =>
-        !usesRoom || keepsCapacities(declared, finding!.trace, finding!.kind === "error" ? finding : undefined),
-    );
-    if (!best || !result.failure || stepsOf(result) > stepsOf(best)) best = { ...result, violations };
-    if (!best.failure) break;
-  }
-  const onMachine = (trace: Trace): Trace => ({ ...trace, model: machine.model });
-  return {
-    ...best!,
-    trace: best!.trace && onMachine(best!.trace),
-    violations: best!.violations?.map(({ finding, ...rest }) => ({
-      ...rest,
-      finding: finding && { ...finding, trace: onMachine(finding.trace) },
-    })),
-  };
+  const model = allowingDuplicates(machine.model, duplicates.length);
+  return follow(model === machine.model ? machine : createMachine(model), run, checks);
 }
-
-const stepsOf = ({ trace }: RunResult): number => trace?.steps.length ?? Number.POSITIVE_INFINITY;
 
 function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined): RunResult {
   const paths = new ScenarioPaths(machine);

@@ -181,11 +181,6 @@ export interface Verdict {
    * could end it, or with `isUrgentCut`, an urgent action is cut and no step beyond the bounds would end it.
    */
   readonly timelockWithinBounds?: Failure & { readonly isUrgentCut?: true };
-  /**
-   * The checks that are open in runs where a waiting duplicate leaves a message no room. The search for those runs found only
-   * a counterexample that exceeds a capacity without a duplicate.
-   */
-  readonly reliesOnCapacity?: readonly string[] | undefined;
   /** Present if the search was inconclusive, and the finding is from a scenario: the name of that. */
   readonly fromScenario?: string;
   /** True if no search ran, because replaying another family member's counterexample produced the finding. */

@@ -10,7 +10,6 @@ import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
-import { withRoomForDuplicates } from "./duplicates.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
@@ -72,11 +71,8 @@ export async function checkAxioms(
   const unrestricted = oncePerJob((job) => (job.wanted && withAllProperties(job)) || job);
   const search = oncePerJob(async (job): Promise<Search> => {
     const watch = supervisorOf(job);
-    const { machine, verdict } = await withRoomForDuplicates(job, async (one) => {
-      const searched = createMachine(one.model);
-      const asked = { ...request, deadlock: checksProperty("deadlock", one) };
-      return { job: one, machine: searched, verdict: await checkModel(searched, asked, watch) };
-    });
+    const machine = createMachine(job.model);
+    const verdict = await checkModel(machine, { ...request, deadlock: checksProperty("deadlock", job) }, watch);
     const axioms = verdict.properties.filter(({ name }) => theories.some((one) => hasAxiom(job, one.name.text, name)));
     const ofAxioms = { ...job, wanted: axioms.map(({ name }) => name) };
     const { warnings } = await warningsAfterSearch(

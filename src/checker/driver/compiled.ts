@@ -29,7 +29,6 @@ import {
 import {
   type Attempt,
   type CompiledSearchOptions,
-  hasSavedFailure,
   type LevelObserver,
   type Outcome,
   type Resources,
@@ -41,7 +40,7 @@ import {
 } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { levelSampler } from "./audit/sample.ts";
-import { hasUnhashedCorrection, trustsUncorrectedCode } from "./corrected-constructs.ts";
+import { hasUnhashedCorrection, triesOnlySearchedSteps } from "./corrected-constructs.ts";
 import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
@@ -165,9 +164,10 @@ async function attempt(
     engineVersion: version,
   };
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
+  const uncorrected = uncorrectedFeaturesOf(version);
   const earlierAssembly =
-    disk && resumed && trustsUncorrectedCode(model, version, hasSavedFailure(disk.storage))
-      ? assemble(model, layout, { ...options, features: uncorrectedFeaturesOf(version) })
+    disk && resumed && !uncorrected.failingEnabled && triesOnlySearchedSteps(model)
+      ? assemble(model, layout, { ...options, features: uncorrected })
       : undefined;
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved

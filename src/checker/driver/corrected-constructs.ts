@@ -14,7 +14,6 @@ import {
   compatible,
   type Expr,
   type Fault,
-  hasUnlimitedDuplication,
   haveSameKeys,
   includes,
   innerTypesOf,
@@ -49,18 +48,6 @@ export function triesOnlySearchedSteps(model: Model): boolean {
   const inSteps = allCodeIn(model.actions.flatMap(({ body, rounds = [] }) => [body, rounds]));
   const elsewhere = model.constraints.length > 0 ? code : inSteps;
   return code.some(triesActions) && !elsewhere.some(({ kind }) => kind === "enabled");
-}
-
-/**
- * Whether a checkpoint of this engine version is right even if code without the later corrections wrote it. `hasFailedStep`
- * says whether it has found a model error. Release 0.5.0 refused a send that replaces a duplicate, which changes nothing
- * if that is an error and has not occurred.
- */
-export function trustsUncorrectedCode(model: Model, version: number, hasFailedStep: boolean): boolean {
-  if (version < 4) return triesOnlySearchedSteps(model);
-  const isAlwaysError = model.networks.every(({ sendsInSlack, overflow }) => !sendsInSlack || overflow === "error");
-  const refines = model.properties.some(({ abstraction }) => abstraction && hasUnlimitedDuplication(abstraction.model));
-  return hasUnlimitedDuplication(model) && isAlwaysError && !refines && !hasFailedStep;
 }
 
 const triesActions = ({ kind }: Code): boolean => kind === "enabled" || kind === "urgent";

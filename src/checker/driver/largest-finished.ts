@@ -9,7 +9,6 @@
 import type { Verdict } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { Backlog } from "./backlog.ts";
-import { jobOfVariant } from "./duplicates.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import { type JobRequest, memoryFor, type SearchRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
@@ -39,8 +38,13 @@ export async function withLargestFinished<Result extends { readonly verdict: Ver
   watch: CheckerSupervisor,
   search: (request: Request) => Promise<Result>,
 ): Promise<Result> {
-  const isShown = job.member.length === 0 && ["bounded", "shared", undefined].includes(job.duplicates?.kind);
-  if (!isShown || !job.modelWith || request.simulate || request.isAuxiliary || request.omitsLargestFinished)
+  if (
+    job.member.length > 0 ||
+    !job.modelWith ||
+    request.simulate ||
+    request.isAuxiliary ||
+    request.omitsLargestFinished
+  )
     return search(request);
   const clock = watch.child();
   const allowed = clock.secondsLeft;
@@ -185,9 +189,8 @@ class SizeSearch {
   }
 
   /** Searches beyond any violation, so that the number of states grows with the values. */
-  async #check(lowered: Job): Promise<Verdict | undefined> {
+  async #check(job: Job): Promise<Verdict | undefined> {
     const watch = this.#watch;
-    const job = lowered.duplicates ? jobOfVariant(lowered, lowered.duplicates) : lowered;
     const machine = watch.cancellable(() => createMachine(job.model));
     if (watch.cancellable(() => countInitialBatches(machine)) > maxInitialBatches) return undefined;
     const request = {

@@ -18,6 +18,7 @@ import {
   type State,
   setValue,
   some,
+  storedEnvelopes,
   type Value,
   type Variant,
   variant,
@@ -32,16 +33,15 @@ export function toPlain(layout: Layout, state: State): PlainState {
         plainOf(layout, variable.type, state.get(variable, member)),
       ),
     ),
-    networks: model.networks.map((network) => {
-      // `flatMap` and `Array.from` would take most of the time of a conversion.
-      const copies: PlainState["networks"][number][number][] = [];
-      for (const { envelope, count } of state.envelopes(network.id)) {
-        const { message, from, to } = envelope;
-        const fields = message.fields.map(({ type }, at) => plainOf(layout, type, itemAt(envelope.fields, at)));
-        for (let copy = 0; copy < count; copy++) copies.push({ message, from, to, fields });
-      }
-      return copies;
-    }),
+    networks: model.networks.map(({ id }) =>
+      storedEnvelopes(state, id).map(({ message, from, to, fields, isDuplicate }) => ({
+        message,
+        from,
+        to,
+        fields: message.fields.map(({ type }, at) => plainOf(layout, type, itemAt(fields, at))),
+        ...(isDuplicate && { isDuplicate }),
+      })),
+    ),
   };
 }
 
@@ -121,10 +121,11 @@ export function fromPlain(layout: Layout, machine: Machine, state: PlainState): 
     (state.variables[at] ?? []).map((value) => valueFrom(layout, variable.type, value)),
   );
   const envelopes = state.networks.map((network) =>
-    network.map(({ message, from, to, fields }) => ({
+    network.map(({ message, from, to, fields, isDuplicate }) => ({
       message,
       from,
       to,
+      isDuplicate,
       fields: List(message.fields.map(({ type }, at) => valueFrom(layout, type, fields[at] ?? false))),
     })),
   );
@@ -197,7 +198,10 @@ export function firstDifference(model: Model, left: PlainState, right: PlainStat
   for (const network of model.networks) {
     const show = (state: PlainState): string =>
       (state.networks[network.id] ?? [])
-        .map(({ message, from, to, fields }) => `${message.name}${JSON.stringify(fields)} ${from}>${to}`)
+        .map(
+          ({ message, from, to, fields, isDuplicate }) =>
+            `${message.name}${JSON.stringify(fields)} ${from}>${to}${isDuplicate ? " (duplicate)" : ""}`,
+        )
         .join("; ");
     if (show(left) !== show(right)) return `network ${network.id}: ${show(left)} and ${show(right)}`;
   }

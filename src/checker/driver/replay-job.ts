@@ -56,7 +56,7 @@ export function replaySavedTrace(
 export function replayJob(request: ReplayRequest, library: ReportingLibrary): Phase<ReplayedJob> {
   const { document, origin, isOverridden } = request;
   return replayOnFittingText(request, library, (job) => {
-    const machine = createMachine(modelToReplay(job.model, document, origin));
+    const machine = createMachine(modelToReplay(job.model, document));
     const result = (isOverridden ? replayChoices : replay)(document, origin, machine);
     const staleReason = result.kind === "stale" ? result.reason : undefined;
     return { job, machine, result, savedSteps: document.states.length - 1, staleReason };

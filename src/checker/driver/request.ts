@@ -91,8 +91,6 @@ export interface JobRequest
   readonly coverage: boolean;
   /** Whether to check the verdict against the configuration's `expect` clause. */
   readonly compares: boolean;
-  /** Whether to report an overflow even if only unlimited duplication causes it. */
-  readonly reportsEveryOverflow?: boolean;
   /**
    * Set if the search serves another command, which has its own budget. It then takes no early walks, and looks neither
    * for lassos at a limit nor for a smaller configuration.

@@ -43,14 +43,14 @@ export const declaredScenarios = ({ model, program }: Job): readonly Scenario[] 
 
 /**
  * Runs a scenario, and checks the job's properties on it. It fails if it violates one, unless its configuration expects
- * that violation. `machine` has the job's model or a variant of it. `counts` selects the properties that can fail it.
+ * that violation. `counts` selects the properties that can fail it.
  */
 export function judgeScenario(
   { job, run }: SelectedScenario,
   machine = createMachine(job.model),
   counts = (_property: string): boolean => true,
 ): RunResult {
-  const result = runScenario(machine, run, job.model, { deadlock: checksProperty("deadlock", job) });
+  const result = runScenario(machine, run, { deadlock: checksProperty("deadlock", job) });
   const { configuration } = job;
   const isExpected = ({ kind, name }: ScenarioViolation): boolean =>
     kind === "deadlock"

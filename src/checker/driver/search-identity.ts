@@ -32,9 +32,6 @@ export function identityOf(job: Job, request: JobRequest): SearchIdentity {
       ...settings.map((setting) => [settingName(setting), spanText(setting.value.span)]),
       // The sources and the settings determine imported parameters, and stored identities do not list them.
       ...model.parameters.filter(({ isImported }) => !isImported).map(({ name, shown }) => [name, shown]),
-      ...(job.duplicates
-        ? [["the duplicates", job.duplicates.kind + (job.duplicates.continues ? ", continued" : "")]]
-        : []),
     ]),
     properties: checksProperty("deadlock", job) ? [...declared, "deadlock"] : declared,
     symmetry: planSymmetry(job, request).sorts.map(({ name }) => name),

@@ -18,6 +18,7 @@ export { asSearchable } from "./searchable.ts";
 export type { Changes } from "./states/changes.ts";
 export { exceedsCapacity, isEvaluatorLimit } from "./states/failure.ts";
 export { crossesPartition } from "./states/partition.ts";
+export { storedEnvelopes } from "./states/state.ts";
 export type * from "./states/steps.ts";
 export { type Constraints, valuesNearZero } from "./symbolic/constraints.ts";
 export type { MadeChoice } from "./symbolic/execution.ts";

@@ -11,7 +11,6 @@ import type {
   Attempt,
   Blocked,
   ClosestAction,
-  Envelope,
   Expansion,
   ExpansionOptions,
   Failure,
@@ -20,6 +19,7 @@ import type {
   State,
   Step,
   StepFilter,
+  StoredEnvelope,
 } from "./states/steps.ts";
 import type { Value } from "./values/values.ts";
 
@@ -68,10 +68,10 @@ export interface Machine {
   /** Returns a string that is equal for two states exactly if they are equal. */
   key(state: State): string;
   /**
-   * Builds a state. `values` is indexed by variable, then by member. `envelopes` is indexed by network, repeats
-   * duplicates, and lists each FIFO channel in send order.
+   * Builds a state. `values` is indexed by variable, then by member. `envelopes` is indexed by network, has one
+   * item for each copy (see `storedEnvelopes`), and lists each FIFO channel in send order.
    */
-  stateWith(values: readonly (readonly Value[])[], envelopes: readonly (readonly Envelope[])[]): State;
+  stateWith(values: readonly (readonly Value[])[], envelopes: readonly (readonly StoredEnvelope[])[]): State;
   /**
    * Builds a state from parts of other states, which is faster than `stateWith`. `values` is its argument, flattened.
    * Each list in `parcels` must be in the order of `State.envelopes`.

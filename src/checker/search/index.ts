@@ -12,7 +12,7 @@ export type {
 } from "./compiled/engine.ts";
 export { searchCompiled } from "./compiled/search.ts";
 export { type PackedExpansion, type PackedState, Stepper } from "./compiled/stepper.ts";
-export { type Attempt, hasSavedFailure, savedAttempt } from "./disk/checkpoint.ts";
+export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";
 export { type DiskSearchOptions, searchOnDisk } from "./disk/search.ts";
 export { type SearchStorage, StorageError } from "./disk/storage.ts";
 export { addCutCounts } from "./generic/cut-counts.ts";

@@ -39,9 +39,6 @@ export interface NoteOptions extends EngineOptions {
   readonly symmetry?: string;
 }
 
-const sharedSlackText =
-  "a first search passed, but a waiting duplicate may have left another message no room; in this one, sends may use the room for duplicates";
-
 const faint = (text: string): Footnote => ({ text, style: "faint" });
 const warning = (text: string): Footnote => ({ text, style: "warning" });
 
@@ -69,7 +66,6 @@ export function footnotesOf(
     ...claimNotes(result),
     ...(isUnderPass || verdict.findings.length > 0 ? [] : listNote("cut by", namedBoundTexts(verdict.statistics))),
     ...untestedNotes(result.cannotFail),
-    ...(job.duplicates?.kind === "shared" ? [faint(sharedSlackText)] : []),
     ...(simulation ? unreachedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
     ...(verdict.partialGraph ? [faint(partialGraphText(verdict.partialGraph))] : []),

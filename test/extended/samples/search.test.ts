@@ -2,6 +2,7 @@
 import { describe } from "vitest";
 import { publishedCountTests } from "../../e2e/oracle/counts.suite.ts";
 import { deadDataTests } from "../../fuzz/dead-data/dead-data.suite.ts";
+import { explicitNetworkTests } from "../../fuzz/duplicates/explicit.suite.ts";
 import { pipelineTests } from "../../fuzz/duplicates/pipelines.suite.ts";
 import { partialOrderTests } from "../../fuzz/partial-order/partial-order.suite.ts";
 import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
@@ -22,6 +23,7 @@ describe("oracle/counts", () => publishedCountTests(extendedSample));
 describe("symmetry/models", () => symmetricModelTests(extendedSample));
 describe("dead-data/generated", () => deadDataTests(extendedSample));
 describe("partial-order/generated", () => partialOrderTests(extendedSample));
+describe("duplicates/explicit", () => explicitNetworkTests(extendedSample));
 describe("duplicates/generated", () => pipelineTests(extendedSample));
 describe("audit/generated", () => auditTests(extendedSample));
 describe("byzantine/silence", () => silenceTests(extendedSample));

@@ -1,11 +1,8 @@
 /** Generates `fault disconnect`, and gives its reference semantics following docs/language. */
 import type { Label, Step } from "./actions.ts";
-import { send } from "./networks.ts";
+import { hasConnections, send } from "./networks.ts";
 import { type Env, envIn, includes, type Notes, type State } from "./state.ts";
-import { allMembers, type Fault, type GenContext, type Kind, type Network, type World } from "./world.ts";
-
-const hasConnections = ({ discipline, capacity }: Network): boolean =>
-  capacity !== 0 && (discipline === "fifo" || discipline === "unordered");
+import { allMembers, type Fault, type GenContext, type Kind, type World } from "./world.ts";
 
 function areConnected({ messages, networks }: World, one: Kind, other: Kind): boolean {
   if (one === other && one.sort.members.length === 1) return false;

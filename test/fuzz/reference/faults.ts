@@ -1,7 +1,7 @@
 /** Reference semantics of the environment, following docs/language: faults, recovery and time. */
 import type { Act, Label, Step, StepKind } from "./actions.ts";
 import { resetSteps } from "./connections.ts";
-import { distinctPositions, duplicated, without } from "./networks.ts";
+import { countsFirstDuplicates, distinctPositions, duplicated, isBeyondCapacity, lost, unmarked } from "./networks.ts";
 import {
   envIn,
   having,
@@ -120,7 +120,9 @@ function stepsOfFault(environment: Environment, fault: Fault, state: State, note
       return next ? resetSteps(world, fault, next, notes) : [];
     case "loss":
     case "duplication":
-      return next ? messageFaultSteps(world, fault, next) : [];
+      if (!countsFirstDuplicates(world, fault)) return next ? messageFaultSteps(world, fault, next) : [];
+      if (at[budgetOf(fault)] === 2 && isBeyondCapacity(world, state)) return [];
+      return messageFaultSteps(world, fault, spent({ ...fault, total: 2 }, state) ?? state);
     default:
       return [];
   }
@@ -129,16 +131,16 @@ function stepsOfFault(environment: Environment, fault: Fault, state: State, note
 /** The steps that lose or duplicate an in-flight message. */
 function messageFaultSteps(world: World, fault: Fault, state: State): readonly Step[] {
   return world.networks.flatMap((network, number) =>
-    distinctPositions(state.networks[number]!).flatMap((position): readonly Step[] => {
-      const envelope = state.networks[number]![position]!;
+    distinctPositions(network, state.networks[number]!).flatMap((position): readonly Step[] => {
+      const envelope = unmarked(state.networks[number]![position]!);
       if (!fault.messages.some(({ name }) => name === envelope.message)) return [];
       // A `set` network keeps every sent message.
       const to =
         network.discipline === "set"
           ? state
           : fault.kind === "loss"
-            ? without(state, number, position)
-            : duplicated(network, state, number, position, fault.total ?? 1);
+            ? lost(network, state, number, position)
+            : duplicated(network, state, number, position, fault.total);
       const name = fault.kind === "loss" ? "lose" : "duplicate";
       return to ? [step(name, fault.kind === "loss" ? "loss" : "duplication", to, { envelope })] : [];
     }),
@@ -199,13 +201,16 @@ export function trying(act: Act, state: State, notes: Notes): readonly Step[] {
 }
 
 /** The initial values of the hidden variables, with one alternative per choice of Byzantine processes. */
-export function hiddenStarts({ faults, kinds }: World): readonly { readonly [name: string]: Value }[] {
+export function hiddenStarts(world: World): readonly { readonly [name: string]: Value }[] {
+  const { faults, kinds } = world;
   const of = (kind: Fault["kind"]) => allMembers(faults.find((fault) => fault.kind === kind)?.of ?? []);
   const marks = [
     ...of("crash").map((member) => [`${member}!up`, true]),
     ...of("pause").map((member) => [`${member}!paused`, false]),
     ...faults.flatMap((fault) =>
-      fault.total !== undefined && fault.kind !== "byzantine" ? [[budgetOf(fault), 0]] : [],
+      (fault.total !== undefined && fault.kind !== "byzantine") || countsFirstDuplicates(world, fault)
+        ? [[budgetOf(fault), 0]]
+        : [],
     ),
     ...kinds.flatMap(({ sort, tasks }) =>
       sort.members.flatMap((member) => tasks.map(({ name, steps }) => [`${member}!${name}`, steps[0]!])),

@@ -2,9 +2,11 @@
 import { overheard } from "./attacker.ts";
 import { bagOf, combined, type Env, type Envelope, includes, type State, subsetsOf, type Value } from "./state.ts";
 import { valuesOf } from "./types.ts";
-import type { Message, Network, World } from "./world.ts";
+import type { Fault, Message, Network, World } from "./world.ts";
 
-const textOf = (envelope: Envelope): string => JSON.stringify(envelope);
+export const unmarked = ({ isCopy: _, ...envelope }: Envelope): Envelope => envelope;
+
+const textOf = (envelope: Envelope): string => JSON.stringify(unmarked(envelope));
 
 const channelOf = ({ from, to }: Envelope): string => `${from} ${to}`;
 
@@ -23,13 +25,45 @@ export function arranged(
   return channels.flatMap((channel) => envelopes.filter((envelope) => channelOf(envelope) === channel));
 }
 
-/** The remaining capacity for messages like this one. */
-function freeCapacity(network: Network, inFlight: readonly Envelope[], envelope: Envelope): number {
-  if (network.capacity === undefined) return Number.POSITIVE_INFINITY;
+export const hasConnections = ({ discipline, capacity }: Network): boolean =>
+  capacity !== 0 && (discipline === "fifo" || discipline === "unordered");
+
+/** The number of messages that use the capacity which this one needs. */
+function load(network: Network, inFlight: readonly Envelope[], envelope: Envelope): number {
   const isAlike = (other: Envelope) =>
     channelOf(other) === channelOf(envelope) && (network.discipline === "fifo" || other.message === envelope.message);
-  return network.capacity - (network.each ? inFlight.filter(isAlike) : inFlight).length;
+  return inFlight.filter((other) => !other.isCopy && (!network.each || isAlike(other))).length;
 }
+
+/** The networks that carry a message which the fault can duplicate. */
+const duplicatedBy = ({ networks }: World, fault: Fault | undefined): readonly Network[] =>
+  networks.filter((one, at) => hasConnections(one) && fault?.messages.some(({ network }) => network === at));
+
+/** The number of messages that a network takes. Without an `overflow` clause, duplicates raise it. */
+function roomIn(world: World, network: Network): number {
+  const { capacity = Number.POSITIVE_INFINITY, overflow } = network;
+  const fault = world.faults.find(({ kind }) => kind === "duplication");
+  const duplicated = duplicatedBy(world, fault);
+  if (overflow !== "error" || !hasConnections(network) || duplicated.length === 0) return capacity;
+  const { total } = fault!;
+  if (total === undefined) return capacity * (2 + 2 * duplicated.length);
+  return capacity * (1 + total) + (duplicated.includes(network) ? total : 0);
+}
+
+/** Whether unlimited duplication has to count its first two duplicates, which it makes however full the networks are. */
+export const countsFirstDuplicates = (world: World, { kind, total }: Fault): boolean =>
+  kind === "duplication" &&
+  total === undefined &&
+  world.networks.some((one) => roomIn(world, one) > (one.capacity ?? Number.POSITIVE_INFINITY));
+
+export const isBeyondCapacity = ({ networks }: World, state: State): boolean =>
+  networks.some(
+    (one, at) =>
+      hasConnections(one) &&
+      state.networks[at]!.some(
+        (envelope, _, all) => load(one, all, envelope) > (one.capacity ?? Number.POSITIVE_INFINITY),
+      ),
+  );
 
 export const isHandshake = ({ networks }: World, { network }: Message): boolean => networks[network]!.capacity === 0;
 
@@ -70,14 +104,7 @@ export function send(
     if (arriving.some(isOther)) return [{ ...env, flow: "failed" }];
     return [sending(arriving.filter((envelope) => others(envelope).length === 0))];
   }
-  const isRefilled = world.faults.some(
-    ({ kind, total, messages }) =>
-      kind === "duplication" && total === undefined && messages.some((one) => one.network === message.network),
-  );
-  // Under unlimited duplication, a step may leave the network as far beyond its capacity as it found it.
-  const room = (envelope: Envelope) =>
-    freeCapacity(network, inFlight, envelope) -
-    (isRefilled ? Math.min(0, freeCapacity(network, env.before.networks[message.network]!, envelope)) : 0);
+  const room = (envelope: Envelope) => roomIn(world, network) - load(network, inFlight, envelope);
   const fits = network.each
     ? arriving.filter((envelope) => room(envelope) > 0)
     : arriving.slice(0, Math.max(0, arriving[0] ? room(arriving[0]) : 0));
@@ -109,37 +136,60 @@ export const heads = ({ discipline }: Network, inFlight: readonly Envelope[]): r
   );
 
 const distinct = (envelopes: readonly Envelope[]): readonly Envelope[] => [
-  ...new Map(envelopes.map((envelope) => [textOf(envelope), envelope])).values(),
+  ...new Map(envelopes.map((envelope) => [textOf(envelope), unmarked(envelope)])).values(),
 ];
 
-/** The positions at which loss or duplication gives distinct results: the first of each run of equal messages. */
-export const distinctPositions = (inFlight: readonly Envelope[]): readonly number[] =>
-  [...inFlight.keys()].filter((at) => at === 0 || textOf(inFlight[at - 1]!) !== textOf(inFlight[at]!));
+/** The positions of the messages that equal the one at `position`. In a queue, they must be adjacent to it. */
+function equalsOf({ discipline }: Network, inFlight: readonly Envelope[], position: number): readonly number[] {
+  const isEqual = (envelope: Envelope) => textOf(envelope) === textOf(inFlight[position]!);
+  return [...inFlight.keys()].filter((at) =>
+    discipline === "fifo"
+      ? inFlight.slice(Math.min(at, position), Math.max(at, position) + 1).every(isEqual)
+      : isEqual(inFlight[at]!),
+  );
+}
 
-export function without(state: State, number: number, position: number): State {
+/** The positions at which loss or duplication gives distinct results: the first of each group of equal messages. */
+export const distinctPositions = (network: Network, inFlight: readonly Envelope[]): readonly number[] =>
+  [...inFlight.keys()].filter((at) => equalsOf(network, inFlight, at)[0] === at);
+
+/** Loses a message. Of equal ones, that is the last original. */
+export function lost(network: Network, state: State, number: number, position: number): State {
+  const inFlight = state.networks[number]!;
+  return without(
+    state,
+    number,
+    equalsOf(network, inFlight, position).findLast((at) => !inFlight[at]!.isCopy) ?? position,
+  );
+}
+
+function without(state: State, number: number, position: number): State {
   return changed(state, number, state.networks[number]!.toSpliced(position, 1));
 }
 
 /** Removes a delivered message, except from a `set` network. */
 export function received({ networks }: World, state: State, number: number, envelope: Envelope): State {
   if (networks[number]!.discipline === "set") return state;
+  // A bag is sorted by length, so an original comes before its duplicates.
   const position = state.networks[number]!.findIndex((other) => textOf(other) === textOf(envelope));
   return without(state, number, position);
 }
 
-/** Inserts a copy next to the message. Returns undefined if the capacity plus the fault's allowance is used up. */
+/** Inserts a copy behind the equal messages. Returns undefined if no more can wait. */
 export function duplicated(
   network: Network,
   state: State,
   number: number,
   position: number,
-  allowance: number,
+  total: number | undefined,
 ): State | undefined {
   const inFlight = state.networks[number]!;
-  const envelope = inFlight[position]!;
-  if (network.discipline === "set" || network.discipline === "synchronous") return state;
-  if (freeCapacity(network, inFlight, envelope) + allowance <= 0) return undefined;
-  return changed(state, number, inFlight.toSpliced(position, 0, envelope));
+  if (!hasConnections(network)) return state;
+  if (total === undefined && inFlight.filter(({ isCopy }) => isCopy).length === 2) return undefined;
+  const isMarked = network.capacity !== undefined && (total === undefined || network.overflow !== "error");
+  const copy: Envelope = { ...inFlight[position]!, ...(isMarked && { isCopy: true }) };
+  const behind = equalsOf(network, inFlight, position).at(-1)! + 1;
+  return changed(state, number, arranged(network, inFlight.toSpliced(behind, 0, copy)));
 }
 
 export const emptied = (state: State, number: number): State => changed(state, number, []);

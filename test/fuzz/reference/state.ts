@@ -12,6 +12,8 @@ export interface Envelope {
   readonly from: string;
   readonly to: string;
   readonly fields: { readonly [name: string]: Value };
+  /** Set in a network for a duplicate that takes no room. */
+  readonly isCopy?: true;
 }
 
 /**

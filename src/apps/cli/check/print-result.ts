@@ -217,8 +217,6 @@ export function reproduceCommand(
   if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
   // Any inconclusive search is followed by the scenarios.
   if (verdict.fromScenario) return commandOfJob(job, { ...request, ...withoutWalks }, command, { maxStates: 1 });
-  // The search with shared slack follows only a pass, so only the whole check repeats it.
-  if (job.duplicates?.kind === "shared") return commandOfJob(job, request, command);
   const again = verdict.partialGraph?.again;
   const { maxDepth, symmetry, seed } = request;
   return commandOfJob(job, request, command, {

@@ -52,7 +52,6 @@ export class ModelJobRunner {
       const hasAllProperties = job.wanted !== undefined && checked.wanted === undefined;
       return {
         hasAllProperties,
-        duplicates: checked.duplicates,
         graph: encodeGraph(result, checked),
       } satisfies CheckResult;
     } catch (error) {

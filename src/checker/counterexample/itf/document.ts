@@ -34,6 +34,8 @@ export interface ItfDocument {
   readonly vars: readonly string[];
   readonly states: readonly { readonly [name: string]: Json }[];
   readonly loop?: number;
+  /** Set by `readDocument` unless the file has the current version. It is never stored. */
+  readonly isOlder?: true;
 }
 
 const format = "https://apalache-mc.org/docs/adr/015adr-trace.html";

@@ -43,10 +43,11 @@ export function readDocument(text: string): { readonly document: ItfDocument; re
         "its `#meta` does not identify the model (`source`, `model`); only traces saved by Lockstep can be replayed",
     };
   }
+  const isOlder = (json["#meta"] as Meta)[versionField] !== currentVersion;
   const texts = (value: unknown): readonly string[] =>
     Array.isArray(value) ? value.filter((item) => typeof item === "string") : [];
   return {
-    document: { ...(json as ItfDocument), "#meta": read.meta },
+    document: { ...(json as ItfDocument), "#meta": read.meta, ...(isOlder && { isOlder }) },
     origin: {
       source: origin.source,
       ...(typeof origin.digest === "string" && { digest: origin.digest }),

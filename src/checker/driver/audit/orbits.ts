@@ -13,6 +13,7 @@ import {
   type MapValue,
   mapValue,
   type State,
+  storedEnvelopes,
   type Value,
   type Variant,
   variant,
@@ -30,15 +31,13 @@ export function rotated(machine: Machine, sort: Sort, state: State): State {
     return (owners ?? [undefined]).map((owner) => renamed(type, state.get(variable, owner), rename));
   });
   const envelopes = networks.map(({ id }) =>
-    state.envelopes(id).flatMap(({ envelope: { message, from, to, fields }, count }) => {
-      const image = {
-        message,
-        from: rename(from),
-        to: rename(to),
-        fields: renamedFields(message.fields, fields, rename),
-      };
-      return Array.from({ length: count }, () => image);
-    }),
+    storedEnvelopes(state, id).map(({ message, from, to, fields, isDuplicate }) => ({
+      message,
+      from: rename(from),
+      to: rename(to),
+      fields: renamedFields(message.fields, fields, rename),
+      isDuplicate,
+    })),
   );
   return machine.stateWith(values, envelopes);
 }
@@ -79,10 +78,17 @@ function rowsOf({ variables, networks }: Model, state: State, rename: Renaming):
     for (const owner of variable.process?.members ?? [undefined])
       append(owner ?? "", owner ? [rename(owner)] : [], renamed(variable.type, state.get(variable, owner), rename));
   for (const { id, discipline } of networks)
-    for (const [at, { envelope, count }] of state.envelopes(id).entries()) {
+    for (const [at, { envelope, count, duplicates }] of state.envelopes(id).entries()) {
       const { message, from, to, fields } = envelope;
       const row = discipline === "fifo" ? `${id} ${from} ${to}` : `${id} ${at}`;
-      append(row, [id, rename(from), rename(to)], count, message.id, renamedFields(message.fields, fields, rename));
+      append(
+        row,
+        [id, rename(from), rename(to)],
+        count,
+        duplicates,
+        message.id,
+        renamedFields(message.fields, fields, rename),
+      );
     }
   return [...rows.values()].map((row) => List(row));
 }

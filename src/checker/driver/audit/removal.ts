@@ -16,7 +16,11 @@ export function wronglyRemoved(dead: DeadData, state: State, reduced: State): st
   }
   // Envelopes are removed after the variables are reset, which may change the control state.
   const liveText = (parcels: readonly Parcel[]): string =>
-    parcels.flatMap(({ envelope, text, count }) => (isDead(dead, reduced, envelope) ? [] : `${count} ${text}`)).join();
+    parcels
+      .flatMap(({ envelope, text, count, duplicates }) =>
+        isDead(dead, reduced, envelope) ? [] : `${count} ${duplicates} ${text}`,
+      )
+      .join();
   for (const { id } of dead.model.networks) {
     if (liveText(state.envelopes(id)) !== liveText(reduced.envelopes(id)))
       return "the messages that can have an effect";

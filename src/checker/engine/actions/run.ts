@@ -1,11 +1,13 @@
 /** Generates the execution of an enabled instance: every branch through its body, and the handling of each outcome. */
 import type { Action } from "../../../language/ir/index.ts";
+import { holds } from "../code/evaluate.ts";
 import type { Scope } from "../code/routine.ts";
 import { touchMessage, touchNetwork } from "../code/touched.ts";
 import { clearCells } from "../code/values.ts";
 import { contentType } from "../layout/plan.ts";
-import { duplicateSlot, hasCapacity, takeFromSlot } from "../network/changes.ts";
+import { takeFromSlot } from "../network/changes.ts";
 import { bitAt, channelAt, planOf } from "../network/envelopes.ts";
+import { duplicateSlot, loseFromSlot, usesExtraRoom } from "../network/message-faults.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { Choices, hasChoices } from "./choices.ts";
@@ -75,22 +77,12 @@ function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): 
   else touchMessage(routine, origin.message);
   switch (origin.kind) {
     case "slot": {
+      if (action.kind === "loss") return loseFromSlot(scope, origin);
       if (!duplicates) return takeFromSlot(scope, origin.plan, origin.position);
-      const [message] = origin.plan.messages;
-      if (!message) return [];
-      // Only the envelope's code is needed, because the capacity check depends on its sender and receiver alone.
-      const cell = routine.local();
-      const bare = {
-        message,
-        from: i32.const(0),
-        to: i32.const(0),
-        content: { form: "stored", type: contentType(message), before: [], at: origin.at, changes: false },
-      } as const;
-      const fits = hasCapacity(scope, { envelope: bare, before: [], cells: [cell] }, network.slack);
+      const { waitsForRoom } = action;
       return [
-        local.set(cell, i32.load(origin.at.base, origin.at.offset)),
-        fits ? jumpIf(i32.eqz(fits), flow.blocked) : [],
-        duplicateSlot(scope, origin.plan, origin.position, flow.blocked),
+        waitsForRoom ? when(holds(waitsForRoom, scope), jumpIf(usesExtraRoom(scope), flow.blocked)) : [],
+        duplicateSlot(scope, origin, flow.blocked),
       ];
     }
     case "bit": {

@@ -1,7 +1,7 @@
 /** Compiles the statements that change a network: `send`, subject to the network's capacity, and `discard`. */
 
 import { assert, cached } from "../../../base/support/index.ts";
-import type { Action, Expr, Message, Network, Stmt } from "../../../language/ir/index.ts";
+import type { Expr, Message, Stmt } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
@@ -22,7 +22,7 @@ import {
 import { planOf } from "../network/envelopes.ts";
 import { check, convertInto } from "../values/conversion.ts";
 import { eachItem } from "../values/items.ts";
-import { type Code, i32, local, select } from "../wasm/instructions.ts";
+import { type Code, i32, local } from "../wasm/instructions.ts";
 import { jump, when } from "../wasm/structure.ts";
 import { markFullNetwork } from "./coverage-marks.ts";
 import { recordCause } from "./cut-counters.ts";
@@ -53,12 +53,12 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
   const before = [content.before, from.before, to.before];
   const refused = recordRefusal(message, scope, flow);
   if (network.overflow === "drop" && !network.each && network.capacity !== undefined)
-    return [before, sendOrDrop(network.capacity + sharedSlackOf(network), each, encodeFor, refused, scope, flow)];
+    return [before, sendOrDrop(network.capacity, each, encodeFor, refused, scope, flow)];
   return [
     before,
     each((receiver) => {
       const item = encodeFor(receiver);
-      const available = hasRoom(item, scope, flow);
+      const available = hasCapacity(scope, item);
       const put = insert(scope, item, flow.blocked);
       if (!available) return [item.before, put];
       if (network.overflow === "drop") return [item.before, when(available, put, refused)];
@@ -87,47 +87,6 @@ function recordRefusal(message: Message, { routine, trial }: Scope, flow: Flow):
     i32.const(1),
   );
 }
-
-/** The slack that every send may use. */
-const sharedSlackOf = ({ sendsInSlack, slack }: Network): number => (sendsInSlack === "all" ? slack : 0);
-
-/** The slack that a send may use because of the possible duplicates that share its capacity. */
-function slackBesideCopies(scope: Scope, item: EncodedEnvelope, { copied, slack }: Network): Code {
-  const copies = scope.routine.local();
-  const isFewer = i32.ltS(local.get(copies), i32.const(slack));
-  return [
-    local.set(copies, inFlight(scope, item, false, copied)),
-    select(local.get(copies), i32.const(slack), isFewer),
-  ];
-}
-
-/** Whether a send of `message` may use slack that its step has vacated. */
-function mayReplace(message: Message, { routine }: Scope, { action }: Flow): boolean {
-  const { network } = planOf(routine, message);
-  return (
-    network.sendsInSlack === "replacing" && routine.unit.features.replacingSends && canVacate(action, network, message)
-  );
-}
-
-/** Whether a step of the action can remove an envelope that shares its capacity with `sent`. */
-function canVacate({ kind, receives, process }: Action, { id, each }: Network, sent: Message): boolean {
-  if (kind === "disconnect") return true;
-  return receives?.message.network === id && (!each || sent.to.kinds.some((one) => one === process));
-}
-
-/** Tests whether the step may send the envelope. Returns undefined if it always may. */
-function hasRoom(item: EncodedEnvelope, scope: Scope, flow: Flow): Code | undefined {
-  const { message } = item.envelope;
-  const { network } = planOf(scope.routine, message);
-  const fits = network.copied
-    ? i32.ltS(inFlight(scope, item), i32.add(i32.const(network.capacity!), slackBesideCopies(scope, item, network)))
-    : hasCapacity(scope, item, sharedSlackOf(network));
-  if (!fits || !mayReplace(message, scope, flow)) return fits;
-  return when(fits, i32.const(1), i32.ltS(inFlight(scope, item), inFlightBeforeStep(scope, item)), "i32");
-}
-
-const inFlightBeforeStep = (scope: Scope, item: EncodedEnvelope): Code =>
-  inFlight({ ...scope, state: scope.past }, item);
 
 export function discardAll(statement: Extract<Stmt, { kind: "discard" }>, scope: Scope): Code {
   const { routine } = scope;
@@ -162,15 +121,7 @@ function sendOrDrop(
   let space: Code = i32.const(0);
   const counting = each((receiver) => {
     const item = encodeFor(receiver);
-    const { network } = planOf(routine, item.envelope.message);
-    let slack = network.copied && slackBesideCopies(scope, item, network);
-    if (mayReplace(item.envelope.message, scope, flow)) {
-      // The slack is one slot.
-      const vacated = i32.gtS(inFlightBeforeStep(scope, item), i32.const(capacity));
-      slack = slack ? i32.or(slack, vacated) : vacated;
-    }
-    space = i32.sub(i32.const(capacity), inFlight(scope, item, true));
-    if (slack) space = i32.add(space, slack);
+    space = i32.sub(i32.const(capacity), inFlight(scope, item));
     return [item.before, local.set(left, i32.add(local.get(left), needsSlot(item)))];
   });
   const sending = each((receiver) => {

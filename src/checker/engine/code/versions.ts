@@ -39,10 +39,10 @@ export const featuresOf = (version: number = engineVersion) => ({
   shortTables: version >= 7,
   /** A step that a bound cuts does not cover the mark of its action. */
   takenMarks: version >= 7,
+  /** A network without an `overflow` clause has room for the messages that duplicates cause. */
+  extraRoom: version >= 7,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
-  /** A send may replace an envelope in the slack of unlimited duplication. This is a correction too. */
-  replacingSends: true,
 });
 
 export type Features = Readonly<ReturnType<typeof featuresOf>>;
@@ -51,5 +51,4 @@ export type Features = Readonly<ReturnType<typeof featuresOf>>;
 export const uncorrectedFeaturesOf = (version: number): Features => ({
   ...featuresOf(version),
   failingEnabled: version >= 4,
-  replacingSends: false,
 });

@@ -15,6 +15,7 @@ interface PlainEnvelope {
   readonly from: string;
   readonly to: string;
   readonly fields: readonly PlainValue[];
+  readonly isDuplicate?: boolean | undefined;
 }
 
 export interface PlainState {
@@ -236,7 +237,7 @@ class Codec {
     }
   }
 
-  #code(plan: SlotsPlan, { message, from, to, fields }: PlainEnvelope): number[] {
+  #code(plan: SlotsPlan, { message, from, to, fields, isDuplicate }: PlainEnvelope): number[] {
     const code = new Array<number>(plan.width).fill(0);
     const put = ({ cell, shift }: CodeField, value: number): void => {
       code[cell] = ((code[cell] ?? 0) | (value << shift)) >>> 0;
@@ -244,6 +245,7 @@ class Codec {
     put(plan.tag, plan.messages.indexOf(message));
     put(plan.from, this.#plain.memberIndex(message.from, from));
     put(plan.to, this.#plain.memberIndex(message.to, to));
+    if (plan.mark && isDuplicate) put(plan.mark, 1);
     const content = new Int32Array(this.#plan.shapes.cells(contentType(message)) + 1);
     this.#plain.write(contentType(message), fields, content, 0);
     for (const leaf of plan.codes.get(message)?.leaves ?? []) put(leaf.field, leafValue(leaf, content[leaf.cell] ?? 0));
@@ -305,6 +307,7 @@ class Codec {
             from: this.#plain.memberName(message.from, get(plan.from)),
             to: this.#plain.memberName(message.to, get(plan.to)),
             fields: this.#plain.read(contentType(message), content, 0) as readonly PlainValue[],
+            ...(plan.mark && get(plan.mark) === 1 && { isDuplicate: true }),
           });
         }
         return envelopes;

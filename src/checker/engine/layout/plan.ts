@@ -13,7 +13,15 @@
  */
 
 import { assert } from "../../../base/support/index.ts";
-import type { Message, Model, Network, Type, Variable } from "../../../language/ir/index.ts";
+import {
+  type Message,
+  type Model,
+  marksDuplicates,
+  type Network,
+  roomOf,
+  type Type,
+  type Variable,
+} from "../../../language/ir/index.ts";
 import { type Capacities, makeCapacities } from "./capacities.ts";
 import { bitsFor, type Leaf, leavesOf } from "./leaves.ts";
 import { Shapes } from "./shapes.ts";
@@ -52,7 +60,8 @@ interface MessageCode {
  *     unordered, set:  | tag | from | to | content leaves ... |   sorted by the whole code
  *     fifo:            | from | to | tag | content leaves ... |   sorted by channel, then sending order
  *
- * Content that does not fit in the first cell continues in the next ones.
+ * Content that does not fit in the first cell continues in the next ones. The mark of a duplicate is the last bit of the
+ * code, so a sorted network has each duplicate directly behind the equal originals.
  */
 export interface SlotsPlan {
   readonly kind: "slots";
@@ -71,6 +80,8 @@ export interface SlotsPlan {
   readonly from: CodeField;
   readonly to: CodeField;
   readonly codes: ReadonlyMap<Message, MessageCode>;
+  /** Present if the network marks its duplicates. */
+  readonly mark: CodeField | undefined;
 }
 
 /**
@@ -241,13 +252,13 @@ function planNetwork(shapes: Shapes, network: Network, cell: number, given: numb
       return { kind: "bits", network, messages, cell, type, first, count };
     }
   }
-  const { capacity, slack } = network;
+  const room = roomOf(network);
   const channels =
     network.discipline === "fifo"
       ? messages.reduce((max, message) => Math.max(max, ends(message)), 0) * (messages.length > 1 ? 2 : 1)
       : messages.reduce((sum, message) => sum + ends(message), 0);
   const certain =
-    capacity === undefined ? Number.POSITIVE_INFINITY : (network.each ? capacity * channels : capacity) + slack;
+    room === undefined ? Number.POSITIVE_INFINITY : (network.each ? room * channels : room) + network.maxDuplicates;
   const guessed = network.each || certain > maxCertainSlots * 4;
   const count = given ?? (guessed ? Math.min(certain, guessedSlots) : certain);
   return { kind: "slots", network, messages, cell, slots: count, guessed, ...planCodes(shapes, network, messages) };
@@ -268,8 +279,10 @@ function planCodes(shapes: Shapes, network: Network, messages: readonly Message[
     headerBits,
     ...[...leavesOfMessage.values()].map((leaves) => leaves.reduce((sum, { bits }) => sum + bits, headerBits)),
   );
-  const capacity = total <= 32 ? total : 32;
-  const used: number[] = [];
+  const hasMark = marksDuplicates(network);
+  const capacity = Math.min(32, total + Number(hasMark));
+  /** For each cell, the most bits that a message uses. */
+  const used: number[] = [headerBits];
   const codes = new Map<Message, MessageCode>();
   const fields = new Map<string, CodeField>();
   const layHeader = (): number => {
@@ -294,15 +307,16 @@ function planCodes(shapes: Shapes, network: Network, messages: readonly Message[
       at += leaf.bits;
       return { ...leaf, field: { cell, shift, bits: leaf.bits } };
     });
-    used[cell] = 32;
+    used[cell] = Math.max(used[cell] ?? 0, at);
     codes.set(message, { leaves: placed });
   }
-  const width = Math.max(1, used.length);
+  const width = used.length + Number(hasMark && used.at(-1) === 32);
+  const mark = hasMark ? { cell: width - 1, shift: 0, bits: 1 } : undefined;
   const bits = Array.from({ length: width }, (_none, at) => (at === 0 ? capacity : 32));
   const [tag, from, to] = [fields.get("tag"), fields.get("from"), fields.get("to")];
   assert(tag && from && to, "an envelope's header is complete");
   const empty = capacity === 32 ? -1 : 2 ** capacity - 1;
-  return { width, bits, empty, tag, from, to, codes };
+  return { width, bits, empty, tag, from, to, codes, mark };
 }
 
 /** Returns the leaves of a message's content, with its fields in declaration order. */

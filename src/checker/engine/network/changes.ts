@@ -1,14 +1,15 @@
 /**
- * Generates the code that updates a network (inserting, removing and duplicating envelopes) and checks its capacity.
+ * Generates the code that updates a network (inserting and removing envelopes) and checks its capacity.
  */
 
 import { assert } from "../../../base/support/index.ts";
+import { roomOf } from "../../../language/ir/index.ts";
 import { needsDeadData } from "../code/compiled-model.ts";
-import { type Address, addressCode, offsetBy } from "../code/representation.ts";
+import { type Address, offsetBy } from "../code/representation.ts";
 import type { Compilation, Routine, Scope } from "../code/routine.ts";
 import { clearCells, copyCells, load, put, sameCells, write } from "../code/values.ts";
 import { contentType, type SlotsPlan } from "../layout/plan.ts";
-import { type Code, call, i32, local, memory, select } from "../wasm/instructions.ts";
+import { type Code, call, i32, local, select } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import {
   bitAt,
@@ -21,6 +22,7 @@ import {
   encode,
   endOrdinal,
   fieldOfCode,
+  markAt,
   maskOfFields,
   planOf,
   testBit,
@@ -78,21 +80,16 @@ function sameCode(plan: SlotsPlan, at: Address, cells: readonly number[]): Code 
 
 /**
  * Counts the envelopes that use up the capacity: all of them or, with `each`, those of the same message and channel (on
- * a FIFO network, of the same channel). In a network with slots, `names` selects the messages to count.
+ * a FIFO network, of the same channel).
  */
-export function inFlight(
-  scope: Scope,
-  { envelope, cells }: EncodedEnvelope,
-  all = false,
-  names?: readonly string[],
-): Code {
+export function inFlight(scope: Scope, { envelope, cells }: EncodedEnvelope): Code {
   const { routine } = scope;
   const plan = planOf(routine, envelope.message);
   const { network } = plan;
   const sum = routine.local();
   if (plan.kind === "bits") {
     const { shapes } = routine.unit;
-    if (!network.each || all) {
+    if (!network.each) {
       const words = Array.from({ length: shapes.cells(plan.type) }, (_none, at) =>
         i32.popcnt(i32.load(scope.state, 4 * (plan.cell + at))),
       );
@@ -133,38 +130,37 @@ export function inFlight(
     );
     return flags.reduce<Code>((count, cell) => i32.add(count, i32.load(scope.state, 4 * cell)), i32.const(0));
   }
-  const ends = network.discipline === "fifo" ? [plan.from, plan.to] : [plan.tag, plan.from, plan.to];
-  const mask = i32.const(maskOfFields(ends));
+  return countSharing(scope, plan, local.get(cells[0] ?? 0), sum);
+}
+
+/** Counts, in the local `sum`, the unmarked envelopes that share their capacity with the code whose first cell is `first`. */
+export function countSharing({ routine, state }: Scope, plan: SlotsPlan, first: Code, sum: number): Code {
+  const { discipline, each } = plan.network;
+  const mask = i32.const(maskOfFields(discipline === "fifo" ? [plan.from, plan.to] : [plan.tag, plan.from, plan.to]));
   return [
     local.set(sum, i32.const(0)),
-    eachSlot(routine, scope.state, plan, (at) => {
-      const code = i32.load(at.base, at.offset);
-      const shares =
-        !network.each || all ? i32.const(1) : i32.eqz(i32.and(i32.xor(code, local.get(cells[0] ?? 0)), mask));
-      return local.set(sum, i32.add(local.get(sum), names ? i32.and(shares, isOneOf(plan, code, names)) : shares));
+    eachSlot(routine, state, plan, (at) => {
+      const shares = each ? i32.eqz(i32.and(i32.xor(i32.load(at.base, at.offset), first), mask)) : i32.const(1);
+      const mark = markAt(plan, at);
+      return local.set(sum, i32.add(local.get(sum), mark ? i32.gtU(shares, mark) : shares));
     }),
     local.get(sum),
   ];
 }
 
-const isOneOf = (plan: SlotsPlan, code: Code, names: readonly string[]): Code =>
-  plan.messages.reduce<Code>(
-    (found, { name }, tag) =>
-      names.includes(name) ? i32.or(found, i32.eq(fieldOfCode(code, plan.tag), i32.const(tag))) : found,
-    i32.const(0),
-  );
-
-/** Tests whether one more such envelope fits. Returns undefined if it always does. */
-export function hasCapacity(scope: Scope, encoded: EncodedEnvelope, slack = 0): Code | undefined {
-  const { routine } = scope;
-  const plan = planOf(routine, encoded.envelope.message);
-  const { capacity, discipline, each } = plan.network;
-  if (capacity === undefined || discipline === "synchronous") return undefined;
-  const last = capacity + slack - 1;
-  const fits =
-    plan.kind === "slots" && !each && last < plan.slots
-      ? i32.eq(i32.load(scope.state, 4 * (plan.cell + last * plan.width)), i32.const(plan.empty))
-      : i32.ltS(inFlight(scope, encoded), i32.const(capacity + slack));
+/** Tests whether one more such envelope fits, with `spare` further slots. Returns undefined if it always does. */
+export function hasCapacity(scope: Scope, encoded: EncodedEnvelope, spare = 0): Code | undefined {
+  const plan = planOf(scope.routine, encoded.envelope.message);
+  const { discipline, each } = plan.network;
+  const room = roomOf(plan.network);
+  if (room === undefined || discipline === "synchronous") return undefined;
+  const last = room + spare - 1;
+  const counted = (): Code => i32.ltS(inFlight(scope, encoded), i32.const(room + spare));
+  let fits: Code;
+  if (plan.kind === "slots" && !each && last < plan.slots) {
+    const isFree = i32.eq(i32.load(scope.state, 4 * (plan.cell + last * plan.width)), i32.const(plan.empty));
+    fits = plan.mark ? when(isFree, i32.const(1), counted(), "i32") : isFree;
+  } else fits = counted();
   return discipline === "set" ? when(containsEnvelope(scope, encoded), i32.const(1), fits, "i32") : fits;
 }
 
@@ -353,20 +349,5 @@ export function emptyChannel(scope: Scope, plan: SlotsPlan, from: Code, to: Code
       ),
       jumpIf(i32.gtS(local.get(position), i32.const(0)), again),
     ]),
-  ];
-}
-
-/** Inserts a copy of a slot's envelope directly after it. */
-export function duplicateSlot({ routine, state }: Scope, plan: SlotsPlan, position: Code, crowded: Label): Code {
-  const base = routine.local();
-  const at: Address = { base: local.get(base), offset: 4 * plan.cell };
-  const width = 4 * plan.width;
-  const end = i32.add(state, i32.const(width * (plan.slots - 1)));
-  const last = i32.load(state, 4 * (plan.cell + (plan.slots - 1) * plan.width));
-  const full = [call(routine.unit.runtime.crowded, i32.const(plan.network.id)), jump(crowded)];
-  return [
-    plan.guessed ? when(i32.ne(last, i32.const(plan.empty)), full) : [],
-    local.set(base, i32.add(state, i32.mul(position, i32.const(width)))),
-    memory.copy(addressCode(offsetBy(at, width)), addressCode(at), i32.sub(end, local.get(base))),
   ];
 }

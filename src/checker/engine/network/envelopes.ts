@@ -23,6 +23,8 @@ export interface Envelope {
   readonly to: Code;
   /** Must be held (see `hold`). */
   readonly content: Value;
+  /** 1 for a marked duplicate, otherwise 0 or absent. Must be repeatable. */
+  readonly mark?: Code | undefined;
 }
 
 export function planOf(routine: Routine, message: Message): NetworkPlan {
@@ -70,7 +72,7 @@ export function encode(
   plan: SlotsPlan,
   envelope: Envelope,
 ): { readonly before: Code; readonly cells: readonly number[] } {
-  const { message, from, to, content } = envelope;
+  const { message, from, to, content, mark } = envelope;
   const parts: Code[][] = Array.from({ length: plan.width }, () => []);
   const add = (field: CodeField, code: Code): void => {
     if (field.bits > 0) parts[field.cell]?.push(placed(code, field));
@@ -79,6 +81,7 @@ export function encode(
   if (tag !== 0 || plan.width === 0) parts[0]?.push(i32.const(tag));
   add(plan.from, from);
   add(plan.to, to);
+  if (plan.mark && mark) add(plan.mark, mark);
   for (const leaf of plan.codes.get(message)?.leaves ?? []) add(leaf.field, leafBits(leaf, content));
   const cells = parts.map(() => routine.local());
   const before = parts.map((codes, at) =>
@@ -86,6 +89,10 @@ export function encode(
   );
   return { before, cells };
 }
+
+/** The mark of the code at `at`: 1 for a duplicate, otherwise 0. Undefined if the network has no marks. */
+export const markAt = ({ mark }: SlotsPlan, at: Address): Code | undefined =>
+  mark && fieldOfCode(i32.load(at.base, at.offset + 4 * mark.cell), mark);
 
 /** Decodes the content of the envelope whose code is at `at`. */
 export function decode(
@@ -327,10 +334,11 @@ export function isDeliverable(plan: SlotsPlan, at: Address, position: Code): Cod
   return i32.or(i32.eqz(position), differsFromPrevious(plan, at));
 }
 
-/** Whether a slot's code differs from the previous slot's. */
+/** Whether a slot's code differs from the previous slot's, apart from the mark. */
 export function differsFromPrevious(plan: SlotsPlan, at: Address): Code {
   const base = i32.sub(at.base, i32.const(4 * plan.width));
-  return Array.from({ length: plan.width }, (_none, cell) =>
-    i32.ne(i32.load(at.base, at.offset + 4 * cell), i32.load(base, at.offset + 4 * cell)),
-  ).reduce((sum, differs) => i32.or(sum, differs));
+  return Array.from({ length: plan.width }, (_none, cell) => {
+    const [own, previous] = [i32.load(at.base, at.offset + 4 * cell), i32.load(base, at.offset + 4 * cell)];
+    return cell === plan.mark?.cell ? i32.gtU(i32.xor(own, previous), i32.const(1)) : i32.ne(own, previous);
+  }).reduce((sum, differs) => i32.or(sum, differs));
 }

@@ -70,8 +70,9 @@ export function roundCode(routine: Routine, colouring: Colouring, state: number)
     if (types.every((type) => members.mentioned(type).length === 0)) continue;
     const position = routine.local();
     const isFifo = network.network.discipline === "fifo";
-    const hashEnvelope = ({ message, from, to, content }: Envelope): Code => {
+    const hashEnvelope = ({ message, from, to, content, mark }: Envelope): Code => {
       const parts = [scalar(message.from, from, true), scalar(message.to, to, true), content];
+      if (mark) parts.push(scalar({ kind: "bool" }, mark, true));
       // On a FIFO network, an envelope's position in its channel is significant too.
       const partIndex: readonly Value[] = isFifo
         ? [scalar({ kind: "int", low: 0, high: 0 }, hasher.positionInChannel(from, to, position), false)]

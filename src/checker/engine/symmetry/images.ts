@@ -20,6 +20,7 @@ import {
   eachSlot,
   endOrdinal,
   fieldOfCode,
+  markAt,
   maskOfFields,
   tagBits,
 } from "../network/envelopes.ts";
@@ -268,7 +269,7 @@ function writeMap(
 export function envelopeImage(
   routine: Routine,
   renaming: Renaming,
-  { message, from, to, content }: Envelope,
+  { message, from, to, content, mark }: Envelope,
 ): { readonly before: Code; readonly envelope: Envelope } {
   const [sender, receiver] = [routine.local(), routine.local()];
   const image = imageValue(routine, renaming, content);
@@ -278,7 +279,7 @@ export function envelopeImage(
       local.set(receiver, memberImage(renaming, scalar(message.to, to, true))),
       image.before,
     ],
-    envelope: { message, from: local.get(sender), to: local.get(receiver), content: image.value },
+    envelope: { message, from: local.get(sender), to: local.get(receiver), content: image.value, mark },
   };
 }
 
@@ -325,12 +326,13 @@ export function inSlot(routine: Routine, plan: SlotsPlan, at: Address, body: (en
   const [from, to] = [routine.local(), routine.local()];
   const code = i32.load(at.base, at.offset);
   const tag = i32.and(code, i32.const(maskOfFields([plan.tag])));
+  const mark = markAt(plan, at);
   return [
     local.set(from, fieldOfCode(code, plan.from)),
     local.set(to, fieldOfCode(code, plan.to)),
     plan.messages.map((message) => {
       const content = decode(routine, plan, message, at);
-      const envelope = { message, from: local.get(from), to: local.get(to), content: content.value };
+      const envelope = { message, from: local.get(from), to: local.get(to), content: content.value, mark };
       return when(i32.eq(tag, i32.const(tagBits(plan, message))), [content.before, body(envelope)]);
     }),
   ];

@@ -182,5 +182,5 @@ function sendAll(statement: Extract<Stmt, { kind: "send" }>, scope: Scope, branc
     typeof to === "string" ? [to] : scope.universe.order.items(to as ImmutableSet<Value>)
   ) as readonly string[];
   scope.evaluator.observer?.sending?.(message, from, receivers);
-  return send(scope.universe, branch, scope.before, message, from, receivers, List(fields), statement.span);
+  return send(scope.universe, branch, message, from, receivers, List(fields), statement.span);
 }

@@ -1,9 +1,9 @@
 /** Runs every branch through the body of an enabled instance, and reports how each one ends. */
 
-import { Scope } from "../expressions/scope.ts";
+import { holds, Scope } from "../expressions/scope.ts";
 import { forEachBranch } from "../states/choices.ts";
 import { ModelFailure } from "../states/failure.ts";
-import { duplicate, networkOf, takeOut } from "../states/network.ts";
+import { duplicate, lose, networkOf, takeOut, usesExtraRoom } from "../states/network.ts";
 import { Branch, type Flow } from "../states/state.ts";
 import type { Failure } from "../states/steps.ts";
 import { execute } from "./execute.ts";
@@ -44,11 +44,17 @@ function runOnce({ action, envelope, position }: Instance, scope: Scope, branch:
   if (envelope && position !== undefined) {
     const network = networkOf(scope.universe.model, envelope.message);
     if (action.kind === "duplication") {
-      if (!duplicate(network, branch, position)) {
-        branch.blocked = { reason: "the network has no capacity for a duplicate", span: action.span };
+      const { model } = scope.universe;
+      const waits = action.waitsForRoom && usesExtraRoom(model, branch) && holds(action.waitsForRoom, scope);
+      if (waits || !duplicate(network, branch, position)) {
+        const reason = waits
+          ? "a network is beyond its declared capacity"
+          : "no more duplicates can wait in the network";
+        branch.blocked = { reason, span: action.span };
         return "blocked";
       }
-    } else if (action.kind === "loss" || network.discipline !== "set") takeOut(network, branch, position);
+    } else if (action.kind === "loss") lose(network, branch, position);
+    else if (network.discipline !== "set") takeOut(network, branch, position);
   }
   if (action.rounds) {
     const flow = runRound(action, scope, branch);

@@ -5,7 +5,7 @@
  */
 import { assert } from "../../../base/support/index.ts";
 import { equal, type Value } from "../values/values.ts";
-import { insert, networkOf, takeOut } from "./network.ts";
+import { insert, lose, networkOf, takeOut } from "./network.ts";
 import { type Branch, parcel, StoredState } from "./state.ts";
 import type { Parcel, Step } from "./steps.ts";
 import type { Universe } from "./universe.ts";
@@ -13,7 +13,7 @@ import type { Universe } from "./universe.ts";
 export interface Changes {
   readonly slots: readonly (readonly [slot: number, value: Value])[];
   /** Messages taken and sent, in order. */
-  readonly parcels: readonly (readonly [what: "taken" | "sent", parcel: Parcel])[];
+  readonly parcels: readonly (readonly [what: "taken" | "lost" | "sent", parcel: Parcel])[];
 }
 
 export function changesOf(universe: Universe, before: StoredState, steps: readonly Step[]): Changes {
@@ -35,7 +35,7 @@ export function changesOf(universe: Universe, before: StoredState, steps: readon
           ? parcels.findLastIndex(([what, { text }]) => what === "sent" && text === taken.text)
           : -1;
       if (at >= 0) parcels.splice(at, 1);
-      else parcels.push(["taken", taken]);
+      else parcels.push([action.kind === "loss" ? "lost" : "taken", taken]);
     }
     for (const one of sent) if (!one.dropped) parcels.push(["sent", parcelOf(universe, one.envelope)]);
   }
@@ -54,7 +54,7 @@ export function applyChanges(universe: Universe, state: StoredState, { slots, pa
     else {
       const position = into.networks[network.id]!.findIndex(({ text }) => text === item.text);
       assert(position >= 0, "a message must be in flight to be taken");
-      takeOut(network, into, position);
+      (what === "lost" ? lose : takeOut)(network, into, position);
     }
   }
   const isSame =

@@ -8,7 +8,7 @@ import type { Span } from "../../../base/source/index.ts";
 import type { Expr, Message, Network, Variable } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
-import type { Parcel, Picked, State, Step } from "./steps.ts";
+import type { Parcel, Picked, State, Step, StoredEnvelope } from "./steps.ts";
 import type { Universe } from "./universe.ts";
 
 export interface View {
@@ -97,7 +97,17 @@ export type Flow = "next" | "leave" | "blocked" | "cut";
 
 export function parcel(universe: Universe, message: Message, from: string, to: string, fields: List<Value>): Parcel {
   const text = `${message.id} ${from}>${to} ${universe.order.text(fields)}`;
-  return { envelope: { message, from, to, fields }, text, count: 1 };
+  return { envelope: { message, from, to, fields }, text, count: 1, duplicates: 0 };
+}
+
+/** Lists each copy of the envelopes in a network, as `Machine.stateWith` takes them. Originals precede their duplicates. */
+export function storedEnvelopes(state: State, network: number): readonly StoredEnvelope[] {
+  // `flatMap` and `Array.from` would take most of the time of converting a state for the engine.
+  const copies: StoredEnvelope[] = [];
+  for (const { envelope, count, duplicates } of state.envelopes(network))
+    for (let left = count; left > 0; left--)
+      copies.push(left > duplicates ? envelope : { ...envelope, isDuplicate: true });
+  return copies;
 }
 
 /** Returns a string that is equal for two states exactly if they are equal. */
@@ -106,7 +116,10 @@ export function keyOf(universe: Universe, view: View): string {
   for (const value of view.slots) key += `${universe.order.text(value)};`;
   for (const parcels of view.networks) {
     key += "|";
-    for (const { text, count } of parcels) key += count === 1 ? `${text};` : `${count}*${text};`;
+    for (const { text, count, duplicates } of parcels) {
+      key += count === 1 ? `${text};` : `${count}*${text};`;
+      if (duplicates > 0) key += `${duplicates} marked;`;
+    }
   }
   return key;
 }

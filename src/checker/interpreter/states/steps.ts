@@ -20,6 +20,13 @@ export interface Parcel {
   readonly envelope: Envelope;
   readonly text: string;
   readonly count: number;
+  /** How many of the copies are marked as duplicates, and so take no room. No output shows it. */
+  readonly duplicates: number;
+}
+
+/** One copy of an envelope in a network. */
+export interface StoredEnvelope extends Envelope {
+  readonly isDuplicate?: boolean | undefined;
 }
 
 /** One state of the model: variables and networks. Immutable. */

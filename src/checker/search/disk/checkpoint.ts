@@ -81,10 +81,6 @@ export function savedAttempt(storage: SearchStorage): Attempt | undefined {
   return { ...rest, engineVersion };
 }
 
-/** Whether the storage's checkpoint has found a step that fails. */
-export const hasSavedFailure = (storage: SearchStorage): boolean =>
-  lastCheckpoint(storage)?.events.some(({ event }) => event.notice === "failed action") ?? false;
-
 /** The storages in which this process has started an attempt. */
 const attempted = new WeakSet<SearchStorage>();
 

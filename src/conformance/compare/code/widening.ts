@@ -1,6 +1,6 @@
 /** Converts states, messages and effects to the same model with larger bounds. */
 
-import type { Machine, State } from "../../../checker/interpreter/index.ts";
+import { type Machine, type State, storedEnvelopes } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import { widened, widenedEnvelope } from "../model/widened-values.ts";
@@ -18,9 +18,7 @@ export function widenedState(larger: Machine, state: State, model: Model): State
     return (variable.process?.members ?? [undefined]).map((member) => widened(wider.type, state.get(variable, member)));
   });
   const envelopes = model.networks.map(({ id }) =>
-    state
-      .envelopes(id)
-      .flatMap(({ envelope, count }) => Array.from({ length: count }, () => widenedEnvelope(larger.model, envelope))),
+    storedEnvelopes(state, id).map((one) => ({ ...widenedEnvelope(larger.model, one), isDuplicate: one.isDuplicate })),
   );
   return larger.stateWith(values, envelopes);
 }

@@ -4,8 +4,8 @@
  */
 
 import { cached } from "../../../base/support/index.ts";
-import type { Machine, State } from "../../../checker/interpreter/index.ts";
-import type { Action, Network, Variable } from "../../../language/ir/index.ts";
+import type { Machine, Parcel, State } from "../../../checker/interpreter/index.ts";
+import { type Action, marksDuplicates, type Network, type Variable } from "../../../language/ir/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { Actor } from "../model/adversary.ts";
 import { actionsOfNode, type ReadSet, readSetOf } from "./read-set.ts";
@@ -18,6 +18,8 @@ export class NodeView {
   /** The variables that the code exposes, and all others. Undefined if a step may depend on the whole state. */
   readonly #slots: { readonly shown: readonly VariableSlot[]; readonly others: readonly VariableSlot[] } | undefined;
   readonly #lists = new WeakMap<object, number>();
+  readonly #marking: readonly Network[];
+  readonly #marks = new WeakMap<object, number>();
   readonly #numbers = new Map<string, number>();
 
   /** `isIncluded` selects the actions that may be taken. */
@@ -33,6 +35,7 @@ export class NodeView {
     const isSimple = model.networks.every(({ discipline }) => discipline !== "synchronous") && !reads.isTotal;
     this.#machine = machine;
     this.#reads = reads;
+    this.#marking = model.networks.filter(marksDuplicates);
     this.#slots = isSimple
       ? { shown: slots.filter(isShown), others: slots.filter((slot) => !isShown(slot)) }
       : undefined;
@@ -46,7 +49,8 @@ export class NodeView {
     if (!this.#slots) return undefined;
     let text = this.#valuesOf(state, this.#slots.others);
     for (const { id } of this.#reads.counted)
-      text += `${state.envelopes(id).reduce((sum, { count }) => sum + count, 0)};`;
+      text += `${state.envelopes(id).reduce((sum, { count, duplicates }) => sum + count - duplicates, 0)};`;
+    for (const { id } of this.#marking) text += `${this.#marksOf(state.envelopes(id))};`;
     if (!this.#reads.hasMessages) return text;
     for (const network of this.#machine.model.networks) text += `${this.#numberOf(network, state)};`;
     return text;
@@ -73,6 +77,20 @@ export class NodeView {
         else if (this.#reads.hasRoomOf(envelope))
           text += `${count}*${network.discipline === "fifo" ? "" : message.id} ${from}>${to};`;
       }
+      return cached(this.#numbers, text, () => this.#numbers.size);
+    });
+  }
+
+  /** Returns an id for the duplicates in a network and the messages beside them. Receiving a duplicate frees no room. */
+  #marksOf(parcels: readonly Parcel[]): number {
+    return cached(this.#marks, parcels, () => {
+      const marked = parcels.filter(({ duplicates }) => duplicates > 0);
+      const text = parcels
+        .filter(({ envelope: { from, to } }) =>
+          marked.some(({ envelope }) => envelope.from === from && envelope.to === to),
+        )
+        .map(({ text, count, duplicates }) => `${count} ${duplicates} ${text}`)
+        .join();
       return cached(this.#numbers, text, () => this.#numbers.size);
     });
   }

@@ -13,6 +13,7 @@ import {
   eachStatement,
   type Message,
   type Model,
+  marksDuplicates,
   type Network,
   type Stmt,
   type Variable,
@@ -155,7 +156,7 @@ export class ReadAnalysis {
   #ofAction(action: Action, isOwn: boolean): Reads {
     const { conditions, guard, bound, parameters, body, rounds, kind, affectedMessages = [], receives } = action;
     let reads = rounds ? this.total : this.#ofCode([conditions, guard, bound, parameters, body], isOwn);
-    if (kind === "duplication") for (const message of affectedMessages) reads |= this.#ofSend(message, isOwn);
+    if (kind === "duplication") for (const message of affectedMessages) reads |= this.#ofDuplicate(message, isOwn);
     // Messages of other types matter too, because they may block a queue.
     if (receives && !isOwn) reads |= this.#ofNetwork(receives.message, false);
     eachStatement(body, (statement) => {
@@ -166,6 +167,14 @@ export class ReadAnalysis {
       else if (statement.kind === "discard") reads |= this.#ofNetwork(statement, false);
     });
     return reads;
+  }
+
+  /** Without a `total`, the duplicates that wait and the room in all networks decide whether there can be another. */
+  #ofDuplicate(message: Message, isOwn: boolean): Reads {
+    const isUnlimited = this.#model.faults.some(({ kind, total }) => kind === "duplication" && total === undefined);
+    return isUnlimited && marksDuplicates(this.#model.networks[message.network]!)
+      ? this.total
+      : this.#ofSend(message, isOwn);
   }
 
   #ofSendStatement({ message, from }: Extract<Stmt, { kind: "send" }>, isOwn: boolean): Reads {

@@ -13,7 +13,15 @@ import {
   type Step,
   type Value,
 } from "../../../checker/interpreter/index.ts";
-import { type Attacker, type Expr, type Field, type Message, mentions, type Type } from "../../../language/ir/index.ts";
+import {
+  type Attacker,
+  type Expr,
+  type Field,
+  type Message,
+  marksDuplicates,
+  mentions,
+  type Type,
+} from "../../../language/ir/index.ts";
 import { inputValues } from "./input-domains.ts";
 
 const noProcesses = ImmutableSet<Value>();
@@ -172,6 +180,14 @@ export class InFlightMessages {
       this.#texts.set(state, texts);
     }
     return texts;
+  }
+
+  /** Returns a text that tells apart states with equal messages, of which different ones are duplicates. */
+  marksOf(state: State): string {
+    let text = "";
+    for (const network of this.#machine.model.networks)
+      if (marksDuplicates(network)) for (const { duplicates } of state.envelopes(network.id)) text += `${duplicates},`;
+    return text;
   }
 
   /** Returns the Byzantine processes. */

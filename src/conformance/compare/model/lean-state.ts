@@ -6,6 +6,7 @@ import {
   isEvaluatorLimit,
   type Machine,
   type State,
+  storedEnvelopes,
 } from "../../../checker/interpreter/index.ts";
 import { withoutGhosts } from "../../../traces/logs/index.ts";
 import { retake } from "./retake.ts";
@@ -16,9 +17,7 @@ export function leanStateOf(lean: Machine, state: State): State {
   const values = variables.map((variable) =>
     (variable.process?.members ?? [undefined]).map((member) => state.get(variable, member)),
   );
-  const envelopes = networks.map(({ id }) =>
-    state.envelopes(id).flatMap(({ envelope, count }) => Array.from({ length: count }, () => envelope)),
-  );
+  const envelopes = networks.map(({ id }) => storedEnvelopes(state, id));
   return lean.stateWith(values, envelopes);
 }
 

@@ -119,7 +119,7 @@ export class ObservableProjection {
       for (const member of variable.process?.members ?? [undefined])
         texts.push(this.#machine.show(state.get(variable, member)));
     }
-    return [...texts, ...this.#messages.inFlight(state)].join(";");
+    return [...texts, ...this.#messages.inFlight(state), this.#messages.marksOf(state)].join(";");
   }
 }
 

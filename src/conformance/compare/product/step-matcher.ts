@@ -4,7 +4,7 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import type { Envelope, Machine, State } from "../../../checker/interpreter/index.ts";
-import type { Variable } from "../../../language/ir/index.ts";
+import { roomOf, type Variable } from "../../../language/ir/index.ts";
 import {
   findMatches,
   findNearMisses,
@@ -240,14 +240,16 @@ export class StepMatcher {
 
   /** Whether the required messages exceed the capacity of a network that does not drop them. */
   #overflows({ states, received, held = [] }: CodeStep, messages: readonly SentMessage[]): boolean {
-    return this.#machine.model.networks.some(({ id, capacity, each, discipline, overflow, handshake }) => {
-      if (capacity === undefined || each || handshake || overflow === "drop") return false;
+    return this.#machine.model.networks.some((network) => {
+      const { id, each, discipline, overflow, handshake } = network;
+      const room = roomOf(network);
+      if (room === undefined || each || handshake || overflow === "drop") return false;
       if (discipline !== "unordered" && discipline !== "fifo") return false;
       let count = messages.filter(({ message, isRequired }) => isRequired && message.network === id).length;
       if (count === 0) return false;
-      for (const parcel of states[0]!.envelopes(id)) count += parcel.count;
+      for (const parcel of states[0]!.envelopes(id)) count += parcel.count - parcel.duplicates;
       count -= held.filter(({ message }) => message.network === id).length;
-      return count - (received?.message.network === id ? 1 : 0) > capacity;
+      return count - (received?.message.network === id ? 1 : 0) > room;
     });
   }
 }

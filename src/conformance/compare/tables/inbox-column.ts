@@ -12,7 +12,7 @@ import type { ReadSet } from "../memo/read-set.ts";
 import type { Trigger } from "../product/successors.ts";
 import type { Column } from "./column.ts";
 
-/** One distinct message, with the payload that the code adds to it. */
+/** One distinct message, with the payload that the code adds to it. A marked duplicate differs from its original. */
 export interface Message {
   /** Identifies the message within its column. */
   readonly id: number;
@@ -35,7 +35,7 @@ export interface Inbox {
   readonly messages: readonly Message[];
   /** The distinct messages that are not behind another one in a queue. */
   readonly deliverable: readonly Message[];
-  /** The number of messages in each network. */
+  /** The number of messages that take room in each network. */
   readonly counts: readonly number[];
 }
 
@@ -63,22 +63,23 @@ export class InboxColumn implements Column {
     this.#processes = machine.model.processes.flatMap(({ members }) => members);
   }
 
-  messageOf(parcel: Parcel, content: Content | undefined): Message {
-    const known = this.#byEnvelope.get(parcel.envelope);
+  /** Returns one copy of the parcel's message. */
+  messageOf(parcel: Parcel, content: Content | undefined, isDuplicate: boolean): Message {
+    const known = isDuplicate ? undefined : this.#byEnvelope.get(parcel.envelope);
     if (known && known.content === content) return known;
-    return this.#messages.intern(`${parcel.text}\n${content?.key}`, (id) => {
+    return this.#messages.intern(`${isDuplicate} ${parcel.text}\n${content?.key}`, (id) => {
       const { envelope } = parcel;
       const { discipline } = this.#machine.model.networks[envelope.message.network]!;
       const message = {
         id,
         envelope,
         trigger: { kind: "message", envelope } as const,
-        parcel: { ...parcel, count: 1 },
+        parcel: { ...parcel, count: 1, duplicates: Number(isDuplicate) },
         content,
         discipline,
         rank: this.rankOf(envelope),
       };
-      this.#byEnvelope.set(envelope, message);
+      if (!isDuplicate) this.#byEnvelope.set(envelope, message);
       return message;
     });
   }
@@ -97,10 +98,13 @@ export class InboxColumn implements Column {
     if (likely !== undefined && isSameList(messages, this.values[likely]!.messages)) return likely;
     return this.#values.idOf(keyOf(messages), () => {
       const deliverable = messages.filter((message, at) =>
-        message.discipline === "fifo" ? messages[at - 1]?.rank !== message.rank : messages[at - 1] !== message,
+        message.discipline === "fifo"
+          ? messages[at - 1]?.rank !== message.rank
+          : messages[at - 1]?.parcel.text !== message.parcel.text,
       );
       const counts = this.#machine.model.networks.map(
-        ({ id }) => messages.filter(({ envelope }) => envelope.message.network === id).length,
+        ({ id }) =>
+          messages.filter(({ envelope, parcel }) => envelope.message.network === id && !parcel.duplicates).length,
       );
       return { messages, counts, deliverable: deliverable.length === messages.length ? messages : deliverable };
     });
@@ -109,8 +113,8 @@ export class InboxColumn implements Column {
   projection(reads: ReadSet): ((value: number) => string) | undefined {
     if (!reads.hasMessages) return undefined;
     // Messages of equal rank share the capacity of a channel.
-    const textOf = ({ id, rank, envelope }: Message) =>
-      reads.hasMessage(envelope) ? `${id},` : reads.hasRoomOf(envelope) ? `#${rank},` : "";
+    const textOf = ({ id, rank, envelope, parcel }: Message) =>
+      reads.hasMessage(envelope) ? `${id},` : reads.hasRoomOf(envelope) && !parcel.duplicates ? `#${rank},` : "";
     const texts = new Map<Message, string>();
     return (value) => this.values[value]!.messages.map((one) => cached(texts, one, () => textOf(one))).join("");
   }
@@ -144,7 +148,10 @@ export class InboxColumn implements Column {
 
   #compare(one: Message, other: Message): number {
     if (one.rank !== other.rank || one.discipline === "fifo") return one.rank - other.rank;
-    return this.#machine.compare(one.envelope.fields, other.envelope.fields);
+    return (
+      this.#machine.compare(one.envelope.fields, other.envelope.fields) ||
+      one.parcel.duplicates - other.parcel.duplicates
+    );
   }
 }
 

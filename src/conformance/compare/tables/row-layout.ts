@@ -8,7 +8,7 @@
  *     inboxes          one column for each node or process that can receive messages
  *
  * A column without content is left out. A row that is being expanded has further elements, which are derived and not
- * stored: the number of messages in each network, and then the number of model states.
+ * stored: the number of messages that take room in each network, and then the number of model states.
  */
 import { assert } from "../../../base/support/index.ts";
 import type { Parcel, Value } from "../../../checker/interpreter/index.ts";
@@ -119,8 +119,8 @@ export class RowLayout {
       for (const parcel of state.states[0]!.envelopes(id)) {
         const at = this.#inboxOf.get(parcel.envelope.to)!;
         const content = state.payload?.get(inFlightMessages.textOf(parcel.envelope));
-        const message = this.inboxes[at]!.messageOf(parcel, content);
-        for (let copy = 0; copy < parcel.count; copy++) inboxes[at]!.push(message);
+        for (let left = parcel.count; left > 0; left--)
+          inboxes[at]!.push(this.inboxes[at]!.messageOf(parcel, content, left <= parcel.duplicates));
       }
     for (const [at, inbox] of this.inboxes.entries()) {
       const column = this.variables.length + at;
@@ -137,8 +137,8 @@ export class RowLayout {
     for (const { envelope, parcel, content, discipline } of this.messagesOf(row)) {
       const list = parcels[envelope.message.network]!;
       const last = list.at(-1);
-      if (discipline !== "fifo" && last?.envelope === envelope)
-        list[list.length - 1] = { ...last, count: last.count + 1 };
+      if (discipline !== "fifo" && last?.text === parcel.text)
+        list[list.length - 1] = { ...last, count: last.count + 1, duplicates: last.duplicates + parcel.duplicates };
       else list.push(parcel);
       if (content) payloads.set(inFlightMessages.textOf(envelope), content);
     }

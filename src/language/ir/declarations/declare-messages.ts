@@ -33,7 +33,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
       capacity: defaultCapacity,
       each: false,
       overflow: "error",
-      slack: 0,
+      maxDuplicates: 0,
       span: first.span,
     });
   }
@@ -160,7 +160,7 @@ function network(context: Context, names: Names, node: NetworkDeclaration): Netw
         capacity: 1,
         each: false,
         overflow: "error",
-        slack: 0,
+        maxDuplicates: 0,
         span,
       };
   }
@@ -170,7 +170,7 @@ function network(context: Context, names: Names, node: NetworkDeclaration): Netw
     capacity: capacity ?? (unlimited ? undefined : defaultCapacity),
     each: node.each,
     overflow: node.overflow ?? "error",
-    slack: 0,
+    maxDuplicates: 0,
     rounds,
     span: node.span,
   };

@@ -24,6 +24,7 @@ import { bool, integer, type ProcessKind, type ProcessType } from "../model/type
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { disconnect } from "./disconnect.ts";
+import { countingFirstDuplicates } from "./duplicates.ts";
 import type { FaultPlan } from "./environment.ts";
 import { nextIncarnation } from "./replies.ts";
 import { ticks } from "./ticks.ts";
@@ -240,6 +241,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
           affectedMessages: plan.messages,
           conditions,
           body: uses,
+          ...(plan.used && plan.total === undefined && countingFirstDuplicates(plan.used, span)),
         }),
       ];
     case "drift":

@@ -23,6 +23,7 @@ import {
   self,
 } from "../model/builders.ts";
 import type { Expr, Local, Message, Stmt, Variable } from "../model/model.ts";
+import { roomOf } from "../model/network-room.ts";
 import { highestIncarnation, incarnationFieldsOf, isTrackedReply, replyField, requestField } from "../model/replies.ts";
 import { bool, integer, type ProcessKind, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -97,13 +98,12 @@ export function listedReplies(
 
 /**
  * Declares the incarnation numbers, and adds their fields to the requests and replies. It replaces entries of
- * `names.messages`, so it must run before anything keeps them. `hasSpareSlot` is for unlimited duplication.
+ * `names.messages`, so it must run before anything keeps them.
  */
 export function declareIncarnations(
   context: Context,
   { names, code }: Declared,
   faults: readonly DroppingFault[],
-  hasSpareSlot: boolean,
   add: (caller: ProcessKind, type: Type, span: Span) => Variable,
 ): void {
   const [first, second] = faults;
@@ -119,7 +119,7 @@ export function declareIncarnations(
   const all = [...names.messages.values()];
   const tracked = all.filter(({ name }) => requests.includes(name) || replies.includes(name));
   const crashes = faults.reduce((sum, { total = Infinity }) => sum + total, 0);
-  const highest = Math.min(crashes, maxInFlight(names, tracked, hasSpareSlot ? 1 : 0));
+  const highest = Math.min(crashes, maxInFlight(names, tracked));
   names.hidden.reusesIncarnations = highest < crashes;
   rejectUnsupported(context, names, tracked, highest, span);
   const type = integer(0, Number.isFinite(highest) ? highest : 0);
@@ -142,11 +142,13 @@ export function declareIncarnations(
 }
 
 /** An upper bound on the number of different envelopes of these messages between one process and all others. */
-function maxInFlight(names: Names, messages: readonly Message[], slack: number): number {
+function maxInFlight(names: Names, messages: readonly Message[]): number {
   const processes = names.everyone().kinds.flatMap(({ members }) => members).length;
-  return names.networks.reduce((sum, { id, capacity = Infinity, each }) => {
+  return names.networks.reduce((sum, one) => {
+    const { id, each, needsMarks, maxDuplicates } = one;
+    const held = (roomOf(one) ?? Infinity) + (needsMarks ? maxDuplicates : 0);
     const carried = messages.filter(({ network }) => network === id).length;
-    return carried === 0 ? sum : sum + (capacity + slack) * (each ? 2 * carried * processes : 1);
+    return carried === 0 ? sum : sum + held * (each ? 2 * carried * processes : 1);
   }, 0);
 }
 

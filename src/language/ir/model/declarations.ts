@@ -111,6 +111,8 @@ export interface Action {
    * For loss and duplication: the affected message types. There is one action instance per distinct message in flight.
    */
   readonly affectedMessages?: readonly Message[];
+  /** For duplication: while this holds, the step is blocked if a network with extra room exceeds its declared capacity. */
+  readonly waitsForRoom?: Expr | undefined;
   /** For a round: the handlers that the processes run before `body`. */
   readonly rounds?: readonly RoundHandler[];
   readonly urgent: boolean;

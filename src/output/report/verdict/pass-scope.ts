@@ -6,6 +6,7 @@ import {
   cuttingBoundsOf,
   type Fault,
   type Model,
+  marksDuplicates,
   type Network,
   type Parameter,
   settingName,
@@ -56,6 +57,11 @@ export const environmentTexts = (model: Model): readonly string[] => [
   ...model.networks.flatMap((network) => capacityText(network, model) ?? []),
 ];
 
+function waitingDuplicatesText({ networks }: Model): readonly string[] {
+  const limited = networks.find(marksDuplicates);
+  return limited ? [`at most ${limited.maxDuplicates} waiting`] : [];
+}
+
 function faultText(fault: Fault, model: Model): string {
   const { kind, of, total, atOnce, dropsReplies, isPermanent, who, members } = fault;
   const messages = model.messages.filter(({ isNotice }) => !isNotice);
@@ -73,7 +79,7 @@ function faultText(fault: Fault, model: Model): string {
         ]
       : []),
     ...(isStaggered ? [`${count(atOnce)} at once`] : []),
-    ...(kind === "duplication" && total === undefined ? ["at most 1 beyond the capacity"] : []),
+    ...(kind === "duplication" && total === undefined ? waitingDuplicatesText(model) : []),
     ...(isPermanent ? ["no restart"] : []),
     ...(kind === "partition" && model.behaviours.crossing ? ["no effect on `sent`"] : []),
     ...(dropsReplies ? [`drops ${dropsReplies.join(" and ")}`] : []),

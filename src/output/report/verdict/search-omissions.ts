@@ -5,13 +5,12 @@ import {
   checksProperty,
   type Family,
   fairRefinements,
-  fewDuplicates,
   type GrowthTrial,
   type Job,
   type JobResult,
   type Simulation,
 } from "../../../checker/driver/index.ts";
-import { canDisplaceSends, type Formula, type Model } from "../../../language/ir/index.ts";
+import type { Formula, Model } from "../../../language/ir/index.ts";
 import { type Checked, type Omission, omissions } from "../checks/checked.ts";
 import { firstItems } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
@@ -61,27 +60,10 @@ const omissionsOfTrial = ({ pass, unmetClaims = [] }: GrowthTrial): readonly Omi
       ]
     : [];
 
-function omissionsOfSearch(job: Job, verdict: Verdict): readonly Omission[] {
-  const { reliesOnCapacity: names, findings, properties } = verdict;
-  const displacing = "runs in which a waiting duplicate leaves another message no room";
-  const holdsBesideViolation = findings.length > 0 && properties.some((one) => one.verdict === "holds");
-  return [
-    livelockOmission(job.model, verdict),
-    job.duplicates?.kind === "bounded" &&
-      verdictKind(verdict) === "holds" && [
-        `runs with more than ${fewDuplicates} duplicates beyond the network's capacity`,
-        "the search needs a bound",
-      ],
-    names && [
-      `${names.join(", ")} in ${displacing}`,
-      "the model relies on its capacity, which the search for such runs can exceed",
-    ],
-    holdsBesideViolation &&
-      job.duplicates?.kind !== "shared" &&
-      job.model.networks.some(canDisplaceSends) && [displacing, "they are searched only after a pass"],
-    ...auditOmissions(verdict),
-  ];
-}
+const omissionsOfSearch = (job: Job, verdict: Verdict): readonly Omission[] => [
+  livelockOmission(job.model, verdict),
+  ...auditOmissions(verdict),
+];
 
 /** One item for the model's other configurations, if it has any. */
 export function unselectedConfigurations({ name, path, otherConfigurations }: Job | Family): readonly Checked[] {

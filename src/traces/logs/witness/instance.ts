@@ -73,7 +73,9 @@ export function withoutBounds(model: Model, hasDrops = false): Model {
   return {
     ...model,
     networks: model.networks.map((network) =>
-      hasDrops && dropsWhenFull(network) ? network : { ...network, capacity: undefined },
+      hasDrops && dropsWhenFull(network)
+        ? { ...network, maxDuplicates: Infinity }
+        : { ...network, capacity: undefined },
     ),
     actions: model.actions.map((action) => ({
       ...action,

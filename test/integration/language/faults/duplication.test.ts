@@ -1,4 +1,4 @@
-/** Tests sends on a network that unlimited duplication has filled. */
+/** Tests duplication without a `total`, and the room that a network without an `overflow` clause gets for duplicates. */
 import { describe, expect, it } from "vitest";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { agreedVerdict } from "../../checker/engine/verdicts.ts";
@@ -44,7 +44,7 @@ it.each(["block", "drop", "bound"])("the engines take the same steps with `overf
     network fifo capacity 1 each overflow ${overflow}
     process P as p { task begin { step first { send Tick to self } }\non Tick { send Tick to self } }
     fault duplication
-    step invariant Kept: copies(Tick) >= old(copies(Tick))`;
+    invariant Few: copies(Tick) <= 3`;
   expect(await agreedVerdict(loop)).toBe("holds");
 });
 
@@ -55,24 +55,43 @@ it("cuts nothing if each reply replaces its request", async () => {
   });
 });
 
-describe("an overflow that needs a duplicate", () => {
-  it.each([
-    ["two replies", model("unordered capacity 2", twoReplies)],
-    ["a later request", model("unordered capacity 1", undefined, 2)],
-    ["another network", model("fifo capacity 1 carries Done\nnetwork fifo capacity 1")],
-  ])("is cut, and does not hide a repeated request: %s", async (_, text) => {
-    expectOutcome(await check(text), holds, "cut by");
-    expectOutcome(await check(text + once), violated);
-  });
+it.each([
+  ["two replies", model("unordered capacity 2", twoReplies)],
+  ["a later request", model("unordered capacity 1", undefined, 2)],
+  ["another network", model("fifo capacity 1 carries Done\nnetwork fifo capacity 1")],
+  ["one capacity for each channel", model("fifo capacity 1 each")],
+])("has room for what duplicates cause, and finds a repeated request: %s", async (_, text) => {
+  expectOutcome(await check(text), holds, "at most 2 waiting");
+  expectOutcome(await check(text, "duplication.total=1"), holds);
+  expectOutcome(await check(text + once), violated);
+});
 
-  it("is an error under a `total`, which a larger capacity can hold", async () => {
-    expectOutcome(await check(model("fifo capacity 1 each"), "duplication.total=1"), modelError);
-  });
+it("duplicates a message of a model that exceeds its capacity by itself", async () => {
+  const text = `model M
+    message Pay from Client to Server
+    message Bye from Client to Server
+    network fifo capacity 1
+    process Client as client { task once { step ask { send Pay to server; send Bye to server } } }
+    process Server as server { durable paid: 0..2 = 0  on Pay { paid := min(paid + 1, 2) }  on Bye { } }
+    fault duplication { of: Pay }
+    invariant Once: server.paid <= 1
+    terminal when True`;
+  expectOutcome(await check(text), violated);
+});
+
+it("lets a scenario and its saved trace have more waiting duplicates than a search makes", async () => {
+  const session = createSession();
+  const steps = `client.ask\n${"duplicate Order\n".repeat(4)}expect copies(Order) = 5`;
+  session.files.set("m.spec", `${model("fifo capacity 1")}\nrun storm { ${steps} }`);
+  expectOutcome(await session.run(["m.spec", "--scenario", "storm"]), holds);
+  session.files.set("m.spec", `${model("fifo capacity 1")}\ninvariant Few: copies(Order) < 5\nrun storm { ${steps} }`);
+  expectOutcome(await session.run(["m.spec", "--max-states", "1", "--trace-out", "m.itf.json"]), violated);
+  expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
 });
 
 it.each([
-  ["an overflow that needs no duplicate", model("unordered capacity 1", twoReplies), modelError],
-  ["a violation after a send into the spare slot", model("unordered capacity 2", twoReplies) + once, violated],
+  ["an overflow of the extra room", model("unordered capacity 1", twoReplies), modelError],
+  ["a violation after a send into the extra room", model("unordered capacity 2", twoReplies) + once, violated],
 ])("finds and replays %s", async (_, text, exit) => {
   const session = createSession();
   session.files.set("m.spec", text);
@@ -94,7 +113,7 @@ it("has an incarnation for each message in flight, and a new one", async () => {
   expectOutcome(await check(text), holds);
 });
 
-it("does not cut the only step that shows the effect of a duplicate", async () => {
+it("has room for the only step that shows the effect of a duplicate", async () => {
   const batch = (capacity: number, count: string) => `model M
     message Pay from Client to Server
     message Charge from Server to Replica
@@ -109,7 +128,6 @@ it("does not cut the only step that shows the effect of a duplicate", async () =
     fault duplication { of: Pay }
     invariant Once: forall p in Replica: p.charges <= 1
     terminal when True`;
-  expectOutcome(await check(batch(2, "pending")), modelError);
-  expectOutcome(await check(batch(4, "pending")), violated);
-  expectOutcome(await check(batch(2, "1")), holds, "not checked: runs with more than 2 duplicates");
+  expectOutcome(await check(batch(2, "pending")), violated);
+  expectOutcome(await check(batch(2, "1")), holds);
 });

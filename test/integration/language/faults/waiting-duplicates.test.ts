@@ -1,15 +1,12 @@
-/** Tests that the room which duplicates take in a network neither hides a bug nor fails a correct model. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
-import { checkResult as checkFile } from "../../../check-result.ts";
+/** Tests that a waiting duplicate takes no room, so that it neither hides a bug nor fails a correct model. */
+import { describe, expect, it } from "vitest";
+import { load } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { check, deadlocks, expectOutcome, holds, modelError, notLive, run, violated } from "./check.ts";
 
 const chargedOnce = "invariant Once: billing.charges ≤ 1";
 
-/** The shop does not recognize a repeated order. Its two messages fit only if no copy of the order waits. */
+/** The shop does not recognize a repeated order. Its two messages fill the network. */
 const shop = (
   overflow: string,
   total = "",
@@ -53,9 +50,34 @@ it.each([
   expectOutcome(await check(shop("overflow block", ", total: 1", claim, charge)), exit);
 });
 
-it("says that a property which holds beside a violation has had only the first search", async () => {
-  const text = shop("overflow block", ", total: 1", `${chargedOnce}\ninvariant Never: billing.charges = 0`);
-  expectOutcome(await run(text, "--continue"), violated, "not checked: runs in which a waiting duplicate");
+it("finds a deadlock that a late duplicate causes", async () => {
+  const text = `model Reopened
+message Order from Client to Shop
+message Pay from Client to Shop
+network unordered capacity 1 overflow block
+process Client as client { task buy { step order { send Order to shop }  step pay { send Pay to shop } } }
+process Shop as shop { durable isPaid: Bool = False  on Order { isPaid := False }  on Pay { isPaid := True } }
+fault duplication { total: 1, of: Order }
+terminal when shop.isPaid`;
+  expectOutcome(await check(text), deadlocks);
+  expectOutcome(await check(text, "duplication.total=0"), holds);
+});
+
+it("shows a duplicate like its original", async () => {
+  const session = createSession();
+  session.files.set("m.spec", shop("overflow block", ", total: 1", "invariant Single: copies(Order) ≤ 1"));
+  expectOutcome(await session.run(["m.spec", "--trace-out", "m.itf.json"]), violated, "client ─Order→ shop × 2");
+  const { states } = JSON.parse(String(session.files.get("m.itf.json")));
+  const [[message]] = states[1].network["#map"];
+  expect(states[2].network["#map"]).toEqual([[message, { "#bigint": "2" }]]);
+});
+
+it("keeps the marks of the library's states, whose data does not show them", async () => {
+  const model = await load({ file: "m.spec", text: shop("overflow block", ", total: 1") });
+  const after = (state, action) => model.steps(state).find((step) => step.action === action)!.next;
+  const doubled = after(after(model.start()[0], "order"), "duplicate");
+  expect(doubled.messages).toEqual([doubled.messages[0], doubled.messages[0]]);
+  expect(after(doubled, "on Order").messages.map(({ message }) => message)).toEqual(["Order", "Charge", "Ship"]);
 });
 
 it("finds an order that is handled twice, although any message may be duplicated", async () => {
@@ -66,7 +88,7 @@ it("finds an order that is handled twice, although any message may be duplicated
 });
 
 it("meets the `expect` clause of a configuration, and runs its scenarios at the declared capacity", async () => {
-  const scenario = "run waits { client.order\nduplicate Order\nexpect disabled deliver Order }";
+  const scenario = "run waits { client.order\nduplicate Order\ndeliver Order\nexpect disabled deliver Order }";
   const text = `${shop("overflow block")}${scenario}\ncheck default { } expect violates Once`;
   expectOutcome(await run(text, "--all"), holds, "1 scenario passed");
 });
@@ -90,15 +112,31 @@ it.each(["", "overflow block", "overflow drop"])(
 describe("a model that relies on its capacity", () => {
   const fixed = shop("overflow block", ", total: 1", chargedOnce, "charges := 1");
 
-  it("passes, and names what was left out", async () => {
-    const omission = "runs in which a waiting duplicate";
-    expectOutcome(await run(beside(fixed, window(inOrder)), "--strict"), holds, `not checked: InOrder in ${omission}`);
-    expectOutcome(await run(beside(fixed, window(inOrder)), "--json"), holds, `InOrder in ${omission}`);
-    expectOutcome(
-      await check(beside(fixed, window("", 'assert msg.number ≥ latest, "out of order"'))),
-      holds,
-      "not checked: assertions and model errors in runs",
-    );
+  it("passes beside a duplicate of another message, and fails once its own can be duplicated", async () => {
+    expectOutcome(await check(fixed + window(inOrder)), holds);
+    expectOutcome(await check(beside(fixed, window(inOrder))), violated, "InOrder violated");
+  });
+
+  it("gets no more room in the step that receives a duplicate", async () => {
+    const text = `model Session
+message Tick from Server to Client
+message Begin from Client to Server
+message End from Client to Server
+network unordered capacity 1 overflow block
+process Server as server {
+  durable hasBegun: Bool = False
+  task once { step nudge { send Tick to client } }
+  on Begin { hasBegun := True }
+  on End { assert hasBegun, "out of order" }
+}
+process Client as client {
+  durable stage: 0..3 = 0
+  action begin when stage = 1 { stage := 2; send Begin to server }
+  on Tick { if stage = 0 { stage := 1 } else if stage = 2 { stage := 3; send End to server } }
+}
+fault duplication { total: 1, of: Tick }
+terminal when True`;
+    expectOutcome(await check(text), holds);
   });
 
   it("gets no more room for messages that cannot be duplicates", async () => {
@@ -122,52 +160,12 @@ process Logger as logger { on Log { app.pending -= 1 } }`;
     expectOutcome(await check(shop("overflow block", ", total: 1") + logger), violated);
   });
 
-  it.each([
-    ["an invariant", window(inOrder)],
-    ["an assertion", window("", 'assert msg.number ≥ latest, "out of order"')],
-  ])("still has its other properties checked beside %s", async (_, other) => {
-    expectOutcome(await check(beside(shop("overflow block", ", total: 1"), other)), violated, "Once violated");
-  });
-
-  it.each(["block", "drop"])(
-    "passes if only a duplicate on another network starts its sends: overflow %s",
-    async (overflow) => {
-      const text = beside(fixed, window(inOrder))
-        .replace("overflow block carries", `overflow ${overflow} carries`)
-        .replace(
-          "process Shop as shop { on Order {",
-          "process Shop as shop { shared orders: 0..2 = 0  on Order { orders += 1;",
-        )
-        .replace("put when next ≤ 2", "put when next ≤ 2 ∧ shop.orders = 2")
-        .replace("capacity 2", "capacity 4");
-      expectOutcome(await check(text), holds, "not checked: InOrder");
-    },
-  );
-
   it("gives a scenario no room beside a message that was not duplicated", async () => {
     const scenario = (copy) =>
       `${beside(fixed, window(""))}run full { client.order\nproducer.put\nduplicate ${copy}\ndeliver Item\nproducer.put }`;
     expectOutcome(await run(scenario("Item"), "--scenario", "full"), holds);
     expectOutcome(await run(scenario("Order").replace("deliver Item\n", ""), "--scenario", "full"), 1, "no room");
   });
-
-  it("names what was left out at a larger size", { tags: "slow" }, async () => {
-    const text = beside(fixed, window(inOrder)).replace("total: 1", "total: 0");
-    const { exit, notChecked } = JSON.parse((await run(text, "--grow", "duplication.total", "--json")).text);
-    expect([exit, notChecked[0].name]).toEqual([
-      0,
-      expect.stringMatching(/^InOrder in runs .* for duplication.total=1$/),
-    ]);
-  });
-});
-
-it("is inconclusive if the further search stops at a limit, and resumes it", { tags: "slow" }, async () => {
-  const disk = mkdtempSync(join(tmpdir(), "lockstep-duplicates-"));
-  onTestFinished(() => rmSync(disk, { recursive: true, force: true }));
-  const source = { file: "m.spec", text: shop("overflow block") };
-  // The first search has 8 states.
-  expect(await checkFile(source, { disk, maxStates: 9 })).toMatchObject({ verdict: "inconclusive", limit: "states" });
-  expect(await checkFile(source, { disk, resume: true })).toMatchObject({ verdict: "violated" });
 });
 
 describe("`--mutate`", () => {
@@ -210,20 +208,18 @@ fair weak Client, deliver
 ${claim}`;
   const [ends, mayStop] = ["property Ends: ◇ client.phase = 2", "\nterminal when True"];
 
-  it.each([ends, "invariant CanEnd: canReach(client.phase = 2)"])("passes a strict check of %s", async (claim) => {
-    expectOutcome(await run(relay("", claim + mayStop), "--strict"), holds, "more than 2 duplicates");
+  it.each([ends, "invariant CanEnd: canReach(client.phase = 2)"])("passes a check of %s", async (claim) => {
+    expectOutcome(await run(relay("", claim + mayStop)), holds);
     expectOutcome(await check(relay("", claim + mayStop, "send Audit to client")), claim === ends ? notLive : violated);
   });
 
-  it("is told to remove `overflow block` if duplicates make it wait", async () => {
-    const hint = "unlimited duplicates fill any capacity";
-    expectOutcome(await check(relay("overflow block", "terminal when client.phase = 2")), deadlocks, hint);
-    expectOutcome(await check(relay("overflow block", ends + mayStop)), notLive, hint);
-    expectOutcome(
-      await check(relay("overflow block", "terminal when client.phase = 2"), "duplication.total=1"),
-      deadlocks,
-      "duplicates have filled",
+  it("is told to remove `overflow block` if the answers to a duplicate make it wait", async () => {
+    const waiting = relay("overflow block", "terminal when ¬inFlight(Order)").replace(
+      "on Audit {",
+      "on Audit when phase = 0 {",
     );
+    expectOutcome(await check(relay("overflow block", "terminal when client.phase = 2")), holds);
+    expectOutcome(await check(waiting), deadlocks, "remove `overflow block`");
     const stuckAlone = await run(relay("overflow block", "", "reply Ack; reply Ack"));
     expect(stuckAlone).toMatchObject({ code: deadlocks, text: expect.not.stringContaining("remove `overflow") });
   });
@@ -231,10 +227,5 @@ ${claim}`;
   it("keeps the warning for a bound of its own", async () => {
     const bounded = relay("", ends + mayStop).replace("on Ack {", "on Ack bound phase = 0 {");
     expectOutcome(await run(bounded, "--strict"), 15, "held-up");
-  });
-
-  it("still passes with a comment that accepts the warning", async () => {
-    const text = relay("", `// lockstep-ignore held-up: duplicates fill the network\n${ends}${mayStop}`);
-    expectOutcome(await run(text, "--all", "--strict"), holds);
   });
 });

@@ -93,7 +93,7 @@ export const network = (discipline: Network["discipline"], parts: Partial<Networ
   discipline,
   each: false,
   overflow: "error",
-  slack: 0,
+  maxDuplicates: 0,
   span,
   ...parts,
 });
