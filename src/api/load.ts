@@ -7,7 +7,7 @@ import type { ModelOptions } from "../runs/jobs.ts";
 import { explainEvent, type ModelEvent } from "../traces/logs/index.ts";
 import { callerOf } from "./caller.ts";
 import { refusingDeepModels } from "./deep-models.ts";
-import { jobOf, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
+import { jobOf, type ModelText, paint, refuseIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelState, type ModelStep, modelState, stateFrom, stepData } from "./state-data.ts";
 
@@ -54,7 +54,7 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
   const caller = callerOf(load);
   const { signal, ...selection } = readOptions("load", options, caller);
   signal?.throwIfAborted();
-  warnOfIgnoredProperties(model);
+  refuseIgnoredProperties(model, caller);
   const job = jobOf(model, selection, caller);
   const machine = createMachine(job.model);
   const reported = new Set<string>();

@@ -22,9 +22,3 @@ export function usageError(caller: Caller, problems: readonly Diagnostic[]): Err
   const text = problems.map(({ message, hint }) => (hint ? `${message}: ${hint}` : message)).join("\n");
   return Object.assign(errorAt(caller, printableLines(text)), { diagnostics: problems.map(jsonDiagnostic) });
 }
-
-/** Emits a warning about a call's arguments. */
-export function emitUsageWarning(message: string): Diagnostic {
-  process.emitWarning(printableLines(message), "LockstepWarning");
-  return { rule: "usage", message };
-}

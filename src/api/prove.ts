@@ -21,7 +21,7 @@ import { callerOf } from "./caller.ts";
 import { concludeCall } from "./conclude.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { diagnosticsError, locateModel, type ModelText, paint, warnOfIgnoredProperties, width } from "./model-file.ts";
+import { diagnosticsError, locateModel, type ModelText, paint, refuseIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
 import { type WithAcceptedWarnings, warningData } from "./warnings.ts";
@@ -90,7 +90,7 @@ export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithChe
  */
 export async function prove(model: string | URL | ModelText, options: ProveOptions = {}): Promise<ProveResult> {
   const caller = callerOf(prove);
-  const ignored = warnOfIgnoredProperties(model);
+  refuseIgnoredProperties(model, caller);
   const { signal, set = {}, ...given } = readOptions("prove", options, caller);
   signal?.throwIfAborted();
   const [refusal] = refusedOutputs("prove", given, [], "options", disk).values();
@@ -113,7 +113,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   if (run.errors[0])
     throw diagnosticsError(caller, [{ ...run.errors[0], hint: `the verdict was "${summary.verdict}"` }]);
 
-  const { checks, warnings, failing } = judgeWarnings(run.checks, [...ignored, ...run.warnings], request);
+  const { checks, warnings, failing } = judgeWarnings(run.checks, run.warnings, request);
   const nextOptions = valueText({ ...nextRoundOptions(request), save: true });
   const nextRound = (file: string) => `prove(${valueText(file)}, ${nextOptions})`;
   const reportLines = () => [

@@ -76,11 +76,10 @@ it("warns if the definition's `set` overrides the configuration that the caller 
   await lockstep({ ...searched, accept: ["overridden-setting"] });
 });
 
-it("warns of the properties of a model that a call ignores", async () => {
-  const warn = emitted();
-  await check({ file, config: "small", kinds: undefined }, { strict: true });
-  expect(warn).not.toHaveBeenCalled();
-  await expect(check({ file, set: { Max: 9 } }, { strict: true })).rejects.toThrow("`set` in the model is ignored");
+it("refuses the properties of a model that a call would ignore", async () => {
+  expect((await check({ file, config: "small", kinds: undefined })).report).toBe("");
+  for (const call of [check, load, prove])
+    await expect(call({ file, set: { Max: 9 } })).rejects.toThrow("`set` in the model would be ignored");
   const options = { mapping: { read: (line) => line }, strict: true };
   const lines = [{ key: "k", node: "server", action: "add" }];
   expect((await conformResult({ file }, { lines }, options)).report).toBe("");

@@ -589,7 +589,10 @@ it("is in the library", { tags: "slow" }, async () => {
   const { report, mutation, warnings } = await check(model, { mutate: true });
   expect([report, warnings]).toMatchObject(["", [{ rule: "weak-property" }]]);
   expect(mutation?.edits).toEqual((await run(seats)).edits);
-  await expect(check(model, { mutate: true, strict: true })).rejects.toThrow("One cannot be false");
+  expect(await check(model, { mutate: true })).toMatchObject({
+    verdict: "warning",
+    report: expect.stringContaining("One cannot be false"),
+  });
   await expect(check(model, { mutate: true, simulate: true })).rejects.toThrow("cannot be combined");
 });
 

@@ -160,12 +160,12 @@ it.each([
   ["check", { path: "idle.spec", config: "sizes" }, "never enabled"],
   ["conform", { model: "idle.spec", log: "idle.jsonl" }, "not fully checked"],
   ["explore", { path: "size.mjs" }, "had no effect"],
-])("lists the warnings of a pass in `%s`", async (tool, given, message) => {
+])("gives one verdict for a run that a warning fails in `%s`", async (tool, given, message) => {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   expect(await agent.ask(tool, { ...given, maxTime })).toMatchObject({
-    verdict: "holds",
-    next: expect.stringContaining("Review `warnings`"),
-    warnings: [{ message: expect.stringContaining(message) }],
+    verdict: "warning",
+    next: expect.stringContaining("`accept`"),
+    warnings: [{ message: expect.stringContaining(message), accept: expect.any(String) }],
   });
 });
 
