@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 import { copyOfFixture } from "./fixtures.ts";
+import { declarationsOf } from "./upgrades.ts";
 
 it.each([
   ["stream", [], "emit s1 14 a; close; windows", ["0..9 a=1", "10..19 a=2 b=1"]],
@@ -18,5 +19,7 @@ it.each([
   const run = await runProgram(["cluster", name, ...options, "--data", name, "--do", script], { cwd });
   expect(run).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });
   const model = join(import.meta.dirname, `../../models/${name}.spec`);
-  expect(await runProgram(["conform", model, `${name}.jsonl`], { cwd })).toMatchObject({ exit: 0 });
+  expect(
+    await runProgram(["conform", model, `${name}.jsonl`, ...(await declarationsOf(name, cwd))], { cwd }),
+  ).toMatchObject({ exit: 0 });
 });

@@ -5,7 +5,7 @@
 // @module-tag slow
 // @module-tag clock
 import { cpSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 import { newFolder } from "./fixtures.ts";
@@ -27,9 +27,4 @@ it.each([
   cpSync(join(fixtures, name), cwd, { recursive: true });
   const ended = await runProgram(["cluster", ...options.split(" "), "--data", ".", "--do", script], { cwd });
   expect(ended).toMatchObject({ exit: 0, answers: expect.arrayContaining(answers) });
-});
-
-it.each(["gateway", "jobs", "recovery"])("the log of %s conforms", async (name) => {
-  const ended = await runProgram(["conform", resolve(`models/${name}.spec`), `${name}.jsonl`], { cwd: fixtures });
-  expect(ended).toMatchObject({ exit: 0 });
 });

@@ -12,6 +12,7 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 import { copyOfFixture } from "./fixtures.ts";
+import { declarationsOf } from "./upgrades.ts";
 
 it.each([
   ["sharded-store", "sharded-store", "Nodes=2 Shards=1 Founders=1 PartSize=1", "leave n1; get a; get c", /^1\n3$/m],
@@ -30,8 +31,16 @@ it.each([
   const { exit, errors, answers } = await runProgram(["cluster", name, ...set, ...folders, "--do", script], { cwd });
   expect([exit, errors]).toEqual([0, ""]);
   expect(answers.join("\n")).toMatch(expected);
-  const checked = await runProgram(["conform", path.resolve(`models/${model}.spec`), `${name}-traces/trace.jsonl`], {
-    cwd,
-  });
+  const checked = await runProgram(
+    [
+      "conform",
+      path.resolve(`models/${model}.spec`),
+      `${name}-traces/trace.jsonl`,
+      ...(await declarationsOf(name, cwd)),
+    ],
+    {
+      cwd,
+    },
+  );
   expect(checked.exit, checked.output + checked.errors).toBe(0);
 });

@@ -38,6 +38,12 @@ it("compiles and runs the TypeScript programs", { tags: "slow" }, () => {
   const library = join(folder, "library.mts");
   const upgraded = "const broken: CheckResult = await check(text).catch((error) => error.result);";
   writeFileSync(library, readFileSync(library, "utf8").replace("const broken = await check(text);", upgraded));
+  // The same for `conform`, whose mapping must also declare that a restart may have no line.
+  const proofs = join(folder, "proofs.mts");
+  const declared = readFileSync(proofs, "utf8")
+    .replace("log, { mapping });", "log, { mapping: { ...mapping, loggedFaults: false } });")
+    .replaceAll(")).verdict, ", ").catch((error) => error.result)).verdict, ");
+  writeFileSync(proofs, declared);
   const compiled = ts.createProgram(files, {
     strict: true,
     skipLibCheck: true,

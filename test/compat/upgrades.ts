@@ -1,0 +1,32 @@
+/** The upgrade steps that stored logs need: the declarations that an earlier release guessed or did without. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+const grow = (...names: readonly string[]): string => names.map((name) => `--grow ${name}`).join(" ");
+const raft = grow("MaxTerm", "MaxLog", "Values", "MaxElections", "InFlight");
+const models = "../node_modules/lockstep/models";
+
+/** By fixture and recorded line: the `flags` with which it gives the recorded result, or else today's exit code. */
+export const upgrades: Readonly<Record<string, { readonly flags?: string; readonly exit?: number }>> = {
+  [`0f38c42/logs: conform ${models}/raft.spec raft.jsonl`]: { flags: raft },
+  [`7ab3765/logs: conform ${models}/raft.spec raft-duplication.jsonl`]: { flags: raft },
+  [`9312cc89/logs: conform ${models}/raft.spec raft.jsonl --strict`]: { flags: raft },
+  [`9312cc89/logs: conform ${models}/multi-paxos-service.spec multi-paxos.jsonl --strict`]: {
+    flags: grow("Slots", "Rounds", "Commands", "News"),
+  },
+  "9312cc89/logs: conform tickets.spec tickets.jsonl --strict": { flags: grow("MaxIssued") },
+  "9312cc89/logs: conform counter.spec counter.jsonl --map bounds.map.mjs --strict": { flags: grow("Max") },
+  // The fixture also checks this log against the same model with a parameter.
+  "9312cc89/logs: conform listed-keys.spec listed-keys.jsonl --map map.mjs": { exit: 3 },
+  // `logs.test.ts` checks this log with `loggedFaults: false`.
+  "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 15 },
+  "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --json": { exit: 15 },
+};
+
+/** Writes a mapping with the `grow` and `sequences` of a bundled protocol, and returns the flag that names it. */
+export async function declarationsOf(protocol: string, folder: string): Promise<readonly string[]> {
+  const { grow, sequences } = (await import(`../../src/protocols/${protocol}/index.ts`)).default;
+  const file = join(folder, `${protocol}.map.mjs`);
+  writeFileSync(file, `export const mapping = ${JSON.stringify({ grow, sequences })};`);
+  return ["--map", file];
+}
