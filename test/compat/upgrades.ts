@@ -16,7 +16,13 @@ export const upgrades: Readonly<Record<string, { readonly flags?: string; readon
   },
   "9312cc89/logs: conform tickets.spec tickets.jsonl --strict": { flags: grow("MaxIssued") },
   "9312cc89/logs: conform counter.spec counter.jsonl --map bounds.map.mjs --strict": { flags: grow("Max") },
-  // The fixture also checks this log against the same model with a parameter.
+  "9312cc89/logs: conform accounts.spec accounts.jsonl --map map.mjs --strict": { flags: grow("Accounts", "Max") },
+  "9312cc89/logs: conform counter.spec counter.jsonl --map map.mjs --strict": { flags: grow("Max") },
+  "9312cc89/logs: conform counter.spec keys.jsonl --map map.mjs --strict": { flags: grow("Max") },
+  // The fixture also checks these logs against the models in `declared`, whose ranges have parameters.
+  "9312cc89/logs: conform epochs.spec epochs.jsonl --map map.mjs --strict": { exit: 3 },
+  "9312cc89/logs: conform inline-keys.spec inline-keys.jsonl --map map.mjs --strict": { exit: 3 },
+  "9312cc89/logs: conform sparse-keys.spec sparse-keys.jsonl --map map.mjs --strict": { exit: 3 },
   "9312cc89/logs: conform listed-keys.spec listed-keys.jsonl --map map.mjs": { exit: 3 },
   // `logs.test.ts` checks this log with `loggedFaults: false`.
   "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 15 },

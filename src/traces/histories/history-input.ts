@@ -2,6 +2,7 @@
  * Prepares a history file for checking. Every operation must have an unambiguous meaning for the object; the history is
  * cut before the first one that does not.
  */
+import { shellQuote } from "../../base/options/index.ts";
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { groupBy } from "../../base/support/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
@@ -146,12 +147,25 @@ export function withoutOptionalResults(
   if (!about) return undefined;
   const sameObject: HistoryOptions = { ...options, specify: () => ({ value: about.specification, diagnostics: [] }) };
   const guessed = history.operations.filter((one) => guessedFieldOf(one, options) && typeof one.result !== "boolean");
+  const names: string[] = [];
   let plain: HistoryInput | undefined;
   for (const operations of groupBy(guessed, ({ call }) => call.name).values()) {
     const other = prepareHistory(path, source, sameObject, withoutGuessedResults(plain ?? input, operations, options));
     if (!other.about || other.diagnostics.length > diagnostics.length) continue;
-    const { resultField } = operations[0]!;
-    plain = { ...other, notes: [...other.notes, `the history has a violation if \`${resultField}\` is the result`] };
+    const { resultField, call } = operations[0]!;
+    // `--ignore-field output` would also drop the results of the reads.
+    const isNeeded = other.history.operations.some((one) => one.resultField === resultField);
+    names.push(call.name);
+    const warnings = other.warnings?.map((one) =>
+      isNeeded && one.accept === `--ignore-field ${shellQuote(resultField!)}`
+        ? { ...one, accept: `--ignore-result ${shellQuote(names.join())}` }
+        : one,
+    );
+    plain = {
+      ...other,
+      warnings,
+      notes: [...other.notes, `the history has a violation if \`${resultField}\` is the result`],
+    };
   }
   return plain;
 }

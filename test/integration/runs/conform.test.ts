@@ -42,7 +42,7 @@ interface Case {
   readonly options?: { readonly strict?: boolean; readonly grow?: readonly string[]; readonly maxStates?: number };
 }
 
-const misleading = "invariant Sane: clerk.isOpen => clerk.total >= 0 and clerk.total = 9 => clerk.isOpen";
+const misleading = "process Bell as bell { volatile rung: Bool = False  on restart { require rung } }";
 const unsupported = "property Stays: always (clerk.isOpen => always clerk.total >= 0)";
 
 const cases: Readonly<Record<string, Case>> = {

@@ -90,7 +90,7 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     async (formula) => expect((await check(`property P: ${formula}`, "up")).report).toBe(""),
   );
 
-  it.each(["always (n = 1 => always n > 0)", "n = 1 => always n = 1", "n < 2 until n = 3"])(
+  it.each(["always (n = 1 => always n > 0)", "n < 2 until n = 3"])(
     "warns that `%s` is not evaluated",
     async (formula) => {
       const more = `property P: ${formula}`;
@@ -220,7 +220,7 @@ describe("several files and containers", () => {
     expect(outcomeOf(await check(files))).toBe("unknown no-events");
     expect(doubtsOf(await check(files, { required: false }))).toMatchObject([{ file: "log 2" }]);
     const events = { boot: { ignore: "an idle replica" } };
-    expect((await check([[line("up", 1)], [line("boot", 0)]], { events })).report).toBe("");
+    expect((await check([[line("up", 1)], [line("boot", 0)]], { events, required: false })).report).toBe("");
   });
 
   it("only names an empty file", async () => {

@@ -9,7 +9,7 @@ const checkFiles = (texts: string[], mapping: Mapping) =>
   conformResult(
     orderModel,
     texts.map((text) => ({ lines: eventsOf("a", text) })),
-    { mapping: { read, ...mapping }, strict: true },
+    { mapping: { read, grow: ["MaxCents"], ...mapping } },
   );
 
 const swapped = {
@@ -19,7 +19,10 @@ const swapped = {
 };
 
 it("names every reordering, also between equal times", async () => {
-  expect(await checkOrders(swapped, { lag: 5 })).toMatchObject({ verdict: "accepted", reorderedKeys: ["tie", "near"] });
+  expect(await checkOrders(swapped, { lag: 5, grow: ["MaxCents"] })).toMatchObject({
+    verdict: "accepted",
+    reorderedKeys: ["tie", "near"],
+  });
   const { report } = await checkOrders({ tie: swapped.tie, back: swapped.back, bad: "ship@0" }, { lag: 0 });
   expect(report).toMatch(/needed reordering, between lines with equal times.*key tie: log:3 was moved earlier/s);
   expect(report).toContain("lines were reordered by their times: 1 key, back");

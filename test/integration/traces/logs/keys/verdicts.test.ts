@@ -117,7 +117,14 @@ describe("a repeated line", () => {
 
   it("is recognised by its id, and never with `repeats: false`", async () => {
     expect(
-      (await checkOrders(keys, { lag: 5, repeats: true, read: (line) => ({ ...line, id: line.action }) })).report,
+      (
+        await checkOrders(keys, {
+          lag: 5,
+          grow: ["MaxCents"],
+          repeats: true,
+          read: (line) => ({ ...line, id: line.action }),
+        })
+      ).report,
     ).toBe("");
     expect((await checkOrders(keys, { lag: 5, repeats: false })).keys?.failing).toBe(4);
   });
@@ -268,7 +275,8 @@ describe("a lost line", () => {
 
   it.each(['{"key":"a","action":"pa', '{"key":"a",', '{"key":"a","args":'])("may be the torn line %s", async (torn) => {
     const lines = [...eventsOf("a", "create:5"), torn, "restarted", ...linesOf({ a: "ship", b: "create:1" })];
-    const check = (lost: number) => conformResult(orderModel, { lines }, { mapping: { read, lost, required: false } });
+    const check = (lost: number) =>
+      conformResult(orderModel, { lines }, { mapping: { read, lost, required: false, grow: ["MaxCents"] } });
     expect(await check(0)).toMatchObject({ verdict: "unknown", events: 3, undecided: [{ keys: ["a"] }] });
     expect(await check(1)).toMatchObject({ verdict: "accepted", unchecked: [{ keys: ["a"] }] });
   });

@@ -1,7 +1,7 @@
 /** Tests lines that hold several events with their own times. */
 import { expect, it } from "vitest";
 import type { Mapping } from "../../../../../src/index.ts";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformResult, outcomeOf } from "../../../../conform-result.ts";
 import { eventsOf, orderModel, outcomes } from "./order-logs.ts";
 
 const checkLines = (lines: readonly string[], mapping: Mapping) =>
@@ -20,7 +20,7 @@ it.each([
   ["create:5@0#1 ship@10#2 pay:5@11#3", { lag: 5 }, "rejected"],
 ] as const)("decides the batch %s with %o like separate lines", async (batch, mapping, verdict) => {
   const [batched, split] = [await checkLines([batch], mapping), await checkLines(batch.split(" "), mapping)];
-  expect([batched.verdict, split.verdict]).toEqual([verdict, verdict]);
+  expect([outcomeOf(batched), outcomeOf(split)]).toEqual([verdict, verdict]);
   expect(batched.warnings?.length).toBe(split.warnings?.length);
 });
 

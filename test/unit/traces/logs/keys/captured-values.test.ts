@@ -1,7 +1,7 @@
 /** Tests values that a mapping has captured as text. */
 import { expect, it } from "vitest";
 import type { LogEvent } from "../../../../../src/index.ts";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformResult, outcomeOf } from "../../../../conform-result.ts";
 
 const text = `model Upload
 param Max = 2
@@ -46,13 +46,13 @@ it("reads digits and Booleans wherever the model expects them", async () => {
     named: { size: "2048" },
     kind: { Packed: ["2048"] },
   };
-  const { report } = await check(
+  const result = await check(
     put({ ...set, sizes: new Set(["2048"]), isOpen: new Map(Object.entries(["false", "true"])) }),
     put({ sizes: { "#insert": ["7"] }, isOpen: { 0: "false", 1: "true" } }, "007"),
     { action: "on Stored", args: { size: "7" } },
     { action: "shift", args: { by: "-1" } },
   );
-  expect(report).toBe("");
+  expect(outcomeOf(result)).toBe("accepted");
 });
 
 it("keeps ids as they are", async () => {

@@ -27,7 +27,9 @@ it("passes a text line whole, with its time and any JSON in it", async () => {
     const [time, action, key, args] = line.split(" ");
     return { time, action: action!, key, args: JSON.parse(args!) };
   };
-  expect(await conformResult(orderModel, { text }, { mapping: { read: fromText, lag: 0 } })).toMatchObject({
+  expect(
+    await conformResult(orderModel, { text }, { mapping: { read: fromText, lag: 0, grow: ["MaxCents"] } }),
+  ).toMatchObject({
     report: "",
     events: 2,
   });
