@@ -151,7 +151,7 @@ async function compareOn(seed: string): Promise<void> {
     { variables: Object.keys(set), args: false },
   );
   const host = createFakeHost(new Map(Object.entries({ "m.spec": text, "run.jsonl": log })));
-  const code = await main(["conform", "m.spec", "run.jsonl", "--max-time", "25"], host);
+  const code = await main(["conform", "m.spec", "run.jsonl", "--grow", "Max", "--max-time", "25"], host);
   expect(code, [text, log, ...host.written.map((one) => one.text)].join("\n")).toBe(expected);
 }
 

@@ -122,7 +122,7 @@ it("takes an imported parameter from a log's header, or raises it if it is only 
     session.files.set("log.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
     return session.run(["conform", "m.spec", "log.jsonl", ...flags]);
   };
-  const bounded = await conform("bound term < MaxTerm", {});
+  const bounded = await conform("bound term < MaxTerm", {}, "--grow", "MaxTerm");
   expect(bounded.code, bounded.text).toBe(0);
   for (const guard of ["when not isLast(term)", "when term < Terms.MaxTerm"]) {
     expect(await conform(guard, {})).toMatchObject({ code: 12 });

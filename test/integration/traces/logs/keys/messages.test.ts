@@ -23,7 +23,7 @@ const check = (text: string, events: readonly object[], mapping: Mapping = {}) =
   conformResult(
     { file: "election.spec", text },
     { lines: events },
-    { mapping: { read: (line) => line, grow: ["MaxTerm"], ...mapping } },
+    { mapping: { read: (line) => line, grow: text.includes("MaxTerm") ? ["MaxTerm"] : undefined, ...mapping } },
   );
 const vote = (node: string, term?: number): LogEvent => ({ action: "vote", node, args: term ? { term } : {} });
 const count = (from?: string, term?: number): LogEvent => ({ action: "on Yes", from, args: term ? { term } : {} });
