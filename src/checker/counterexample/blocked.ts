@@ -4,10 +4,11 @@
  */
 
 import type { Span } from "../../base/source/index.ts";
-import type { Action } from "../../language/ir/index.ts";
+import { type Action, redelivers } from "../../language/ir/index.ts";
 import {
   type Blocked,
   ImmutableMap,
+  idleRedelivery,
   type Machine,
   type Question,
   type State,
@@ -64,6 +65,16 @@ export function blockedActions(
     ...group,
     values: group.values.length > maxValues ? [...group.values.slice(0, maxValues), "…"] : group.values,
   }));
+}
+
+/** For a deadlock: the disabled instances, after one entry for each handler that can only receive its messages again. */
+export function blockedInDeadlock(state: State, machine: Machine): readonly BlockedAction[] {
+  const redeliveries = machine
+    .expand(state)
+    .steps.map(({ label }) => label)
+    .filter(({ action, forged, isAided }) => redelivers(machine.model, action) && !forged && !isAided)
+    .map(({ action, self }) => ({ action, self, parameters: [], reason: idleRedelivery, span: action.span }));
+  return blockedActions(state, machine, [...redeliveries, ...machine.blocked(state, maxBlocked)]);
 }
 
 /** Returns all that the false guards are computed from, except for those of faults. */

@@ -19,7 +19,7 @@ import { blockingDuplicatesAdvice, movingDomainAdvice } from "./advice.ts";
 import { endsInStuttering, type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
 import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
-import { type BlockedAction, blockedActions } from "./blocked.ts";
+import { type BlockedAction, blockedInDeadlock } from "./blocked.ts";
 import { blockedFairActions } from "./blocked-fair-actions.ts";
 import { countedSends, forgeriesOf } from "./counted-forgeries.ts";
 import { evidenceOf, explain, explainValue, type Reason } from "./explain.ts";
@@ -146,7 +146,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         title: "deadlock",
         cites: [],
         ...traceFields(finding.trace, machine),
-        blocked: blockedActions(lastState(finding.trace), machine),
+        blocked: blockedInDeadlock(lastState(finding.trace), machine),
         origins: originsOfBlocked(finding.trace, finding.trace.steps.length, machine),
         unread: unreadMessages(finding.trace, machine),
         advice: deadlockAdvice(finding.trace, machine),

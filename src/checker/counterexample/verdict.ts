@@ -117,10 +117,12 @@ type InconclusiveReason = Limit | "bounds" | "formula" | "constraints";
 export interface PropertyResult {
   readonly name: string;
   readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
-  /** Fairness conditions whose steps a bound cut. The property holds only because of these cuts. */
+  /** The fairness conditions with a step that a bound cuts while the claim is open. A livelock may lie beyond it. */
   readonly heldUp?: readonly string[];
-  /** With `heldUp`: a lasso that violates the property, and is unfair only to steps that are cut. */
-  readonly stuckRun?: Trace;
+  /** With `heldUp`: a run to a state in which that happens. */
+  readonly runToCut?: Trace;
+  /** The steps without fairness that a bound cuts while the claim is open. It holds if they are eventually no longer taken. */
+  readonly ifStops?: readonly string[];
   /** Set if the property is violated when `canReach` takes no step that needs a message of a Byzantine process. */
   readonly needsByzantineHelp?: boolean;
   /** Set if the property is violated when a partition that never heals delays the steps that wait for `sent`. */

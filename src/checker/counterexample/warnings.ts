@@ -19,7 +19,7 @@ import { cutActionsOf } from "./cut-actions.ts";
 import { mayDependOnDisabledCode } from "./disabled-code.ts";
 import { mildFaultWarnings } from "./fault-warnings.ts";
 import { impossibleActions } from "./impossible-actions.ts";
-import { explainStuckRun } from "./stuck-run.ts";
+import { explainRunToCut } from "./run-to-cut.ts";
 import { isDenialOf } from "./trivial.ts";
 import type { Verdict } from "./verdict.ts";
 
@@ -309,16 +309,16 @@ function vacuityText({ kind, isAtStart, isTemporal }: TemporalProperty["antecede
 
 function heldUp(machine: Machine, { properties }: Verdict): readonly Diagnostic[] {
   const { model } = machine;
-  return properties.flatMap(({ name, heldUp: conditions, stuckRun }): readonly Diagnostic[] => {
+  return properties.flatMap(({ name, heldUp: conditions, runToCut }): readonly Diagnostic[] => {
     const property = [...model.behaviours.properties, ...model.properties].find((item) => item.name === name);
     if (!conditions || !property) return [];
     return [
       {
         rule: "held-up",
         span: property.span,
-        message: `${name} holds only within the bounds, because a bound cut steps that are declared fair (${grouped([...conditions].sort()).join("; ")})`,
+        message: `${name} may fail beyond the bounds, which cut a fair step while it is open (${grouped([...conditions].sort()).join("; ")})`,
         gist: `${name} rests on a bound`,
-        ...(stuckRun && explainStuckRun(stuckRun, machine)),
+        ...(runToCut && explainRunToCut(runToCut, machine)),
       },
     ];
   });

@@ -20,6 +20,7 @@ import {
   type PropertyResult,
   type Trace,
   traceOfLasso,
+  traceOfPath,
   validateFairnessViolation,
 } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
@@ -34,7 +35,8 @@ import {
   refinedGraph,
   type StateGraph,
 } from "../search/index.ts";
-import { clearestCounterexample, findStuckRun } from "./shown-lassos.ts";
+import { excludedIn, withOpenCuts } from "./open-claims.ts";
+import { clearestCounterexample } from "./shown-lassos.ts";
 
 /** Returns the refinements whose abstract model has fairness conditions. */
 export const fairRefinements = ({ properties }: Model): readonly Property[] =>
@@ -48,51 +50,47 @@ interface RefinementContext {
   readonly watch: Supervisor;
   readonly followed: TrackedMembers | undefined;
   readonly workersOn?: (graph: StateGraph) => Promise<ParallelCaseSearch | undefined>;
-  /** Set if only a finding matters, because the graph is partial. */
-  readonly onlyRefutes?: boolean;
+  /** Whether to look for the steps that a bound cuts while a condition is open. Not in a partial graph. */
+  readonly hasCuts?: boolean;
 }
 
 export async function decideAbstractFairness(
   machine: Machine,
   refinement: Property,
   abstract: AbstractBehaviour,
-  { graph, core, numbering, watch, followed, workersOn, onlyRefutes }: RefinementContext,
+  { graph, core, numbering, watch, followed, workersOn, hasCuts }: RefinementContext,
 ): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding; readonly open?: "formula" }> {
   const { name } = refinement;
   const conditions = conditionsOf(refinement);
-  const heldUp = new Set<string>();
   const coreGraph = await core.stepsOf(graph, watch);
   const refinedCore = coreGraph && watch.cancellable(() => refinedGraph(coreGraph, abstract, conditions.length));
+  const formulas: Formula[] = [];
   const open: { readonly condition: Fairness; readonly formula: Formula }[] = [];
   const { members } = renamableParts(refinement.abstraction!.model.behaviours).fairness;
   for (const [at, condition] of conditions.entries()) {
     if (followed && !followed.has(members[at]!)) continue;
     const formula = fairnessFormula(condition, at);
+    formulas.push(formula);
     if (!refinedCore || !(await holdsByCore(refinedCore.graph, formula, core, watch)))
       open.push({ condition, formula });
   }
-  if (open.length === 0) return { verdict: { name, verdict: "holds" } };
+  if (open.length === 0 && !hasCuts) return { verdict: { name, verdict: "holds" } };
   const refined = watch.cancellable(() => refinedGraph(graph, abstract, conditions.length));
-  const shared = { sideBySide: await workersOn?.(refined.graph) };
+  const shared = { sideBySide: open.length > 0 ? await workersOn?.(refined.graph) : undefined };
   planSearches(
     refined.graph,
     open.map(({ formula }) => [formula, true]),
     shared,
   );
   const traceOf = (lasso: Lasso): Trace => traceOfLasso(refined.original(lasso), machine, numbering);
-  let stuckRun: Trace | undefined;
+  const { fairness } = machine.model.behaviours;
+  const common = { graph: refined.graph, conditions: fairness, watch, shared };
   for (const { condition, formula } of open) {
-    const { fairness } = machine.model.behaviours;
     const found = await findBehaviour(refined.graph, formula, true, fairness, watch, shared);
     if (found.kind === "large") return { verdict: { name, verdict: "unknown" }, open: "formula" };
     if (found.kind === "stopped") return { verdict: { name, verdict: "unknown" } };
-    const search = { graph: refined.graph, formula, conditions: fairness, watch, shared };
-    if (found.kind === "none") {
-      for (const one of found.heldUp) heldUp.add(one);
-      if (found.heldUp.length > 0 && !onlyRefutes) stuckRun ??= await findStuckRun(search, traceOf);
-      continue;
-    }
-    const shown = await clearestCounterexample(found.lasso, search, (lasso) => {
+    if (found.kind === "none") continue;
+    const shown = await clearestCounterexample(found.lasso, { ...common, formula }, (lasso) => {
       const trace = traceOf(lasso);
       const problem = validateFairnessViolation(trace, refinement, condition, machine);
       if (problem !== undefined)
@@ -107,7 +105,10 @@ export async function decideAbstractFairness(
     };
     return { verdict: { name, verdict: "violated" }, finding };
   }
-  return { verdict: { name, verdict: "holds", ...(heldUp.size === 0 ? {} : { heldUp: [...heldUp], stuckRun }) } };
+  const traceToCut = (path: Omit<Lasso, "loop">): Trace =>
+    traceOfPath(refined.original({ ...path, loop: [] }), machine, numbering);
+  const cutSearch = { ...common, isExcluded: excludedIn(graph, machine.model), traceOf: traceToCut };
+  return await withOpenCuts(name, hasCuts ? formulas.map((formula) => ({ ...cutSearch, formula })) : []);
 }
 
 type Formula = Parameters<typeof findBehaviour>[1];

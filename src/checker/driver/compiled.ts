@@ -4,12 +4,13 @@
  * branch with many choices.
  */
 
-import type { DeadData, Sort, StepClasses } from "../../language/ir/index.ts";
+import type { DeadData, Model, Sort, StepClasses } from "../../language/ir/index.ts";
 import {
   assemble,
   type CapacityOverflow,
   deadDataRemover,
   engineVersion,
+  type Features,
   featuresOf,
   type Layout,
   needsDeadData,
@@ -40,7 +41,7 @@ import {
 } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { levelSampler } from "./audit/sample.ts";
-import { hasUnhashedCorrection, triesOnlySearchedSteps } from "./corrected-constructs.ts";
+import { hasUnhashedCorrection, triesOnlySearchedSteps, trustsLenientDeadlocks } from "./corrected-constructs.ts";
 import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
@@ -108,6 +109,16 @@ export async function compileAndSearch(machine: Machine, request: CompiledReques
   return withSufficientCapacity(request.deadData?.model ?? machine.model, search, slots);
 }
 
+/** The features of the earlier code whose checkpoints have the same results for this model. */
+function trustedFeatures(model: Model, version: number, { deadlock }: CompiledRequest): readonly Features[] {
+  const strictDeadlocks = version >= 7 || !trustsLenientDeadlocks(model, deadlock !== false);
+  const isUncorrected = !uncorrectedFeaturesOf(version).failingEnabled && triesOnlySearchedSteps(model);
+  return [
+    ...(strictDeadlocks ? [] : [featuresOf(version)]),
+    ...(isUncorrected ? [uncorrectedFeaturesOf(version)] : []),
+  ].map((features) => ({ ...features, strictDeadlocks }));
+}
+
 async function attempt(
   original: Machine,
   layout: Layout,
@@ -164,11 +175,9 @@ async function attempt(
     engineVersion: version,
   };
   const trustsShortSignature = resumed && !hasUnhashedCorrection(original.model);
-  const uncorrected = uncorrectedFeaturesOf(version);
-  const earlierAssembly =
-    disk && resumed && !uncorrected.failingEnabled && triesOnlySearchedSteps(model)
-      ? assemble(model, layout, { ...options, features: uncorrected })
-      : undefined;
+  const earlierAssemblies = (disk && resumed ? trustedFeatures(model, version, request) : []).map((trusted) =>
+    assemble(model, layout, { ...options, features: trusted }),
+  );
   const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
     ? searchOnDisk(counting, engine, {
@@ -176,7 +185,7 @@ async function attempt(
         storage: disk.storage,
         attempt: saved,
         trustsShortSignature,
-        earlierAssembly,
+        earlierAssemblies,
       })
     : searchCompiled(counting, engine, observed));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();

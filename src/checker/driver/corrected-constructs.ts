@@ -10,8 +10,11 @@ import {
   allCodeIn,
   allCodeOf,
   type Code,
+  type CutTrial,
+  canDeadlock,
   canFail,
   compatible,
+  cutTrialOf,
   type Expr,
   type Fault,
   haveSameKeys,
@@ -49,6 +52,16 @@ export function triesOnlySearchedSteps(model: Model): boolean {
   const elsewhere = model.constraints.length > 0 ? code : inSteps;
   return code.some(triesActions) && !elsewhere.some(({ kind }) => kind === "enabled");
 }
+
+/**
+ * Whether a checkpoint is right even if code without `strictDeadlocks` wrote it. That code has the same states, unless a
+ * step that it took for cut is asked for by `enabled` or `urgent`. Only its count of cut steps may be too high.
+ */
+export const trustsLenientDeadlocks = (model: Model, checksDeadlock: boolean): boolean =>
+  !(checksDeadlock && canDeadlock(model)) &&
+  !(allCodeOf(model).some(triesActions) && model.actions.some((action) => hasTrial(cutTrialOf(model, action))));
+
+const hasTrial = ({ afterBound, afterBranch }: CutTrial): boolean => afterBound || afterBranch;
 
 const triesActions = ({ kind }: Code): boolean => kind === "enabled" || kind === "urgent";
 

@@ -171,6 +171,7 @@ class LivenessChecker {
             numbering,
             watch: this.#watch,
             followed: naming?.followed,
+            hasCuts: isCut,
             workersOn: (seen) => this.#workersOn(seen),
           });
       this.#refined.set(refinement.name, this.#ofEach(decided.verdict, naming));
@@ -189,7 +190,7 @@ class LivenessChecker {
   }
 
   /**
-   * Extends `heldUp` by symmetry: if bounds block a fairness condition for the members that were checked, they block it
+   * Extends `heldUp` by symmetry: if bounds cut a fairness condition for the members that were checked, they cut it
    * for all members.
    */
   #ofEach(result: PropertyResult, naming: Naming | undefined): PropertyResult {

@@ -9,6 +9,7 @@ import {
   faultOf,
   labelKey,
   type Model,
+  namedIfUnfair,
   type StepClasses,
   type StepLabel,
   type TrackedMembers,
@@ -48,7 +49,7 @@ export function stepLabelOf(machine: Machine, label: Label, images?: StepLabel):
     events: positions(events, "events"),
     fault: faultOf(label.action, label.forged),
   };
-  return label.isAided ? asAided(matched) : matched;
+  return namedIfUnfair(label.isAided ? asAided(matched) : matched, label.action, machine.model);
 }
 
 /** Returns a function that gives the number of `stepLabelOf`. */

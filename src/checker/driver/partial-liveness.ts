@@ -43,7 +43,7 @@ export async function searchPart(
     const finding = await checker.refute(naming?.followed.narrowed(property) ?? property);
     if (finding) findings.push({ ...finding, property });
   }
-  const context = { graph, core: checker.core, numbering, watch, followed: naming?.followed, onlyRefutes: true };
+  const context = { graph, core: checker.core, numbering, watch, followed: naming?.followed };
   for (const [refinement, behaviour] of abstract) {
     if (await isOver()) break;
     const { finding } = await decideAbstractFairness(machine, refinement, behaviour, context);

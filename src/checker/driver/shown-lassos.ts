@@ -1,7 +1,7 @@
 /** Chooses the lassos that a report shows. The property is already decided, so reaching a limit only ends the choice. */
 
 import type { Trace } from "../counterexample/index.ts";
-import { findStuckLasso, type Lasso, type LassoSearch, withFewestFaults } from "../search/index.ts";
+import { type Lasso, type LassoSearch, withFewestFaults } from "../search/index.ts";
 import { limitOf } from "./stopped.ts";
 
 type TraceOf = (lasso: Lasso) => Trace;
@@ -22,13 +22,6 @@ export async function clearestCounterexample(
   });
   return clearer ?? { trace };
 }
-
-/** Returns a run that violates the formula, and is unfair only to steps that a bound cuts. */
-export const findStuckRun = (search: LassoSearch, traceOf: TraceOf): Promise<Trace | undefined> =>
-  withinLimits(async () => {
-    const lasso = await findStuckLasso(search);
-    return lasso && search.watch.cancellable(() => traceOf(lasso));
-  });
 
 const withinLimits = <T>(work: () => Promise<T>): Promise<T | undefined> =>
   work().catch((error: unknown) => {

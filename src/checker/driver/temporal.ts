@@ -20,6 +20,7 @@ import {
   timelockFailure,
   timelockIn,
   traceOfLasso,
+  traceOfPath,
   type Verdict,
   validateTemporalTrace,
   valueOfPrefix,
@@ -46,7 +47,8 @@ import {
 } from "../search/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
 import { atomsOf } from "./graph.ts";
-import { clearestCounterexample, findStuckRun } from "./shown-lassos.ts";
+import { excludedIn, type OpenClaimSearch, withOpenCuts } from "./open-claims.ts";
+import { clearestCounterexample } from "./shown-lassos.ts";
 
 type Formula = TemporalProperty["formula"];
 
@@ -211,21 +213,24 @@ export class TemporalChecker {
         ? { verdict: { name, verdict: "violated" }, finding }
         : { verdict: unknown(property), open: "bounds" };
     }
-    let { heldUp } = found;
+    if (!this.#isCut) return { verdict: { name, verdict: "holds" } };
+    const traceOf = (path: Omit<Lasso, "loop">): Trace => this.#finite(path);
+    const isExcluded = excludedIn(this.#plain, this.#machine.model);
+    const searches: OpenClaimSearch[] = [{ ...this.#lassoSearch(property, true), isExcluded, traceOf }];
     if (this.#isDoubtful) {
+      let search: OpenClaimSearch = { ...this.#lassoSearch(property, false), isExcluded, traceOf };
       let doubtful = await this.#find(property, true, false);
       // In states just outside the constraints, count only definite violations.
-      if (doubtful.kind !== "none" && this.#inside !== undefined)
-        doubtful = await this.#find(property, true, false, this.#insideOnly);
+      if (doubtful.kind !== "none" && this.#inside !== undefined) {
+        search = { ...this.#lassoSearch(property, false), graph: this.#insideOnly, shared: {} };
+        doubtful = await this.#find(property, true, false, search.graph);
+      }
       if (doubtful.kind === "stopped") return { verdict: unknown(property) };
       if (doubtful.kind === "large") return { verdict: unknown(property), open: "formula" };
       if (doubtful.kind !== "none") return { verdict: unknown(property), open: "bounds" };
-      heldUp = [...new Set([...heldUp, ...doubtful.heldUp])];
+      searches.push(search);
     }
-    if (heldUp.length === 0) return { verdict: { name, verdict: "holds" } };
-    const search = this.#lassoSearch(property, found.heldUp.length > 0);
-    const stuckRun = await findStuckRun(search, (lasso) => traceOfLasso(lasso, this.#machine, this.#numbering));
-    return { verdict: { name, verdict: "holds", heldUp, stuckRun } };
+    return await withOpenCuts(name, searches);
   }
 
   /** Undefined if the interpreter cannot confirm that a finite prefix decides the property. */
@@ -340,8 +345,7 @@ export class TemporalChecker {
   }
 
   #finite(path: Omit<Lasso, "loop">): Trace {
-    const { model, initial, steps } = traceOfLasso({ ...path, loop: [] }, this.#machine, this.#numbering);
-    return { model, initial, steps };
+    return traceOfPath(path, this.#machine, this.#numbering);
   }
 
   get #isDoubtful(): boolean {
@@ -441,8 +445,7 @@ export const unknown = ({ name }: TemporalProperty): PropertyResult => ({ name, 
 
 /** Returns the trace to the last state of the graph. */
 export function pathToLast(graph: StateGraph, machine: Machine, numbering: Numbering): Trace {
-  const { model, initial, steps } = traceOfLasso({ ...shortestPath(graph, graph.size), loop: [] }, machine, numbering);
-  return { model, initial, steps };
+  return traceOfPath(shortestPath(graph, graph.size), machine, numbering);
 }
 
 /** If states are numbered breadth-first, the first step that leads to a state is on a shortest path. */

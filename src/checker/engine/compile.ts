@@ -5,18 +5,20 @@
 
 import {
   type Action,
+  canDeadlock,
   coverageMarksOf,
   cuttingBoundsOf,
   type Expr,
+  redelivers,
   withoutConclusionMarks,
   withoutNetworkMarks,
 } from "../../language/ir/index.ts";
 import { setMark } from "./actions/coverage-marks.ts";
 import { countCause, recordFalseConjunct } from "./actions/cut-counters.ts";
+import { cutByBound, runWithTriedCuts } from "./actions/cut-trial.ts";
 import { callActions } from "./actions/dispatch.ts";
 import { someCompletes } from "./actions/enabled.ts";
 import { eachInstance, type Instance } from "./actions/instances.ts";
-import { runInstance } from "./actions/run.ts";
 import type { Compile, CompiledModel, CompileOptions, InlineEmit, Runtime } from "./code/compiled-model.ts";
 import { evaluate, holds } from "./code/evaluate.ts";
 import { packWords, wordsOf } from "./code/packing.ts";
@@ -29,7 +31,6 @@ import { DeadDataRemoval } from "./dead-data.ts";
 import { evaluateForm } from "./expressions/forms.ts";
 import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
 import type { Layout } from "./layout/layout.ts";
-import type { Plan } from "./layout/plan.ts";
 import { hasTooManyForgeries } from "./limits.ts";
 import { ReceiverIndex } from "./network/receivers.ts";
 import { compileProperties, isStepProperty, selectedProperties, withStutteringMarks } from "./properties.ts";
@@ -191,8 +192,7 @@ function aidOf(action: Action, routine: Routine): { readonly isUnaided: Code; te
   const { model, runtime, live } = routine.unit;
   const classes = runtime.labels?.classes.actions[model.actions.indexOf(action)];
   const affectsLabel = classes?.aided.some((label, at) => label !== classes.table[at]);
-  const canDeadlock = !model.terminal.some((formula) => formula.kind === "literal" && formula.value);
-  if (!unaided || !(affectsLabel || canDeadlock)) return undefined;
+  if (!unaided || !(affectsLabel || canDeadlock(model))) return undefined;
   const answer = routine.local();
   return {
     isUnaided: local.get(answer),
@@ -247,28 +247,37 @@ function actionFunction(
     runtime.labels ? [label(instance, inner), call(runtime.labels.cut)] : [],
   ];
   const failed = (instance: Instance): Code => [call(runtime.fail, number), markLive(instance)];
+  const workingOf = (inner: Scope): Scope => ({ ...inner, state: next, changes: true });
+  const resetsOf =
+    ({ self }: Scope) =>
+    () => ({ start: [], end: restore(routine, routine.touched, next, past, self) });
+  /** A tick or a redelivery rules out a deadlock only if it changes the state. */
+  const markLiveAfterStep = (instance: Instance): Code => {
+    if (action.kind === "tick") return when(i32.eqz(isSame(routine, next, past, plan.cellCount)), markLive(instance));
+    const mark = markLiveIfUnaided(instance);
+    if (!(unit.features.strictDeadlocks && redelivers(unit.model, action) && canDeadlock(unit.model))) return mark;
+    const isUnchanged = isSame(routine, local.get(tail), local.get(parent), plan.wordCount);
+    return instance.forged ? [] : when(i32.eqz(global.get(unit.live)), when(i32.eqz(isUnchanged), mark));
+  };
   const code = eachInstance(action, scope, {
     receivers,
-    cut: (instance, inner) => [
-      testAid(instance, inner),
-      recordFalseConjunct(action.bound!, inner),
-      cut(instance, inner),
-    ],
+    cut: (instance, inner) =>
+      cutByBound(action, instance, workingOf(inner), resetsOf(inner), [
+        testAid(instance, inner),
+        recordFalseConjunct(action.bound!, inner),
+        cut(instance, inner),
+      ]),
     failed,
     ready: (instance, inner) => {
       const test = testAid(instance, inner);
-      const working: Scope = { ...inner, state: next, changes: true };
+      const working = workingOf(inner);
       routine.touched = { cells: new Set(), own: new Set() };
-      const run = runInstance(action, instance, working, () => {
+      const run = runWithTriedCuts(action, instance, working, resetsOf(inner), () => {
         const removeDeadData = removal?.afterStep(action, working) ?? [];
         const cells = allCells(plan, routine.touched);
         for (const cell of cells) touchedByAll.add(cell);
-        const moves =
-          action.kind === "tick"
-            ? when(i32.eqz(isSame(routine, plan, next, past)), markLive(instance))
-            : markLiveIfUnaided(instance);
+        const moves = markLiveAfterStep(instance);
         return {
-          start: [],
           completed: [
             removeDeadData,
             local.set(tail, global.get(runtime.tail)),
@@ -282,7 +291,6 @@ function actionFunction(
           ],
           cut: cut(instance, working),
           failed: [call(runtime.fail, number), markLiveIfUnaided(instance)],
-          end: restore(routine, routine.touched, next, past, inner.self),
         };
       });
       return [test, run];
@@ -302,8 +310,8 @@ function removalFunction({ module, plan, runtime }: Compilation, removal: DeadDa
   return builder.index;
 }
 
-const isSame = (routine: Routine, plan: Plan, next: Code, past: Code): Code =>
-  sameCells(routine, { base: next, offset: 0 }, { base: past, offset: 0 }, plan.cellCount);
+const isSame = (routine: Routine, one: Code, other: Code, count: number): Code =>
+  sameCells(routine, { base: one, offset: 0 }, { base: other, offset: 0 }, count);
 
 /** Generates the code for a state with no step: reports a deadlock unless a terminal formula holds. */
 function deadlock(routine: Routine, slots: StateSlots): Code {

@@ -1,7 +1,8 @@
 /** The interpreter, which defines the semantics of the language: it computes the states and steps of a typed model. */
 
-/** The immutable collections that values are built from. */
 export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from "immutable";
+/** The immutable collections that values are built from. */
+export { idleRedelivery } from "./actions/cut-trial.ts";
 export { fullNetworksIn } from "./actions/expand.ts";
 export { requirementsOf } from "./actions/instances.ts";
 export { trueInEveryState, valuesInAnyState } from "./any-state.ts";

@@ -15,6 +15,7 @@ import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { collisionRiskTexts, cutText, statesText } from "./text/statistics.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
+import { conditionalClaims } from "./verdict/conditions.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
 import { jsonWarning } from "./verdict/json.ts";
 import { heldProperties } from "./verdict/pass-scope.ts";
@@ -91,6 +92,7 @@ export class FamilySummary {
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...partialOrderNotes(result)]) this.#notes.add(note);
     for (const item of omissionsOfResult(result)) this.#omissions.set(`${item.name} ${outcomeCell(item)}`, item);
+    for (const claim of conditionalClaims(verdict)) this.#notes.add(`holds ${claim}`);
     if (verdict.partialOrder) this.#notes.add("large family members were checked with partial-order reduction");
     if (result.disk?.isRestarted)
       this.#notes.add(`some family members started again: the checkpoint of each ${restartReason}`);

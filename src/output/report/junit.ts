@@ -51,7 +51,14 @@ function testCase(check: Checked, pathOf: (file: string) => string): readonly st
   const where = `${file === "" ? "" : ` file="${escapeXml(file)}"`}${line === undefined ? "" : ` line="${line}"`}`;
   const head = `    <testcase classname="${escapeXml(suite)}" name="${escapeXml(name)}"${where} time="${seconds.toFixed(3)}"`;
   const outcome = outcomeOf(check);
-  if (check.verdict === "holds") return [`${head}/>`];
+  if (check.verdict === "holds")
+    return check.condition
+      ? [
+          `${head}>`,
+          `      <system-out>${escapeXml(`holds, ${check.condition}`, true)}</system-out>`,
+          "    </testcase>",
+        ]
+      : [`${head}/>`];
   const message = ` message="${escapeXml(check.reason)}"`;
   if (!isProblem(check)) return [`${head}>`, `      <skipped${message}/>`, "    </testcase>"];
   const text = [`${file}${line === undefined ? "" : `:${line}`}`, check.reason, check.details?.()]

@@ -2,7 +2,7 @@
  * Encodes which steps a state offers: for fairness, and against a deadlock. A proof must not assume too much of either,
  * so "enabled" may be false of a step that exists, and "taken" may be true of one that does not.
  */
-import { type Action, type FairnessFamily, isSystemAction } from "../../language/ir/index.ts";
+import { type Action, type FairnessFamily, isSystemAction, redelivers } from "../../language/ir/index.ts";
 import { all, and, any, Bool, call, False, not, or, same, type Term, True } from "../logic/index.ts";
 import { isDefined } from "./errors.ts";
 import { refuse, Unsupported } from "./limits.ts";
@@ -88,9 +88,11 @@ export class Fairness {
       any(terminal.map((one) => evaluator.term(one, frameOf(state)))),
     );
     const canStep = someOf(actions.filter(isSystemAction), (action) =>
-      this.#encode(action, state, { certainty: "surely or cut", isHonest: true }, (step) =>
-        action.kind === "tick" ? this.#changesVariables(state, step) : True,
-      ),
+      this.#encode(action, state, { certainty: "surely or cut", isHonest: true }, (step) => {
+        if (action.kind === "tick") return this.#changesVariables(state, step);
+        if (!redelivers(evaluator.model, action)) return True;
+        return or(this.#changesVariables(state, step), this.#changesMessages(state, step));
+      }),
     );
     return and(
       ...this.#system.constraints(state),

@@ -4,6 +4,7 @@ import {
   allCodeIn,
   type CodeHolder,
   conjunctsOf,
+  cutTrialOf,
   type Expr,
   type Message,
   type Model,
@@ -119,7 +120,12 @@ export class System {
       const completes = andThen(run.reached(), () => test({ run, state: after }));
       return reading.certainty === "surely or cut" ? or(completes, ...run.cuts) : completes;
     };
-    return within(action.span, () => Run.forSomeChoices("ignore", attempt, reading));
+    const isCut =
+      reading.certainty === "surely or cut" ? this.#isCutAfterTrial(action, state, self, reading, test) : False;
+    return or(
+      within(action.span, () => Run.forSomeChoices("ignore", attempt, reading)),
+      isCut,
+    );
   }
 
   /** Whether a property holds in `state`, or of the step from `old`. */
@@ -235,7 +241,7 @@ export class System {
   }
 
   /** Runs an instance of the action in the interpreter's order, which decides what is a model error. */
-  #take(action: Action, state: State, run: Run, actor?: Value): State {
+  #take(action: Action, state: State, run: Run, actor?: Value, isTrial = false): State {
     return within(action.span, () => {
       if (action.rounds) refuse("a synchronous network");
       refuseEnabled(action.body, "the body of an action");
@@ -263,8 +269,10 @@ export class System {
           and(isDefined(action.unaided, frame, this.evaluator), this.evaluator.term(action.unaided, frame)),
         );
       if (action.bound) {
-        run.cuts.push(run.reached(not(this.evaluator.term(action.bound, frame))));
-        require(action.bound);
+        const isCut = () => not(this.evaluator.term(action.bound, frame));
+        if (!cutTrialOf(this.evaluator.model, action).afterBound) run.cuts.push(run.reached(isCut()));
+        if (isTrial) run.assume(True, isCut());
+        else require(action.bound);
       }
       return executor.body(action.body, { frame: taken, path: True }).state;
     });
@@ -312,6 +320,23 @@ export class System {
     return { ...frame, state };
   }
 
+  /** Whether the `bound` of an action whose body may block is false, and a branch is cut, fails or satisfies `test` (see `CutTrial`). */
+  #isCutAfterTrial(
+    action: Action,
+    state: State,
+    actor: Value | undefined,
+    reading?: StepReading,
+    test: (step: Transition) => Term = () => True,
+  ): Term {
+    if (!cutTrialOf(this.evaluator.model, action).afterBound) return False;
+    const attempt = (run: Run) => {
+      const after = this.#take(action, state, run, actor, true);
+      return any([andThen(run.reached(), () => test({ run, state: after })), ...run.cuts, ...run.errors]);
+    };
+    // A proof of progress may miss a step, so it need not know about a failure that comes before a block.
+    return within(action.span, () => Run.forSomeChoices(reading ? "ignore" : "collect", attempt, reading));
+  }
+
   #canFail(action: Action, state: State, actor: Value | undefined): Term {
     return Run.forSomeChoices("collect", (run) => {
       this.#take(action, state, run, actor);
@@ -323,10 +348,11 @@ export class System {
   /** A step that a bound cuts counts as enabled. If every step fails, so does `enabled`, and any value will do. */
   #isEnabled(action: Action, state: State, actor: Value | undefined): Term {
     if (action.kind === "duplication") refuse("`enabled` of a duplication");
-    return Run.forSomeChoices("ignore", (run) => {
+    const goesOn = Run.forSomeChoices("ignore", (run) => {
       this.#take(action, state, run, actor);
       return any([run.reached(), ...run.cuts]);
     });
+    return or(goesOn, this.#isCutAfterTrial(action, state, actor));
   }
 }
 

@@ -113,8 +113,9 @@ function writeProcess(
     return `pick taker in ${takers} { send ${message} to taker }`;
   };
   const own = header.includes("ordered") ? ["index(self)"] : [];
+  const bound = (names: readonly string[]) => (dice.chance(10) ? ` bound ${condition(names)}` : "");
   const advance = (phase: number) => [
-    `action leave${phase} when ${dice.chance(15) ? `${condition(own)} ∧ ` : ""}phase = ${phase} {`,
+    `action leave${phase} when ${dice.chance(15) ? `${condition(own)} ∧ ` : ""}phase = ${phase}${bound(own)} {`,
     ...(dice.chance(50) ? [`pick choice in 0..2 { ${dice.one(["x", "y"])} := choice }`] : []),
     ...(dice.chance(65) ? [send()] : []),
     `phase := ${(phase + 1) % 3}`,
@@ -139,7 +140,8 @@ function writeProcess(
     "procedure note(v: 0..2) { if v = 0 { return }\ny := v }",
     ...(dice.chance(12) ? [0, 1, 2] : [0, 1]).flatMap(advance),
     ...received.map(
-      (one) => `on ${one}${guard} ${dice.chance(guard ? 50 : 90) ? `{ if ${condition(names)} ${effect} }` : effect}`,
+      (one) =>
+        `on ${one}${guard}${bound(names)} ${dice.chance(guard ? 50 : 90) ? `{ if ${condition(names)} ${effect} }` : effect}`,
     ),
     "}",
   ];

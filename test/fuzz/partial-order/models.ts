@@ -74,12 +74,12 @@ function writeProcess(dice: Dice, header: string, peers: readonly string[], haza
     const guard = [`pc = ${at}`, ...dice.some([condition()], 35)];
     return [
       `action go${at}${hasParameter ? `(p in ${dice.one(["0..1", "0..v"])})` : ""}`,
-      `when ${(dice.chance(25) ? guard.reverse() : guard).join(" ∧ ")}${dice.chance(6) ? ` bound ${condition()}` : ""} {`,
+      `when ${(dice.chance(25) ? guard.reverse() : guard).join(" ∧ ")}${dice.chance(12) ? ` bound ${condition()}` : ""} {`,
       `pc := ${at + 1 === length && dice.chance(8) ? 0 : at + 1};`,
       [
         ...dice.some([statement(hasParameter ? "p" : "1")], 70),
         ...(sendsTwice ? [`send M { k: ${at + 1} } to ${peers.at(-1)}`] : dice.some([send()], 60)),
-        ...dice.some([`require ${condition()}`], 5),
+        ...dice.some([`require ${condition()}`], 10),
       ].join("; "),
       "}",
     ].join(" ");

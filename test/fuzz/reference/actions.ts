@@ -115,6 +115,14 @@ const guardText = (parts: readonly Guarded[], word = "when"): string => {
   return texts.length === 0 ? "" : ` ${word} ${texts.join(" and ")}`;
 };
 const allow = (parts: readonly Guarded[], env: Env): boolean => parts.every(({ on, of }) => !on || Boolean(of(env)));
+const isWithin = (bound: readonly Guarded[], env: Env): boolean => env.notes.ignoresBounds || allow(bound, env);
+
+/** A last statement for half of the bodies that have a bound, so that many would block behind it. */
+function lastRequirement(gen: GenContext, scope: Scope, bound: readonly Guarded[]): readonly Statement[] {
+  if (bound.length === 0 || gen.dice.chance(50)) return [];
+  const { text, of } = truth(gen, scope, 1);
+  return [piece<Statement>(gen, { lines: () => [`require ${text}`], run: (env) => (of(env) ? [env] : []) })];
+}
 
 const membersOf = (owner: Kind | undefined): readonly (string | undefined)[] => owner?.sort.members ?? [undefined];
 
@@ -149,7 +157,7 @@ export function action(
     ...(body && dice.chance(80) ? [] : guards(gen, scope)),
   ];
   const bound = !body && dice.chance(10) ? guards(gen, scope) : [];
-  const code = body?.(scope) ?? block(gen, scope, dice.between(1, 3), 2);
+  const code = body?.(scope) ?? [...block(gen, scope, dice.between(1, 3), 2), ...lastRequirement(gen, scope, bound)];
   const head = parameters.map((parameter, at) => `${parameter} in ${domains[at]!.text}`).join(", ");
   world.actions.push({ name, short, owner });
   const bind = (env: Env): readonly Env[] =>
@@ -176,7 +184,7 @@ export function action(
         .filter((env) => allow(guard, env))
         .flatMap((env): readonly Step[] => {
           const label: Label = { name, kind: "action", self: env.self, values: env.names };
-          return allow(bound, env) ? endingsOf(doing(code), env, label) : [{ label, kind: "cut" }];
+          return isWithin(bound, env) ? endingsOf(doing(code), env, label) : [{ label, kind: "cut" }];
         }),
   });
 }
@@ -208,8 +216,9 @@ export function handlers(gen: GenContext, message: Message, owner: Kind): readon
   const polarities = condition && dice.chance(60) ? [true, dice.chance(25)] : [true];
   const name = `${owner.sort.name}.on ${message.name}`;
   const acts = polarities.map((wanted) => {
-    const code = block(gen, scope, dice.between(0, 3), 1);
+    const first = block(gen, scope, dice.between(0, 3), 1);
     const bound = dice.chance(15) ? [piece<Guarded>(gen, truth(gen, scope, 1))] : [];
+    const code = [...first, ...lastRequirement(gen, scope, bound)];
     const test = condition && (wanted ? condition.text : `not ${condition.text}`);
     const steps = (state: State, notes: Notes, before?: State) =>
       deliveries(world, message, owner, state)
@@ -223,7 +232,7 @@ export function handlers(gen: GenContext, message: Message, owner: Kind): readon
           const env: Env = { ...envIn(state, notes, envelope.to, before), names };
           if (condition && Boolean(condition.of(env)) !== wanted) return [];
           const label: Label = { name, kind: "handler", self: envelope.to, values: {}, envelope, forged };
-          if (!allow(bound, env)) return [{ label, kind: "cut" } as const];
+          if (!isWithin(bound, env)) return [{ label, kind: "cut" } as const];
           const left = forged ? state : received(world, state, message.network, envelope);
           const after = afterForging(world, left, message, envelope.fields);
           return endingsOf(doing(code), { ...env, state: after }, label);

@@ -194,7 +194,7 @@ export const isHurried = (acts: readonly Act[], state: State, notes: Notes): boo
  * The steps of an action, for evaluating `enabled` or urgency. Throws `Undecided` if they depend on an iteration order.
  */
 export function trying(act: Act, state: State, notes: Notes): readonly Step[] {
-  const own: Notes = { orderShows: false, budget: notes.budget ?? { left: 300 } };
+  const own: Notes = { orderShows: false, asksEnabled: true, budget: notes.budget ?? { left: 300 } };
   const steps = act.steps(state, own);
   if (own.orderShows) throw new Undecided();
   return steps;

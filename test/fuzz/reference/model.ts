@@ -3,6 +3,7 @@
 import type { Dice } from "../soundness/dice.ts";
 import { type Act, action, handlers, type Step, task } from "./actions.ts";
 import { attackerText, declareAttacker, drawing } from "./attacker.ts";
+import { withTriedCuts } from "./cut-trials.ts";
 import {
   declareFaults,
   declareFields,
@@ -91,7 +92,7 @@ export function makeTwin(dice: Dice, style: ModelStyle): Twin {
       own.flatMap((code) => code.acts),
     ),
     ...shared,
-  ];
+  ].map((act) => withTriedCuts(world, act));
   if (world.rounds !== undefined) acts.push(roundAct(gen, rounds));
   const restart =
     (code: readonly Statement[]): Run =>
@@ -193,7 +194,7 @@ function idle(gen: GenContext, isUrgent: boolean): Act {
     steps: (state, notes) => {
       const env = envIn(state, notes);
       if (!guard.of(env)) return [];
-      return [bound.of(env) ? { label, kind: "to", to: state } : { label, kind: "cut" }];
+      return [env.notes.ignoresBounds || bound.of(env) ? { label, kind: "to", to: state } : { label, kind: "cut" }];
     },
   });
 }

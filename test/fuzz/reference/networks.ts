@@ -114,7 +114,9 @@ export function send(
     case "error":
       return [{ ...env, flow: "failed" }];
     case "bound":
-      return [{ ...env, flow: "cut" }];
+      if (!env.notes.ignoresBounds) return [{ ...env, flow: "cut" }];
+      if (network.discipline === "set") env.notes.hasOverfilledSet = true;
+      return [sending(arriving)];
     case "block":
       return [];
     case "drop":

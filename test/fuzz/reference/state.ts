@@ -30,6 +30,12 @@ export const keyOf = (state: State): string => JSON.stringify(state);
 export interface Notes {
   /** A loop over unordered members has iterations that do not commute. */
   orderShows: boolean;
+  /** Set for the steps that `enabled` asks about. */
+  readonly asksEnabled?: boolean;
+  /** Set while a body is tried without the bounds. */
+  readonly ignoresBounds?: boolean;
+  /** Whether that has exceeded the capacity of a `set` network. Code can see those messages, but the checker has no room for them. */
+  hasOverfilledSet?: boolean;
   /**
    * Such a loop's final state depends on the order, and it is small enough that the checker must report a model error.
    */

@@ -1,8 +1,10 @@
 /** A complete reference model with its properties: the text to check, and the expected results. */
+
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { type Abstraction, refined, satisfied, theoryOfFaults } from "./abstractions.ts";
 import type { Label, StepKind } from "./actions.ts";
 import { type Claim, type Found, progressClaims, sharedWithParameter, someClaims } from "./claims.ts";
+import { isRedelivery } from "./cut-trials.ts";
 import { type Edge, explore, type Graph, type Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import { allFair, declareFairness, type Fair } from "./fairness.ts";
@@ -111,6 +113,11 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
   if (notes.orderShows) return undefined;
   const inside = graph.nodes.filter(({ isInside }) => isInside);
   const isProgress = rulesOutDeadlock(model);
+  const progressLabelsOf = (node: Node) =>
+    labelsOf({
+      ...node,
+      edges: node.edges.filter(({ label, to }) => graph.nodes[to] !== node || !isRedelivery(twin.gen.world, label)),
+    });
   const isHurried = (state: State) => twin.isHurried(state, notes);
   const isUrgent = ({ kind, name }: Label) =>
     kind === "action" && twin.acts.some((act) => act.isUrgent && act.name === name);
@@ -129,7 +136,9 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
     graph,
     isEmpty: graph.nodes.length === 0,
     fails,
-    deadlocks: inside.some((node) => !labelsOf(node).some(isProgress) && !truths(terminal, node.state).some(Boolean)),
+    deadlocks: inside.some(
+      (node) => !progressLabelsOf(node).some(isProgress) && !truths(terminal, node.state).some(Boolean),
+    ),
     hasTimelock: hasTimelock(graph, isProgress, isProgress, isHurried),
     hasTimelockWithinBounds: hasTimelock(graph, isProgress, isUrgent, isHurried),
     properties: new Map(known),

@@ -24,7 +24,7 @@ export interface TrapOptions {
   /** The size at which `check` refutes the claim, if not the default one. */
   readonly set?: Readonly<Record<string, number>>;
   /** The verdict of `check`, if it finds neither a violation nor a deadlock. */
-  readonly verdict?: "holds" | "error";
+  readonly verdict?: "holds" | "warning" | "error";
   /** The result of the induction. The default is `unknown`. */
   readonly outcome?: object;
 }

@@ -327,11 +327,35 @@ fair weak Node`;
 
 describe("cuts", () => {
   // No behaviour of these models is fair, so `check` passes them with a warning.
-  const vacuous = { verdict: "holds" } as const;
+  const vacuous = { verdict: "warning" } as const;
   const unlimited = "param N = 2\nstate x: 0..N + 1 = 0\nfair weak up\nproperty Live: ◇ x «< 0|≥ N»";
   trap("a behaviour may stop at a bound", `${unlimited}\naction up bound x < N { x += 1 }`, vacuous);
   trap("a behaviour may stop outside a constraint", `${unlimited}\naction up { x += 1 }\nconstraint x ≤ N`, vacuous);
   trap("a cut prevents a deadlock only if the guard holds", `${counter}\naction more «when x < N|» bound False { }`);
+  trap(
+    "a cut prevents a deadlock only if the body would not block",
+    `${counter}\naction more bound False { require x «<|≤» N }`,
+  );
+  trap(
+    "a body that fails behind a bound is cut",
+    "param N = 2\nstate x: 0..N = 0\naction up bound x < N { pick y in x«+1|»..N; x += 1 }",
+  );
+  trap(
+    "`enabled` is false behind a bound if the body would block",
+    `${counter}\naction more bound False { require x «<|≤» N }\naction halt when x = N and enabled(more) { }`,
+  );
+  trap(
+    "a redelivery prevents a deadlock only if it changes the state",
+    `message Ping from Node to Node
+network set
+process Node as node { durable light: Bool = False  action ping when ¬sent(Ping) { send Ping to self }  on Ping { light := «True|¬light» } }`,
+  );
+  trap(
+    "a redelivery behind a bound is cut only if it would change the state",
+    `message Ping from Node to Node
+network set
+process Node as node { durable light: Bool = False  action ping when ¬sent(Ping) { send Ping to self }  on Ping bound ¬light { light := «True|¬light» } }`,
+  );
   trap(
     "a spin lock starves a client unless the requests are bounded",
     `param N = 2

@@ -22,6 +22,11 @@ export interface Numbering {
   readonly orbitOf?: (state: State) => number | undefined;
 }
 
+export function traceOfPath(path: Omit<Lasso, "loop">, machine: Machine, numbering: Numbering): Trace {
+  const { model, initial, steps } = traceOfLasso({ ...path, loop: [] }, machine, numbering);
+  return { model, initial, steps };
+}
+
 export function traceOfLasso(lasso: Lasso, machine: Machine, numbering: Numbering): Trace {
   const initial = machine.initialStates().states.find((state) => numbering.numberOf(state) === lasso.initial);
   if (!initial) throw new InternalError("the lasso does not start in an initial state of the model");

@@ -34,7 +34,9 @@ export function withoutDeadData(
       return { states: states.map(reduced), failures };
     },
     expand(state) {
-      const expansion = machine.expand(state);
+      const expansion = machine.expand(state, undefined, {
+        isUnchanged: (target) => machine.key(reduced(target)) === machine.key(state),
+      });
       return { ...expansion, steps: expansion.steps.map(reducedStep) };
     },
   };

@@ -9,8 +9,8 @@ import { cellOf, copyCells, hold } from "../code/values.ts";
 import { takeFromSlot } from "../network/changes.ts";
 import { type Code, call, i32, local, ret } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
+import { cutByBound, runWithTriedCuts } from "./cut-trial.ts";
 import { eachInstance } from "./instances.ts";
-import { runInstance } from "./run.ts";
 
 /** The result of an action's function if no branch completes, and some branch fails. */
 const failure = 2;
@@ -60,26 +60,18 @@ function enabledFunction(action: Action, { unit }: Routine): number {
     const yes = ret(i32.const(1));
     const result = unit.features.failingEnabled ? routine.local() : undefined;
     const failed = result === undefined ? [] : local.set(result, i32.const(failure));
+    const workingOf = (inner: Scope): Scope => ({ ...inner, state: local.get(base), past: state, changes: true });
+    const copy = () => copyCells({ base: local.get(base), offset: 0 }, { base: state, offset: 0 }, unit.plan.cellCount);
+    const resets = () => ({ start: [copy(), withoutOffers], end: [] });
     const code = eachInstance(
       action,
       scope,
       {
         checksDomainsFirst: unit.features.failingEnabled,
-        cut: () => yes,
+        cut: (instance, inner) => cutByBound(action, instance, workingOf(inner), resets, yes),
         failed: () => failed,
-        ready: (instance, inner) => {
-          const working: Scope = { ...inner, state: local.get(base), past: state, changes: true };
-          return runInstance(action, instance, working, () => ({
-            start: [
-              copyCells({ base: local.get(base), offset: 0 }, { base: state, offset: 0 }, unit.plan.cellCount),
-              withoutOffers,
-            ],
-            completed: yes,
-            cut: yes,
-            failed,
-            end: [],
-          }));
-        },
+        ready: (instance, inner) =>
+          runWithTriedCuts(action, instance, workingOf(inner), resets, () => ({ completed: yes, cut: yes, failed })),
       },
       local.get(1),
     );

@@ -66,7 +66,7 @@ function receive(handler: Action, scope: Scope, flow: Flow): Code {
   return [
     required.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), flow.blocked)),
     block(cut, [
-      bound ? cutUnless(bound, scope, cut) : [],
+      bound && !scope.cutTrial ? cutUnless(bound, scope, cut) : [],
       block(leave, execute(body, scope, { ...flow, leave, cut })),
       seen,
       jump(flow.leave),

@@ -199,7 +199,7 @@ function checkInstance(
 }
 
 /** Materializes the parameters that have not been needed in memory so far. */
-function materializeParameters({ parameters }: Action, { names }: Scope): Code {
+export function materializeParameters({ parameters }: Action, { names }: Scope): Code {
   return parameters.map(({ local: name }) => {
     const value = names.get(name.id);
     if (value?.form !== "stored" || value.before.length === 0) return [];

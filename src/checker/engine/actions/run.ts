@@ -19,7 +19,7 @@ import { runRound } from "./rounds.ts";
 import { execute } from "./statements.ts";
 
 /** The code for each stage and outcome of a branch. */
-interface BranchHooks {
+export interface BranchHooks {
   /** Runs before each branch, to make the working copy equal to the previous state. */
   readonly start: Code;
   readonly completed: Code;
@@ -29,8 +29,17 @@ interface BranchHooks {
   readonly end: Code;
 }
 
-/** `scope` refers to the working copy, and its `past` to the state before the step. */
-export function runInstance(action: Action, instance: Instance, scope: Scope, makeHooks: () => BranchHooks): Code {
+/**
+ * `scope` refers to the working copy, and its `past` to the state before the step. If `isCutCounted` computes 0, a branch
+ * that is cut counts as blocked.
+ */
+export function runInstance(
+  action: Action,
+  instance: Instance,
+  scope: Scope,
+  makeHooks: () => BranchHooks,
+  isCutCounted?: Code,
+): Code {
   const { routine } = scope;
   const { model } = routine.unit;
   const choices = hasChoices(action, model) ? new Choices(routine) : undefined;
@@ -57,7 +66,7 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, ma
     block(done, [
       block(failed, [
         block(cut, [block(blocked, [body, markDropped, hooks.completed, jump(done)]), jump(done)]),
-        hooks.cut,
+        isCutCounted ? when(isCutCounted, hooks.cut) : hooks.cut,
         jump(done),
       ]),
       hooks.failed,

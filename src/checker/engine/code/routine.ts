@@ -8,6 +8,7 @@ import { assert } from "../../../base/support/index.ts";
 import type {
   Action,
   CoverageMarks,
+  CutTrial,
   CuttingBounds,
   DeadData,
   Define,
@@ -266,5 +267,7 @@ export interface Scope {
   readonly group?: RecursiveGroup;
   /** Set for a trial execution, which sets no coverage marks. */
   readonly trial?: boolean;
+  /** Set for a trial execution that ignores the bounds. */
+  readonly cutTrial?: CutTrial;
   readonly inboxes?: ReadonlyMap<Message, Value>;
 }

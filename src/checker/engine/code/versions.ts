@@ -43,6 +43,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   extraRoom: version >= 7,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
+  /** A step that would block is not cut, and a redelivery must change something. This is a correction too. */
+  strictDeadlocks: true,
 });
 
 export type Features = Readonly<ReturnType<typeof featuresOf>>;

@@ -6,8 +6,8 @@ import type { Action } from "../../../language/ir/index.ts";
 import { Scope } from "../expressions/scope.ts";
 import { ModelFailure } from "../states/failure.ts";
 import type { Failure } from "../states/steps.ts";
+import { triedEndings, withTriedCuts } from "./cut-trial.ts";
 import { actors, eachInstance } from "./instances.ts";
-import { endings } from "./run.ts";
 
 /**
  * Whether some branch of one of these actions completes, for `self` or, if that is undefined, for any process. A step
@@ -18,7 +18,7 @@ export function someCompletes(
   self: string | undefined,
   { evaluator, view, memo }: Scope,
 ): boolean {
-  const trying = { ...evaluator, isTrial: true, candidates: undefined };
+  const trying = { ...evaluator, isTrial: true, candidates: undefined, cutTrial: undefined };
   let found = false;
   let failure: Failure | undefined;
   for (const action of actions) {
@@ -26,16 +26,21 @@ export function someCompletes(
       if (self !== undefined && actor !== undefined && actor !== self) continue;
       // Use fresh locals, because the calling expression may be inside a define that the action also uses.
       const scope = new Scope(trying, view, { self: actor, memo });
-      eachInstance(action, actor, scope, (instance, status) => {
-        if (found || status.kind === "cut") found = true;
-        else if (status.kind === "failed") failure ??= inTrialOf(action, status.failure);
-        else if (status.kind === "ready") {
-          endings(instance, scope, (ending) => {
-            if (ending.kind === "failed") failure ??= inTrialOf(action, ending.failure);
-            else if (ending.kind !== "blocked") found = true;
-          });
-        }
-      });
+      eachInstance(
+        action,
+        actor,
+        scope,
+        withTriedCuts((instance, status) => {
+          if (found || status.kind === "cut") found = true;
+          else if (status.kind === "failed") failure ??= inTrialOf(action, status.failure);
+          else if (status.kind === "ready") {
+            triedEndings(instance, scope, (ending) => {
+              if (ending.kind === "failed") failure ??= inTrialOf(action, ending.failure);
+              else if (ending.kind !== "blocked") found = true;
+            });
+          }
+        }),
+      );
       if (found) return true;
     }
   }

@@ -2,10 +2,10 @@
  * Computes all steps from a state. It runs every branch of every enabled instance, ordered by action, member,
  * parameters and envelope.
  */
-import { type Action, isHandshake, type Network } from "../../../language/ir/index.ts";
+import { type Action, isHandshake, type Network, redelivers } from "../../../language/ir/index.ts";
 import { type Evaluator, holds, type Memo, Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
-import { type Branch, keyOf, StoredState } from "../states/state.ts";
+import { type Branch, haveSameValues, StoredState } from "../states/state.ts";
 import type {
   Blocked,
   Expansion,
@@ -18,8 +18,9 @@ import type {
 } from "../states/steps.ts";
 import type { Universe } from "../states/universe.ts";
 import type { Value } from "../values/values.ts";
+import { triedEndings, withTriedCuts } from "./cut-trial.ts";
 import { actors, eachInstance, falseConjunct, type Instance, type Visit } from "./instances.ts";
-import { type Ending, endings } from "./run.ts";
+import type { Ending } from "./run.ts";
 
 export function expand(
   plain: Evaluator,
@@ -27,7 +28,7 @@ export function expand(
   locals: Map<number, Value>,
   memo: Memo,
   actions = plain.universe.model.actions,
-  { randoms = [], parameters, explainsCuts }: ExpansionOptions = {},
+  { randoms = [], parameters, explainsCuts, isUnchanged }: ExpansionOptions = {},
 ): Expansion {
   const { universe } = plain;
   const evaluator = universe.model.sampling
@@ -39,6 +40,11 @@ export function expand(
   const obstacles: Obstacle[] | undefined = explainsCuts ? [] : undefined;
   const stopped: StoppedBranch[] | undefined = explainsCuts ? [] : undefined;
   let deadlocked = true;
+  /** A tick or a redelivery that changes nothing is no progress. */
+  const isIdle = (action: Action, { kind, branch }: Ending): boolean =>
+    kind === "completed" &&
+    (action.kind === "tick" || redelivers(universe.model, action)) &&
+    (isUnchanged?.(steps.at(-1)!.target) ?? haveSameValues(state, branch));
   for (const action of actions) {
     for (const self of actors(action)) {
       const scope = new Scope(evaluator, state, { self, locals, memo });
@@ -55,7 +61,7 @@ export function expand(
           if (live) deadlocked = false;
           return;
         }
-        endings(instance, scope, (ending) => {
+        triedEndings(instance, scope, (ending) => {
           if (ending.kind === "blocked" || ending.kind === "cut")
             stopped?.push({ label: labelOf(instance), full: fullNetworkOf(universe, ending.branch) });
           if (ending.kind === "blocked") return;
@@ -65,10 +71,10 @@ export function expand(
           } else if (ending.kind === "failed")
             failures.push({ label: labelOf(instance, ending.branch), failure: ending.failure });
           else steps.push(stepOf(universe, instance, ending.branch));
-          if (live && makesProgress(universe, state, action, ending)) deadlocked = false;
+          if (deadlocked && live && !isIdle(action, ending)) deadlocked = false;
         });
       };
-      eachInstance(action, self, scope, visit, parameters && { parameters });
+      eachInstance(action, self, scope, withTriedCuts(visit), parameters && { parameters });
     }
   }
   const expansion = { steps, failures, cuts, cut: cuts.length, obstacles, stopped, deadlocked };
@@ -127,12 +133,6 @@ function countsAgainstDeadlock({ action, forged, isAided }: Instance): boolean {
   return progressActionKinds.has(action.kind) && !forged && !isAided;
 }
 
-/** Whether a step makes progress. A tick that changes nothing does not. */
-function makesProgress(universe: Universe, state: StoredState, { kind }: Action, ending: Ending): boolean {
-  if (kind !== "tick" || ending.kind !== "completed") return true;
-  return keyOf(universe, state) !== keyOf(universe, ending.branch);
-}
-
 /** Returns the reason for each instance that has no step, in the order of `expand`, up to `maxEntries`. */
 export function blockedIn(evaluator: Evaluator, state: StoredState, maxEntries: number): readonly Blocked[] {
   const found: Blocked[] = [];
@@ -143,15 +143,20 @@ export function blockedIn(evaluator: Evaluator, state: StoredState, maxEntries: 
     for (const self of actors(action)) {
       if (found.length >= maxEntries) return found;
       const scope = new Scope(evaluator, state, { self });
-      eachInstance(action, self, scope, (instance, status) => {
-        const own = status.kind === "ready" ? refusalOf(instance, scope) : reasonOf(status);
-        const waits = (!own || status.kind === "cut") && isAided(instance, scope);
-        const refusal: Refusal | undefined = waits ? { reason: silenceReason, span: action.span } : own;
-        if (!refusal || instance.forged || found.length >= maxEntries) return;
-        const { parameters, envelope } = instance;
-        const { reason, span, formula } = refusal;
-        found.push({ action, self, parameters, envelope, reason, span, formula });
-      });
+      eachInstance(
+        action,
+        self,
+        scope,
+        withTriedCuts((instance, status) => {
+          const own = status.kind === "ready" ? refusalOf(instance, scope) : reasonOf(status);
+          const waits = (!own || status.kind === "cut") && isAided(instance, scope);
+          const refusal: Refusal | undefined = waits ? { reason: silenceReason, span: action.span } : own;
+          if (!refusal || instance.forged || found.length >= maxEntries) return;
+          const { parameters, envelope } = instance;
+          const { reason, span, formula } = refusal;
+          found.push({ action, self, parameters, envelope, reason, span, formula });
+        }),
+      );
     }
   }
   return found;
@@ -175,7 +180,7 @@ function reasonOf(status: Exclude<Reasons, { kind: "ready" }>): Refusal {
 function refusalOf(instance: Instance, scope: Scope): Refusal | undefined {
   let refusal: Refusal | undefined;
   let completes = false;
-  endings(instance, scope, (ending) => {
+  triedEndings(instance, scope, (ending) => {
     if (ending.kind === "completed") completes = true;
     else if (ending.kind === "blocked") refusal ??= ending.branch.blocked;
     else if (ending.kind === "cut") refusal ??= { reason: "it is cut by a bound", span: instance.action.span };

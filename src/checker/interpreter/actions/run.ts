@@ -19,10 +19,15 @@ export type Ending =
   | { readonly kind: "failed"; readonly branch: Branch; readonly failure: Failure };
 
 /**
- * Visits every ending of `instance`. `scope` must be for the state before the step, with the instance's parameters
- * bound.
+ * Visits every ending of `instance`, or stops once `isDone`. `scope` must be for the state before the step, with the
+ * instance's parameters bound.
  */
-export function endings(instance: Instance, scope: Scope, visit: (ending: Ending) => void): void {
+export function endings(
+  instance: Instance,
+  scope: Scope,
+  visit: (ending: Ending) => void,
+  isDone?: () => boolean,
+): void {
   forEachBranch((choices) => {
     const branch = new Branch(scope.view, choices);
     const { self, locals, memo: pastMemo } = scope;
@@ -34,7 +39,7 @@ export function endings(instance: Instance, scope: Scope, visit: (ending: Ending
       if (!(problem instanceof ModelFailure)) throw problem;
       visit({ kind: "failed", branch, failure: problem.failure });
     }
-  });
+  }, isDone);
 }
 
 function runOnce({ action, envelope, position }: Instance, scope: Scope, branch: Branch): Flow {

@@ -50,9 +50,9 @@ export class Choices {
   }
 }
 
-/** Calls `run` once for every sequence of choices. */
-export function forEachBranch(run: (choices: Choices) => void): void {
+/** Calls `run` once for every sequence of choices, or until `isDone`. */
+export function forEachBranch(run: (choices: Choices) => void, isDone?: () => boolean): void {
   const choices = new Choices();
   do run(choices);
-  while (choices.advance());
+  while (!isDone?.() && choices.advance());
 }

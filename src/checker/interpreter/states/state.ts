@@ -6,7 +6,7 @@
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
 import type { Expr, Message, Network, Variable } from "../../../language/ir/index.ts";
-import type { Value } from "../values/values.ts";
+import { equal, type Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
 import type { Parcel, Picked, State, Step, StoredEnvelope } from "./steps.ts";
 import type { Universe } from "./universe.ts";
@@ -108,6 +108,17 @@ export function storedEnvelopes(state: State, network: number): readonly StoredE
     for (let left = count; left > 0; left--)
       copies.push(left > duplicates ? envelope : { ...envelope, isDuplicate: true });
   return copies;
+}
+
+export function haveSameValues({ slots, networks }: View, other: View): boolean {
+  const areSame = (parcels: readonly Parcel[], others: readonly Parcel[]): boolean =>
+    parcels === others ||
+    (parcels.length === others.length &&
+      parcels.every(({ text, count }, at) => text === others[at]!.text && count === others[at]!.count));
+  return (
+    slots.every((value, at) => equal(value, other.slots[at]!)) &&
+    networks.every((parcels, at) => areSame(parcels, other.networks[at]!))
+  );
 }
 
 /** Returns a string that is equal for two states exactly if they are equal. */

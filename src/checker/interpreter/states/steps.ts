@@ -132,6 +132,8 @@ export interface ExpansionOptions {
   readonly parameters?: ReadonlyMap<string, Value>;
   /** Whether to return `obstacles` and `stopped`. */
   readonly explainsCuts?: boolean;
+  /** Whether a step to `target` changes nothing, for a search that does not tell all states apart. */
+  readonly isUnchanged?: (target: State) => boolean;
 }
 
 export interface StoppedBranch {
@@ -227,7 +229,10 @@ export interface StepFilter {
 export interface Attempt {
   readonly steps: readonly Step[];
   readonly refusals: readonly Refusal[];
-  /** The number of branches that a bound cut. */
+  /**
+   * The number of branches that a bound cut. Unlike in `expand`, their bodies are not tried: one may block only because
+   * the model is too small for what code or a log has done.
+   */
   readonly cut: number;
   /** What cut each of those branches. It may be absent if there are none. */
   readonly cuts?: readonly Obstacle[];

@@ -87,13 +87,13 @@ const attempted = new WeakSet<SearchStorage>();
 /**
  * Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage. Up to
  * release 0.4.0, a signature had only its first hash. `trustsShortSignature` says whether that is enough for this model.
- * `earlier` is the signature of other code that has the same results.
+ * `earlier` has the signatures of other code that has the same results.
  */
 export function checkpointFor(
   storage: SearchStorage,
   { attempt, signature }: Identity,
   trustsShortSignature: boolean,
-  earlier = signature,
+  earlier: readonly string[] = [],
 ): Checkpoint | undefined {
   const saved = lastCheckpoint(storage);
   const isSameStage = saved?.attempt.stage === attempt.stage;
@@ -101,7 +101,7 @@ export function checkpointFor(
   // The first attempt of a run takes its capacities from the checkpoint, unless another version wrote that.
   const isEarlier = saved && (!isSameStage || (!hasSameSlots && attempted.has(storage)));
   attempted.add(storage);
-  const signatures = [signature, earlier].flatMap((one) => (trustsShortSignature ? [one, one.split(" ")[0]] : one));
+  const signatures = [signature, ...earlier].flatMap((one) => (trustsShortSignature ? [one, one.split(" ")[0]] : one));
   if (isSameStage && hasSameSlots && signatures.includes(saved.signature)) return saved;
   storage.clear(isEarlier || storage.committed === undefined ? undefined : "incompatible");
   return undefined;

@@ -32,8 +32,8 @@ export interface DiskSearchOptions extends Omit<CompiledSearchOptions, "startWor
   readonly attempt: Attempt;
   /** See `checkpointFor`. */
   readonly trustsShortSignature?: boolean;
-  /** The code of an earlier release, whose checkpoints this search can continue. */
-  readonly earlierAssembly?: Engine<unknown>["assembly"];
+  /** The code of earlier releases, whose checkpoints this search can continue. */
+  readonly earlierAssemblies?: readonly Engine<unknown>["assembly"][];
 }
 
 /** The engine must have been assembled with `wide`. Continues from the storage's checkpoint, if it is of this attempt. */
@@ -80,7 +80,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     const { storage, attempt, seed, continueAfterViolation, watch } = options;
     const { assembly } = this.#engine;
     const identity = { attempt, signature: signatureOf(assembly, seed) };
-    const earlier = options.earlierAssembly && signatureOf(options.earlierAssembly, seed);
+    const earlier = options.earlierAssemblies?.map((one) => signatureOf(one, seed));
     const saved = checkpointFor(storage, identity, options.trustsShortSignature === true, earlier);
     const budget = budgetOf(options.memoryBytes);
     const exploration = new Exploration(storage, identity, assembly, budget, saved);

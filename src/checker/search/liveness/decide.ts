@@ -51,10 +51,7 @@ export async function holdsByCore(
 }
 
 export type Behaviour =
-  /**
-   * `heldUp` names the fairness conditions that ruled out a counterexample only because a bound cut off their steps.
-   */
-  | { readonly kind: "none"; readonly heldUp: readonly string[] }
+  | { readonly kind: "none" }
   | { readonly kind: "violated"; readonly lasso: Lasso }
   /** The caller asked the search to stop. */
   | { readonly kind: "stopped" }
@@ -84,22 +81,18 @@ export async function searchCases(
   watch: Supervisor,
   shared: DecisionContext = {},
 ): Promise<Behaviour | { readonly kind: "exists" }> {
-  const heldUp = new Set<string>();
   const cases = watch.cancellable(() => casesToSearch(graph, formula, negated, shared));
   const hasMany = cases.length * (shared.formulas ?? 1) >= minCasesForCore;
   const fair = { graph, conditions, core: hasMany ? await shared.core?.states(watch) : undefined };
   shared.sideBySide?.plan(cases.map(({ example }) => ({ disjunct: example, needsLasso })));
   let isLarge = false;
-  for (const { example, images } of cases) {
+  for (const { example } of cases) {
     const request = { disjunct: example, needsLasso };
     const found = await (shared.sideBySide?.search(fair, request, watch) ?? searchCase(fair, request, watch));
     if (found.kind === "stopped" || found.kind === "violated" || found.kind === "exists") return found;
     if (found.kind === "large") isLarge = true;
-    else
-      for (const image of images) for (const at of found.heldUp) heldUp.add(conditions[image?.[at] ?? at]?.name ?? "");
   }
-  if (isLarge) return { kind: "large" };
-  return { kind: "none", heldUp: [...heldUp] };
+  return { kind: isLarge ? "large" : "none" };
 }
 
 /** Announces upcoming `findBehaviour` calls, so that workers stay busy even when a formula has few cases. */

@@ -8,7 +8,7 @@
 import type { Supervisor } from "../../../base/support/index.ts";
 import { type Product, productOf } from "./automata/product.ts";
 import { casesToSearch, type DecisionContext } from "./decide.ts";
-import { type FairCondition, FairnessChecker, type Strictness } from "./fairness/fairness-checker.ts";
+import { type FairCondition, FairnessChecker } from "./fairness/fairness-checker.ts";
 import { type Lasso, loopIn, prefixInto } from "./fairness/lasso.ts";
 import { findRegion, findRegionAmong, type Region } from "./fairness/region.ts";
 import type { Formula } from "./formulas/formula.ts";
@@ -33,7 +33,7 @@ export async function withFewestFaults(found: Lasso, search: LassoSearch): Promi
   };
   let [best, least] = [found, costOf(found)];
   if (least[0] === 0) return best;
-  for await (const lasso of lassoOfEachCase(search, "strictly")) {
+  for await (const lasso of lassoOfEachCase(search)) {
     const cost = costOf(lasso);
     const at = cost.findIndex((count, position) => count !== least[position]);
     if (at >= 0 && cost[at]! < least[at]!) [best, least] = [lasso, cost];
@@ -42,25 +42,19 @@ export async function withFewestFaults(found: Lasso, search: LassoSearch): Promi
   return best;
 }
 
-/** Finds a lasso that would be a counterexample if cut steps did not count as enabled. */
-export async function findStuckLasso(search: LassoSearch): Promise<Lasso | undefined> {
-  for await (const lasso of lassoOfEachCase(search, "loosely")) return lasso;
-  return undefined;
-}
-
 const faultsOf = (steps: readonly GraphStep[], { labels }: StateGraph): readonly string[] =>
   steps.flatMap(({ label }) => labels[label]!.fault ?? []);
 
-async function* lassoOfEachCase(search: LassoSearch, strictness: Strictness): AsyncGenerator<Lasso> {
+async function* lassoOfEachCase(search: LassoSearch): AsyncGenerator<Lasso> {
   const { graph, formula, conditions, watch, shared } = search;
   const cases = watch.cancellable(() => casesToSearch(graph, formula, true, shared));
   for (const { example } of cases) {
     const product = await productOf(graph, example, watch);
     if (!product) return;
     if (product === "large" || (cases.length > 1 && (await shared.core?.excludes(product, watch)))) continue;
-    const region = await findRegion(product, conditions, watch, strictness);
+    const region = await findRegion(product, conditions, watch);
     if (!region) return;
-    if (!region.isEmpty) yield await minimalLassoIn(product, region, search, strictness);
+    if (!region.isEmpty) yield await minimalLassoIn(product, region, search);
   }
 }
 
@@ -68,9 +62,8 @@ async function minimalLassoIn(
   product: Product,
   whole: Region,
   { graph, conditions, watch }: LassoSearch,
-  strictness: Strictness,
 ): Promise<Lasso> {
-  const fairness = new FairnessChecker(product, conditions, strictness);
+  const fairness = new FairnessChecker(product, conditions);
   const lassoWithout = (region: Region, inPrefix: readonly string[], inLoop: readonly string[]): Lasso | undefined => {
     const path = prefixInto(product, region, inPrefix);
     return path && { ...path, loop: loopIn(product, region, fairness, path.entry, inLoop) };
@@ -86,7 +79,7 @@ async function minimalLassoIn(
       if (await watch.pause()) return lasso;
       const banned = [...absent, kind];
       const restricted = withoutFaults(product, region, banned);
-      const smaller = await findRegionAmong(region.good, restricted, conditions, watch, strictness);
+      const smaller = await findRegionAmong(region.good, restricted, conditions, watch);
       if (!smaller || smaller.isEmpty) continue;
       const better = lassoWithout(smaller, part === "lasso" ? banned : unused, banned);
       if (better) [region, lasso] = [smaller, better];

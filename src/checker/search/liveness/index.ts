@@ -4,7 +4,7 @@ export { AbstractEngine } from "./abstract-engine.ts";
 export { findBehaviour, holdsByCore, planSearches, searchCases } from "./decide.ts";
 export { FairCore } from "./fairness/fair-core.ts";
 export type { Lasso } from "./fairness/lasso.ts";
-export { findStuckLasso, type LassoSearch, withFewestFaults } from "./fewest-faults.ts";
+export { type LassoSearch, withFewestFaults } from "./fewest-faults.ts";
 export { type FinitePrefix, findDecidingPrefix } from "./finite-prefix.ts";
 export { isSatisfiedByStates } from "./formulas/ever-true.ts";
 export { type Formula, isTriviallyTrue } from "./formulas/formula.ts";
@@ -24,6 +24,7 @@ export {
 export { createGraphHandler, type GraphTask } from "./graph/graph-worker.ts";
 export { type RecordedPiece, Recording } from "./graph/recording.ts";
 export { subgraphWhere } from "./graph/subgraph.ts";
+export { type CutSearch, findOpenCuts } from "./open-cuts.ts";
 export { type CasesTask, type CaseWorkers, createCaseHandler, ParallelCaseSearch } from "./parallel-cases.ts";
 export { permanentStates } from "./permanent-state.ts";
 export { type AbstractBehaviour, refinedGraph } from "./refined-graph.ts";

@@ -25,8 +25,7 @@ export type CaseOutcome =
   | { readonly kind: "violated"; readonly lasso: Lasso }
   /** There is a fair behaviour, but its lasso was not requested. */
   | { readonly kind: "exists" }
-  /** `heldUp` holds indices of fairness conditions (see `Decision`). */
-  | { readonly kind: "none"; readonly heldUp: readonly number[] }
+  | { readonly kind: "none" }
   | { readonly kind: "stopped" }
   | { readonly kind: "large" };
 
@@ -39,10 +38,10 @@ export async function searchCase(
   if (!product || product === "large") return { kind: product ?? "stopped" };
   const isExcluded = core ? await isEmptyWithin(core, product, conditions, watch) : false;
   if (isExcluded === undefined) return { kind: "stopped" };
-  if (isExcluded) return { kind: "none", heldUp: [] };
+  if (isExcluded) return { kind: "none" };
   const region = await findRegion(product, conditions, watch);
   if (!region) return { kind: "stopped" };
-  if (region.isEmpty) return { kind: "none", heldUp: region.heldUp };
+  if (region.isEmpty) return { kind: "none" };
   if (!needsLasso) return { kind: "exists" };
   return { kind: "violated", lasso: lassoIn(product, region, new FairnessChecker(product, conditions)) };
 }

@@ -3,6 +3,7 @@
  * on the action and, if a pattern constrains them, on the acting member and parameter values. Each combination has a
  * slot in the action's table, so generated code can find it by index arithmetic.
  */
+import { cuttingBoundsOf } from "../analysis/cutting-bounds.ts";
 import type { StepPattern } from "../model/behaviours.ts";
 import { canBeFair } from "../model/declarations.ts";
 import type { Action, Expr, Local, Model } from "../model/model.ts";
@@ -16,6 +17,8 @@ export interface StepLabel {
   readonly isAided?: true;
   /** The kind of fault that the step is, if any. */
   readonly fault?: string;
+  /** What a verdict calls the step, if no fairness requires it and the model has bounds. */
+  readonly name?: string;
 }
 
 /** The kind of fault that a step of `action` is, if any. `isForged` says whether it receives a forged message. */
@@ -53,7 +56,8 @@ interface Named {
   readonly position: number;
 }
 
-export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "behaviours">): StepClasses {
+export function stepClasses(model: Model): StepClasses {
+  const { actions, behaviours } = model;
   const named: Named[] = [
     ...behaviours.fairness.flatMap(({ patterns }, position) =>
       patterns.map((pattern): Named => ({ pattern, of: "fair", position })),
@@ -87,7 +91,8 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
           const positions = (of: Named["of"]) => [
             ...new Set(fitting.filter((item) => item.of === of).map(({ position }) => position)),
           ];
-          return numberOf({ fair: positions("fair"), events: positions("events"), fault: faultOf(action, isForged) });
+          const label = { fair: positions("fair"), events: positions("events"), fault: faultOf(action, isForged) };
+          return numberOf(namedIfUnfair(label, action, model));
         }),
       );
     const table = tableOf(own.filter(({ pattern }) => !pattern.needsForgery));
@@ -97,7 +102,9 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
           true,
         )
       : table;
-    const aided = action.unaided ? tableOf(own).map((number) => numberOf(asAided(labels[number]!))) : table;
+    const aided = action.unaided
+      ? tableOf(own).map((number) => numberOf(namedIfUnfair(asAided(labels[number]!), action, model)))
+      : table;
     return { bySelf, dimensions, table, forged, aided };
   });
   return { labels, actions: classes };
@@ -107,9 +114,16 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
 export const asAided = (label: StepLabel): StepLabel =>
   label.fair.length > 0 ? { ...label, isAided: true, fault: label.fault ?? "forgery" } : label;
 
+/** Adds the name by which a verdict can say that it rests on a bound of this step. */
+export function namedIfUnfair(label: StepLabel, { name, process }: Action, model: Model): StepLabel {
+  const isFair = label.fair.length > 0 && !label.isAided;
+  if (isFair || cuttingBoundsOf(model).bounds.length === 0) return label;
+  return { ...label, name: label.fault ?? (process ? `${process.name}.${name}` : name) };
+}
+
 /** A string that uniquely identifies a label. */
-export const labelKey = ({ fair, events, isAided, fault = "" }: StepLabel): string =>
-  `${fair.join()}|${events.join()}|${fault}${isAided ? "|aided" : ""}`;
+export const labelKey = ({ fair, events, isAided, fault = "", name = "" }: StepLabel): string =>
+  `${fair.join()}|${events.join()}|${fault}|${name}${isAided ? "|aided" : ""}`;
 
 function dimensionsOf(named: readonly Named[]): ActionClasses["dimensions"] {
   const found = new Map<Local, Map<string, Expr>>();

@@ -35,7 +35,8 @@ interface OmissionWording {
 
 /** The verdict of a checked item. Every `reason` is one sentence. */
 export type CheckOutcome =
-  | { readonly verdict: "holds" }
+  /** `condition` is what a claim of progress rests on: `if ask stops`. */
+  | { readonly verdict: "holds"; readonly condition?: string | undefined }
   /** `exit` defaults to the code of the rule. */
   | { readonly verdict: "violated"; readonly rule: CheckRule; readonly reason: string; readonly exit?: FailureCode }
   /**

@@ -104,6 +104,7 @@ export function omissionNotes(checks: readonly Checked[], detail: NoteDetail = "
 /** The verdict of an item in a table of checks. A violation has its reason in the counterexample. */
 export function outcomeCell(check: CheckOutcome): string {
   if (isOmitted(check)) return notCheckedText(undefined, check.reason);
+  if (check.verdict === "holds" && check.condition) return `holds, ${check.condition}`;
   return check.verdict === "holds" || check.verdict === "violated"
     ? check.verdict
     : `${check.verdict}: ${check.reason}`;
@@ -129,6 +130,8 @@ export interface CheckItem {
   readonly verdict: "holds" | "violated" | "undecided" | "not requested" | "error";
   /** Why the verdict is not `holds`. */
   readonly reason?: string;
+  /** For `holds`: what a claim of progress rests on, such as `if ask stops`. */
+  readonly condition?: string;
   /** The id of the rule, for `violated` and `error`. */
   readonly rule?: string;
   readonly file?: string;
@@ -168,6 +171,7 @@ export const checkItems = (checks: readonly Checked[]): readonly CheckItem[] =>
       name,
       verdict,
       ...("reason" in check ? { reason: check.reason } : {}),
+      ...("condition" in check && check.condition ? { condition: check.condition } : {}),
       ...("rule" in check && check.rule ? { rule: check.rule } : {}),
       ...(file === "" ? {} : { file }),
       ...(place ? { line: lineOf(place) } : {}),

@@ -16,6 +16,7 @@ import { type Checked, type CheckOutcome, type CheckRule, type CheckSubject, not
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
+import { conditionalClaims, conditionOf } from "./conditions.ts";
 import { formatCounterexample } from "./counterexample.ts";
 import { type CounterexampleOptions, shortestOption } from "./counterexample-options.ts";
 import { type ExpectationText, expectationText, outcomeText } from "./expectation.ts";
@@ -78,7 +79,7 @@ function checkOfExpectation(
   options: CheckListOptions,
 ): Checked {
   const subject = subjectOf(result, `expect ${expected}`);
-  if (met === true) return { ...subject, verdict: "holds" };
+  if (met === true) return { ...subject, ...holdsWith(conditionalClaims(result.verdict).join("; ")) };
   const details = detailsOf(result.verdict.findings, result, options);
   return met === false
     ? { ...subject, details, verdict: "violated", rule: "expectation", reason: `expected ${expected}; found ${found}` }
@@ -105,7 +106,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
         ? exitCodes.safety
         : undefined,
   });
-  const results = new Map(verdict.properties.map(({ name, verdict: found }) => [name, found]));
+  const results = new Map(verdict.properties.map((one) => [one.name, one]));
   const properties = [...job.model.properties, ...job.model.behaviours.properties].flatMap(
     ({ name, kind, span }): readonly Checked[] => {
       const matching = findings.filter(
@@ -115,7 +116,8 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
       const subject = { ...subjectOf(result, `${kind} ${name}`), place: span };
       if (result.cannotFail?.includes(name))
         return [{ ...subject, verdict: "not checked", reason: "it cannot be false with these parameters" }];
-      return [{ ...subject, ...(results.get(name) === "holds" ? holds : undecided(verdict)) }];
+      const found = results.get(name);
+      return [{ ...subject, ...(found?.verdict === "holds" ? holdsWith(conditionOf(found)) : undecided(verdict)) }];
     },
   );
   const declared = new Set([...job.model.properties, ...job.model.behaviours.properties].map(({ name }) => name));
@@ -144,6 +146,8 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
 }
 
 const holds: CheckOutcome = { verdict: "holds" };
+const holdsWith = (condition: string | undefined): CheckOutcome =>
+  condition ? { verdict: "holds", condition } : holds;
 
 /**
  * The items for excluded expectations, and for scenarios, warnings and measurements, which run after the search and

@@ -18,12 +18,12 @@ import { count, plural } from "../text/numbers.ts";
 /**
  * The names of the properties that hold, with the model's own before the axioms of theories, and of the `reachable` and
  * `possible` claims that are met. A claim says only that something can happen, so it is not counted as a property.
- * Nor is an invariant that cannot be false, which the search has not tested.
+ * Nor is an invariant that cannot be false, which the search has not tested, or a claim that holds only with a condition.
  */
 export function heldProperties({ job: { model }, verdict, cannotFail = [] }: JobResult) {
-  const verdicts = new Map(verdict.properties.map(({ name, verdict: found }) => [name, found]));
+  const verdicts = new Map(verdict.properties.map((one) => [one.name, one]));
   const held = [...model.properties, ...model.behaviours.properties].filter(
-    ({ name }) => verdicts.get(name) === "holds" && !cannotFail.includes(name),
+    ({ name }) => verdicts.get(name)?.verdict === "holds" && !verdicts.get(name)!.ifStops && !cannotFail.includes(name),
   );
   const isClaim = ({ kind }: (typeof held)[number]) => kind === "reachable" || kind === "possible";
   const namesOf = (items: typeof held) => [...new Set(items.map(({ name }) => name))];

@@ -11,6 +11,7 @@ import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
+import { conditionalClaims } from "./conditions.ts";
 import { cutBoundTexts, environmentTexts, fullNetworkText, heldProperties, mainParameters } from "./pass-scope.ts";
 import { unselectedConfigurations } from "./search-omissions.ts";
 import { passWording, statisticsText, visitedText } from "./verdict-line.ts";
@@ -75,6 +76,7 @@ function rows(result: JobResult, { paint, width, detail, growCommand }: PassOpti
     return fittingLines(items.length, piecesOf, room, maxLines);
   };
   const { properties, claims } = heldProperties(result);
+  const conditional = conditionalClaims(verdict);
   const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
   counted?.push(...fullNetworks.map(fullNetworkText));
   // The number would not include the sends that a full network has affected.
@@ -82,7 +84,11 @@ function rows(result: JobResult, { paint, width, detail, growCommand }: PassOpti
   return [
     ...row("with", packLines(separated(environmentTexts(model)), room)),
     ...row("holds", list(properties, growCommand ? 1 : 2, [`${plural(properties.length, "property", "properties")}:`])),
-    ...row(properties.length > 0 ? "also" : "holds", factLines(otherResults(result), room)),
+    ...row(
+      "holds",
+      conditional.flatMap((text) => packLines(text.split(" "), room)),
+    ),
+    ...row(properties.length + conditional.length > 0 ? "also" : "holds", factLines(otherResults(result), room)),
     ...row("reached", isFull ? list(claims, 1) : []),
     ...row("cut by", list(counted ?? cutBoundTexts(model, verdict.statistics), 2, [], total)),
     // The command is never wrapped, so that it can be pasted.
@@ -100,6 +106,7 @@ function briefLines(result: JobResult, { paint, width }: PassOptions): readonly 
   };
   const facts = [
     ...(properties.length === 0 ? [] : [plural(properties.length, "property holds", "properties hold")]),
+    ...conditionalClaims(result.verdict).map((text) => `holds ${text}`),
     ...otherResults(result),
     ...named("cut by", cutBoundTexts(model, result.verdict.statistics)),
   ];

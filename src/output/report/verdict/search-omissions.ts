@@ -1,18 +1,16 @@
 /** What the check of one configuration leaves out: the model's own omissions, and those of its search. */
 
-import { type Verdict, verdictKind } from "../../../checker/counterexample/index.ts";
+import type { Verdict } from "../../../checker/counterexample/index.ts";
 import {
   checksProperty,
   type Family,
-  fairRefinements,
   type GrowthTrial,
   type Job,
   type JobResult,
   type Simulation,
 } from "../../../checker/driver/index.ts";
-import type { Formula, Model } from "../../../language/ir/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
 import { type Checked, type Omission, omissions } from "../checks/checked.ts";
-import { firstItems } from "../text/lists.ts";
 import { plural } from "../text/numbers.ts";
 import { raisedText } from "./growth-checks.ts";
 import { exclusionReasons, modelOmissions } from "./model-omissions.ts";
@@ -23,7 +21,7 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
   // If the expected violation was found, there is no need to mention that the other properties were skipped.
   const excluded = isViolated && job.model.excluded?.by === "expect" ? undefined : job.model.excluded;
   const proofs = isViolated && expectation?.met !== true ? 0 : (job.proofsNotRun?.length ?? 0);
-  const own = omissions(suite, omissionsOfSearch(job, verdict));
+  const own = omissions(suite, auditOmissions(verdict));
   const atLargerSizes = (growth?.trials ?? []).flatMap((trial) =>
     omissions(suite, omissionsOfTrial(trial))
       .filter(({ name }) => !own.some((one) => one.name === name))
@@ -52,18 +50,13 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
 const omissionsOfTrial = ({ pass, unmetClaims = [] }: GrowthTrial): readonly Omission[] =>
   pass
     ? [
-        ...omissionsOfSearch(pass.job, pass.verdict),
+        ...auditOmissions(pass.verdict),
         unmetClaims.length > 0 && [
           unmetClaims.join(", "),
           `${unmetClaims.length > 1 ? "not all" : "not"} met there, so that size may need a larger capacity or bound`,
         ],
       ]
     : [];
-
-const omissionsOfSearch = (job: Job, verdict: Verdict): readonly Omission[] => [
-  livelockOmission(job.model, verdict),
-  ...auditOmissions(verdict),
-];
 
 /** One item for the model's other configurations, if it has any. */
 export function unselectedConfigurations({ name, path, otherConfigurations }: Job | Family): readonly Checked[] {
@@ -97,31 +90,4 @@ function auditOmissions({ audit, findings, properties }: Verdict): readonly Omis
     `${auditSubject} on ${name}`,
     "its audit exceeds the interpreter's limits",
   ]);
-}
-
-/**
- * Names the claims of progress that hold in a search with cut steps. A livelock that counts up, as competing proposers do,
- * exceeds every bound, so a larger one does not reveal it. A claim with `heldUp` has a warning instead.
- */
-function livelockOmission(model: Model, verdict: Verdict): Omission {
-  if (verdict.statistics.cut === 0 || verdictKind(verdict) !== "holds") return undefined;
-  const claims = [
-    ...model.behaviours.properties.filter(({ kind, formula }) => kind !== "possible" && hasEventuality(formula, true)),
-    ...fairRefinements(model),
-  ];
-  const names = verdict.properties
-    .filter((one) => one.verdict === "holds" && !one.heldUp && claims.some(({ name }) => name === one.name))
-    .map(({ name }) => name);
-  const label = `${firstItems(names, 5).join(" ")} beyond the bounds`;
-  return names.length > 0 && [`${names.join(", ")} beyond the bounds`, "a livelock may exceed any bound", { label }];
-}
-
-/** Whether the formula, or else its negation, requires something to happen eventually. */
-function hasEventuality(formula: Formula, isPositive: boolean): boolean {
-  if (formula.kind === "not") return hasEventuality(formula.operand, !isPositive);
-  if ("operands" in formula) return formula.operands.some((operand) => hasEventuality(operand, isPositive));
-  if (formula.kind === "until")
-    return isPositive || hasEventuality(formula.left, false) || hasEventuality(formula.right, false);
-  if (!("operand" in formula)) return false;
-  return (formula.kind === "eventually") === isPositive || hasEventuality(formula.operand, isPositive);
 }

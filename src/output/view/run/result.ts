@@ -158,7 +158,11 @@ function checksDataOf(result: JobResult, options: Options): readonly CheckData[]
     const property = declared.get(name);
     const about = property ? { name, formula: formulaText(property), place: lineRange(property.span) } : { name };
     if (check.verdict === "holds")
-      return { ...about, tone: "good", answer: whereItHolds[property?.kind ?? "invariant"] };
+      return {
+        ...about,
+        tone: "good",
+        answer: check.condition ? outcomeCell(check) : whereItHolds[property?.kind ?? "invariant"],
+      };
     if (check.verdict === "not checked") return { ...about, tone: "open", answer: outcomeCell(check) };
     if (check.verdict !== "violated") return { ...about, tone: "open", answer: "undecided" };
     return { ...about, tone: "bad", answer: check.rule === "unreached" ? "not reached" : "violated" };

@@ -1,15 +1,14 @@
 /**
  * The fair core: the states in which some fair behaviour can stay forever, regardless of any formula. In a model with
  * bounded time, for example, most states are transient and need not be searched. One traversal computes the core for
- * all cases of all formulas. A case with no accepting cycle in the core, reachable or not, has no behaviour. The core
- * uses loose fairness (see `Strictness`), so that cycles excluded only by cut-off steps are kept.
+ * all cases of all formulas. A case with no accepting cycle in the core, reachable or not, has no behaviour.
  */
 
 import type { Supervisor } from "../../../../base/support/index.ts";
 import { type Product, productOf } from "../automata/product.ts";
 import { trueFormula } from "../formulas/formula.ts";
 import type { BitSet } from "../graph/bit-set.ts";
-import { enablingLabels, outside, type StateGraph } from "../graph/graph.ts";
+import { enablingLabels, type StateGraph } from "../graph/graph.ts";
 import { stepsFrom } from "../graph/steps-from.ts";
 import { acyclicStates } from "./acyclic.ts";
 import type { FairCondition } from "./fairness-checker.ts";
@@ -76,7 +75,7 @@ function addRestingStates(graph: StateGraph, acyclic: BitSet, core: BitSet): voi
     if (!acyclic.has(state)) continue;
     for (let step = offsets[state] as number, end = offsets[state + 1] as number; step < end; step++) {
       const target = graph.target(step);
-      if (target !== state && target !== outside && isFair[graph.label(step)] === 1) continue states;
+      if (target !== state && isFair[graph.label(step)] === 1) continue states;
     }
     core.add(state);
   }

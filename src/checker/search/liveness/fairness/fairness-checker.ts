@@ -26,19 +26,7 @@ export type Acceptance =
   | { readonly kind: "accepted" | "rejected" }
   | { readonly kind: "smaller"; readonly left: Uint32Array };
 
-export interface FairnessResult {
-  readonly strictly: Acceptance;
-  /** The result if cut-off steps do not count as enabled. Absent if it is the same. */
-  readonly loosely?: Acceptance;
-  /** The indices of the failing conditions that, in some node, are enabled only by cut-off steps. */
-  readonly heldUp: readonly number[];
-}
-
-/** Whether steps that a bound cut off count as enabled ("strictly") or not ("loosely"). */
-export type Strictness = "strictly" | "loosely";
-
 const rejected: Acceptance = { kind: "rejected" };
-const plainlyRejected: FairnessResult = { strictly: rejected, heldUp: [] };
 
 /** A bitset of condition indices. */
 type ConditionSet = Int32Array;
@@ -63,16 +51,6 @@ function addAll(set: ConditionSet, word: number, bits: number, threadOf: Uint32A
       add(set, threadOf[32 * word + 31 - Math.clz32(rest & -rest)] as number);
 }
 
-/** Working sets for one definition of "enabled" (strict or loose). */
-interface Enabledness {
-  /** The conditions enabled in the state last passed to `loadState`. */
-  readonly here: ConditionSet;
-  /** Over the whole component: the conditions enabled in some node, disabled in some node, and unsatisfied. */
-  readonly on: ConditionSet;
-  readonly off: ConditionSet;
-  readonly failing: ConditionSet;
-}
-
 /** There may be millions of small components, so rejecting one allocates nothing. */
 export class FairnessChecker {
   readonly #product: Product;
@@ -85,28 +63,25 @@ export class FairnessChecker {
   readonly #ofLabels: Int32Array;
   /** Like `#ofLabels`, but empty for aided steps. */
   readonly #enabledByLabels: Int32Array;
-  /** Strict enabledness counts cut-off steps; loose enabledness does not. */
-  readonly #strictly: Enabledness;
-  readonly #loosely: Enabledness;
+  /** The conditions enabled in the state last passed to `loadState`. */
+  readonly #here: ConditionSet;
+  /** Over the whole component: the conditions enabled in some node, disabled in some node, taken, and unsatisfied. */
+  readonly #on: ConditionSet;
+  readonly #off: ConditionSet;
   readonly #taken: ConditionSet;
-  /** The conditions that, in some node, are enabled only by cut-off steps. */
-  readonly #cut: ConditionSet;
+  readonly #failing: ConditionSet;
   /** For each acceptance set, 1 if it contains a transition inside the component. */
   readonly #sets: Uint8Array;
-  /** The definition that `isEnabled` uses. */
-  readonly #strictness: Strictness;
 
-  constructor(product: Product, conditions: readonly FairCondition[], strictness: Strictness = "strictly") {
-    this.#strictness = strictness;
+  constructor(product: Product, conditions: readonly FairCondition[]) {
     const { labels } = product.graph;
     this.#product = product;
     this.#pairsFrom = conditions.length;
     this.#conditions = [...conditions, ...product.pairs.map(() => ({ name: "", strength: "strong" }) as const)];
     const words = Math.ceil(this.#conditions.length / 32);
     const none = () => new Int32Array(words);
-    const enabledness = () => ({ here: none(), on: none(), off: none(), failing: none() });
-    [this.#all, this.#weak, this.#taken, this.#cut] = [none(), none(), none(), none()];
-    [this.#strictly, this.#loosely] = [enabledness(), enabledness()];
+    [this.#all, this.#weak, this.#here] = [none(), none(), none()];
+    [this.#on, this.#off, this.#taken, this.#failing] = [none(), none(), none(), none()];
     this.#sets = new Uint8Array(product.setCount);
     for (const [at, { strength }] of this.#conditions.entries()) {
       add(this.#all, at);
@@ -119,7 +94,7 @@ export class FairnessChecker {
   }
 
   /** Evaluates a component. `inside` must contain exactly `members`. */
-  evaluate(members: Uint32Array, inside: BitSet): FairnessResult {
+  evaluate(members: Uint32Array, inside: BitSet): Acceptance {
     const { product } = this;
     const threads = product.graph.orbits && new Threads(product, members, inside, this.#conditions.length);
     this.#reset();
@@ -130,23 +105,12 @@ export class FairnessChecker {
       moves += this.#recordEdges(node, inside, threadOf);
       this.#recordEnabled(Math.floor(node / product.width), threadOf);
     }
-    if (moves === 0 || this.#sets.includes(0)) return plainlyRejected;
-    const strictly = this.#acceptanceOf(members, threads, this.#strictly);
-    const { failing } = this.#strictly;
-    // Ignoring cut-off steps enables fewer conditions, so fewer fail, and a failing strong condition may remove fewer
-    // nodes.
-    if (!intersects(failing, this.#cut)) return strictly === rejected ? plainlyRejected : { strictly, heldUp: [] };
-    const heldUp = [...this.#conditions.keys()].filter((at) => has(failing, at) && has(this.#cut, at));
-    return { strictly, loosely: this.#acceptanceOf(members, threads, this.#loosely), heldUp };
+    return moves === 0 || this.#sets.includes(0) ? rejected : this.#acceptanceOf(members, threads);
   }
 
   #reset(): void {
     for (let set = 0; set < this.#sets.length; set++) this.#sets[set] = 0;
-    for (let word = 0; word < this.#all.length; word++) {
-      this.#taken[word] = this.#cut[word] = 0;
-      this.#strictly.on[word] = this.#strictly.off[word] = 0;
-      this.#loosely.on[word] = this.#loosely.off[word] = 0;
-    }
+    for (let word = 0; word < this.#all.length; word++) this.#taken[word] = this.#on[word] = this.#off[word] = 0;
   }
 
   /** Records what the node's edges inside the component satisfy, and returns the number of such edges. */
@@ -193,22 +157,17 @@ export class FairnessChecker {
   #recordEnabled(state: number, threadOf: Uint32Array | undefined): void {
     this.loadState(state);
     for (let word = 0; word < this.#all.length; word++) {
-      const all = this.#all[word] as number;
-      const strictly = this.#strictly.here[word] as number;
-      const loosely = this.#loosely.here[word] as number;
-      addAll(this.#strictly.on, word, strictly, threadOf);
-      addAll(this.#strictly.off, word, all & ~strictly, threadOf);
-      addAll(this.#loosely.on, word, loosely, threadOf);
-      addAll(this.#loosely.off, word, all & ~loosely, threadOf);
-      addAll(this.#cut, word, strictly & ~loosely, threadOf);
+      const here = this.#here[word] as number;
+      addAll(this.#on, word, here, threadOf);
+      addAll(this.#off, word, (this.#all[word] as number) & ~here, threadOf);
     }
   }
 
-  #acceptanceOf(
-    members: Uint32Array,
-    threads: Threads | undefined,
-    { here, on, off, failing }: Enabledness,
-  ): Acceptance {
+  #acceptanceOf(members: Uint32Array, threads: Threads | undefined): Acceptance {
+    const here = this.#here;
+    const on = this.#on;
+    const off = this.#off;
+    const failing = this.#failing;
     for (let word = 0; word < failing.length; word++) {
       const excused = (this.#weak[word] as number) & (off[word] as number);
       failing[word] = (on[word] as number) & ~(this.#taken[word] as number) & ~excused;
@@ -232,21 +191,12 @@ export class FairnessChecker {
     const words = this.#all.length;
     const end = graph.offsets[state + 1] as number;
     for (let word = 0; word < words; word++) {
-      let strictly = 0;
-      let loosely = 0;
-      for (let step = graph.offsets[state] as number; step < end; step++) {
-        if (!graph.changes(state, step)) continue;
-        const bits = this.#enabledByLabels[graph.label(step) * words + word] as number;
-        strictly |= bits;
-        if (graph.target(step) !== 0) loosely |= bits;
-      }
-      this.#strictly.here[word] = strictly;
-      this.#loosely.here[word] = loosely;
+      let enabled = 0;
+      for (let step = graph.offsets[state] as number; step < end; step++)
+        if (graph.changes(state, step)) enabled |= this.#enabledByLabels[graph.label(step) * words + word] as number;
+      this.#here[word] = enabled;
     }
-    for (const pair of this.#product.ended(graph.valuation[state] as number)) {
-      add(this.#strictly.here, this.#pairsFrom + pair);
-      add(this.#loosely.here, this.#pairsFrom + pair);
-    }
+    for (const pair of this.#product.ended(graph.valuation[state] as number)) add(this.#here, this.#pairsFrom + pair);
   }
 
   /**
@@ -260,7 +210,7 @@ export class FairnessChecker {
 
   /** Whether the condition has an enabled non-stuttering step in the state last passed to `loadState`. */
   isEnabled(condition: number): boolean {
-    return has((this.#strictness === "strictly" ? this.#strictly : this.#loosely).here, condition);
+    return has(this.#here, condition);
   }
 
   get product(): Product {

@@ -40,7 +40,7 @@ export function lassoIn(product: Product, region: Region, fairness: FairnessChec
 /** Finds a path from an initial node to a node of the region, its `entry`. */
 export function prefixInto(
   product: Product,
-  { good }: Region,
+  { good }: Pick<Region, "good">,
   banned?: readonly string[],
 ): (Omit<Lasso, "loop"> & { readonly entry: number }) | undefined {
   const { graph, width, automaton } = product;

@@ -9,15 +9,13 @@ import type { Product } from "../automata/product.ts";
 import { BitSet } from "../graph/bit-set.ts";
 import { enablingLabels } from "../graph/graph.ts";
 import { ComponentFinder, type Traversal } from "./components.ts";
-import { type Acceptance, type FairCondition, FairnessChecker, type Strictness } from "./fairness-checker.ts";
+import { type FairCondition, FairnessChecker } from "./fairness-checker.ts";
 
 export interface Region {
   readonly good: BitSet;
   /** The accepted components with more than one node. Any other node in `good` is a component on its own. */
   readonly groups: readonly Uint32Array[];
   readonly isEmpty: boolean;
-  /** The fairness conditions that excluded a component only because a bound cut off their steps. */
-  readonly heldUp: readonly number[];
 }
 
 const sliceSize = 1 << 18;
@@ -27,10 +25,15 @@ export async function findRegion(
   product: Product,
   conditions: readonly FairCondition[],
   watch: Supervisor,
-  strictness: Strictness = "strictly",
 ): Promise<Region | undefined> {
-  const finder = new RegionFinder(product, conditions, watch, strictness);
+  const finder = new RegionFinder(product, conditions, watch);
   return (await finder.run()) ? finder.region : undefined;
+}
+
+/** Returns the nodes that can be reached from an initial node, or undefined if stopped. */
+export async function reachedNodes(product: Product, watch: Supervisor): Promise<BitSet | undefined> {
+  const finder = new RegionFinder(product, [], watch);
+  return (await finder.run(false)) ? finder.reached : undefined;
 }
 
 /** Computes the region among `nodes`, which are the region of a product with more steps. Returns undefined if stopped. */
@@ -39,25 +42,24 @@ export async function findRegionAmong(
   product: Product,
   conditions: readonly FairCondition[],
   watch: Supervisor,
-  strictness: Strictness,
 ): Promise<Region | undefined> {
-  const finder = new RegionFinder(product, conditions, watch, strictness);
+  const finder = new RegionFinder(product, conditions, watch);
   return (await finder.runAmong(() => nodes)) ? finder.region : undefined;
 }
 
-/** Computes the region under loose fairness within `states`, reachable or not. Returns undefined if stopped. */
+/** Computes the region within `states`, reachable or not. Returns undefined if stopped. */
 export async function findRegionWithin(
   states: BitSet,
   product: Product,
   conditions: readonly FairCondition[],
   watch: Supervisor,
 ): Promise<Region | undefined> {
-  const finder = new RegionFinder(product, conditions, watch, "loosely");
+  const finder = new RegionFinder(product, conditions, watch);
   return (await finder.runWithin(states)) ? finder.region : undefined;
 }
 
 /**
- * Returns true if no accepted, loosely fair behaviour can stay within `states` forever, whether or not they are
+ * Returns true if no accepted, fair behaviour can stay within `states` forever, whether or not they are
  * reachable. Returns undefined if stopped.
  */
 export async function isEmptyWithin(
@@ -82,24 +84,19 @@ class RegionFinder {
   readonly #good: BitSet;
   readonly #inside: BitSet;
   readonly #groups: Uint32Array[] = [];
-  readonly #heldUp = new Set<number>();
   /** For each label, 1 if its steps belong to some fairness condition. */
   readonly #isFair: Uint8Array;
   readonly #stutterCache: (boolean | undefined)[] = [];
   readonly #exitCache: (readonly Exit[] | undefined)[] = [];
   #isEmpty = true;
   /** The remainders of components from which nodes were removed, still to be examined. */
-  readonly #waiting: { readonly members: Uint32Array; readonly heldUp: readonly number[] | undefined }[] = [];
-  readonly #isLoose: boolean;
-  /** While a remainder is examined under loose fairness, the conditions that failed under strict fairness. */
-  #heldUpHere: readonly number[] | undefined;
+  readonly #waiting: Uint32Array[] = [];
 
-  constructor(product: Product, conditions: readonly FairCondition[], watch: Supervisor, strictness: Strictness) {
+  constructor(product: Product, conditions: readonly FairCondition[], watch: Supervisor) {
     const nodes = (product.graph.size + 1) * product.width;
     this.#product = product;
     this.#fairness = new FairnessChecker(product, conditions);
     this.#watch = watch;
-    this.#isLoose = strictness === "loosely";
     this.#reached = new BitSet(nodes);
     this.#good = new BitSet(nodes);
     this.#inside = new BitSet(nodes);
@@ -107,15 +104,15 @@ class RegionFinder {
   }
 
   get region(): Region {
-    return {
-      good: this.#good,
-      groups: this.#groups,
-      isEmpty: this.#isEmpty,
-      heldUp: [...this.#heldUp].sort((one, other) => one - other),
-    };
+    return { good: this.#good, groups: this.#groups, isEmpty: this.#isEmpty };
   }
 
-  async run(): Promise<boolean> {
+  get reached(): BitSet {
+    return this.#reached;
+  }
+
+  /** Without `evaluates`, it only marks the nodes that are reached. */
+  async run(evaluates = true): Promise<boolean> {
     const { graph, width, automaton } = this.#product;
     if (automaton.initial < 0) return true;
     for (const state of graph.initial) this.#reached.add(state * width + automaton.initial);
@@ -125,7 +122,7 @@ class RegionFinder {
     for (const { states, accepts } of automaton.components) {
       const region = new Uint8Array(width);
       for (const state of states) region[state] = 1;
-      const isDone = accepts ? await this.#evaluateReached(region) : await this.#reach(region, states);
+      const isDone = accepts && evaluates ? await this.#evaluateReached(region) : await this.#reach(region, states);
       if (!isDone) return false;
     }
     return true;
@@ -164,6 +161,7 @@ class RegionFinder {
       // The automaton can wait in its initial state, so every graph state is reached.
       for (let state = 1; state <= graph.size; state++) {
         if (state % sliceSize === 0 && (await this.#watch.pause())) return false;
+        this.#reached.add(state * width + only);
         this.#leave(state, only);
       }
       return true;
@@ -259,16 +257,13 @@ class RegionFinder {
     // After nodes have been removed from a component, decompose the remainder again.
     const allowed = new BitSet((product.graph.size + 1) * product.width);
     const again = new ComponentFinder({ product, region: where.region, allowed, found });
-    for (let next = this.#waiting.pop(); next; next = this.#waiting.pop()) {
-      const { members } = next;
-      this.#heldUpHere = next.heldUp;
+    for (let members = this.#waiting.pop(); members; members = this.#waiting.pop()) {
       for (const node of members) allowed.add(node);
       for (const node of members)
         if (again.start(node) && !again.advance(sliceSize) && !(await this.#finishTraversal(again))) return false;
       again.forget(members);
       for (const node of members) allowed.remove(node);
     }
-    this.#heldUpHere = undefined;
     return true;
   }
 
@@ -282,29 +277,18 @@ class RegionFinder {
   #component(members: Uint32Array): void {
     if (members.length === 1) {
       const acceptance = this.#acceptance(members[0] as number);
-      if (acceptance === "accepted") this.#accept(members, this.#heldUpHere);
+      if (acceptance === "accepted") this.#accept(members);
       if (acceptance !== "unknown") return;
     }
     for (const node of members) this.#inside.add(node);
-    const { strictly, loosely = strictly, heldUp } = this.#fairness.evaluate(members, this.#inside);
+    const acceptance = this.#fairness.evaluate(members, this.#inside);
     for (const node of members) this.#inside.remove(node);
-    const before = this.#heldUpHere;
-    const isStrict = !this.#isLoose && before === undefined;
-    this.#settle(members, isStrict ? strictly : loosely, before && [...before, ...heldUp]);
-    if (isStrict && loosely !== strictly) this.#settle(members, loosely, heldUp);
+    if (acceptance.kind === "smaller") this.#waiting.push(acceptance.left);
+    else if (acceptance.kind === "accepted") this.#accept(members);
   }
 
-  #settle(members: Uint32Array, acceptance: Acceptance, heldUp: readonly number[] | undefined): void {
-    if (acceptance.kind === "smaller") this.#waiting.push({ members: acceptance.left, heldUp });
-    else if (acceptance.kind === "accepted") this.#accept(members, heldUp);
-  }
-
-  /** Records a component in which a behaviour can stay forever, or could if not for the conditions in `heldUp`. */
-  #accept(members: Uint32Array, heldUp: readonly number[] | undefined): void {
-    if (heldUp) {
-      for (const at of heldUp) this.#heldUp.add(at);
-      return;
-    }
+  /** Records a component in which a behaviour can stay forever. */
+  #accept(members: Uint32Array): void {
     this.#isEmpty = false;
     for (const node of members) this.#good.add(node);
     if (members.length > 1) this.#groups.push(members);
@@ -324,15 +308,13 @@ class RegionFinder {
     if (pairs.length > 0) return "unknown";
     if (graph.orbits && this.#movesWithinOrbit(state)) return "unknown";
     let stepsToItself = false;
-    let isCut = false;
     for (let step = offsets[state] as number; step < (offsets[state + 1] as number); step++) {
       const target = (steps[step] as number) >>> shift;
       if (target === state) stepsToItself = true;
       else if (this.#isFair[graph.label(step)] === 0) continue;
-      else if (target === 0) isCut = true;
       else if (acceptsStuttering) return "rejected";
     }
-    if (acceptsStuttering) return isCut ? "unknown" : "accepted";
+    if (acceptsStuttering) return "accepted";
     return stepsToItself ? "unknown" : "rejected";
   }
 

@@ -36,6 +36,8 @@ export interface StepLabel {
   readonly isAided?: true;
   /** The kind of fault that the step is, if any. It affects which lasso is shown, but no verdict. */
   readonly fault?: string;
+  /** What a verdict calls the step, if no fairness requires it and the model has bounds. */
+  readonly name?: string;
 }
 
 /** For each label, 1 if its steps enable some fairness condition. */

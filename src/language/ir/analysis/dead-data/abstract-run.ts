@@ -22,6 +22,8 @@ export interface AbstractProcess {
   index(): number;
   /** Accounts for work, and throws if there has been too much. */
   spend(work: number): void;
+  /** Whether the body is tried if the `bound` is false (see `CutTrial`). What it reads matters then too. */
+  isTried(action: Action): boolean;
 }
 
 /** One way through the code. */
@@ -118,14 +120,16 @@ class AbstractRun {
     return { paths, reads: this.#reads, hasEffect: this.#effects > 0, mayBeDisabled: this.#mayBeDisabled };
   }
 
-  #action({ receives, parameters, bound, body }: Action, { early, late }: ReturnType<typeof guardsOf>): Path[] {
+  #action(action: Action, { early, late }: ReturnType<typeof guardsOf>): Path[] {
+    const { receives, parameters, bound, body } = action;
     const path: Path = { assigned: new Map(), overwritten: 0, hasLeft: false };
     const locals: Locals = new Map(receives ? [[receives.content.id, "message"]] : []);
     if (!this.#passes(this.#junction(early, 0, path, locals), false)) return [];
     if (parameters.length > 0) this.#effect(parameters, path);
     if (!this.#passes(this.#junction(late, 0, path, locals), false)) return [];
-    if (bound && !this.#passes(this.#value(bound, path, locals), true)) return [];
-    return this.#block(body, path, locals);
+    if (!bound || this.#passes(this.#value(bound, path, locals), true)) return this.#block(body, path, locals);
+    if (this.#process.isTried(action)) this.#block(body, path, locals);
+    return [];
   }
 
   /** Whether execution may continue after a requirement. `isReported` says that a false one is a cut or a failure. */

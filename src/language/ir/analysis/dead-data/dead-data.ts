@@ -9,6 +9,8 @@ import { literalOf } from "../../model/builders.ts";
 import type { Action, Message, Model, Variable } from "../../model/model.ts";
 import { hasInterchangeable } from "../../model/type-facts.ts";
 import { integer, type ProcessKind, type Type } from "../../model/types.ts";
+import { canDeadlock, cutTrialOf } from "../deadlocks.ts";
+import type { AbstractProcess } from "./abstract-run.ts";
 import { accessesOf } from "./accesses.ts";
 import { type DeadSet, deadSetsOf, type MessageClasses } from "./control-graph.ts";
 import { countsRemoved, removalRuleOf } from "./network-rules.ts";
@@ -58,8 +60,10 @@ export function deadDataOf(model: Model, checksDeadlock: boolean): DeadData | un
   const observed = accessesOf([formulas, model.constraints, terminal, forged]);
   const code = accessesOf([model.actions, model.actions.map(({ unaided }) => unaided)]);
   if (observed.runsActions || code.runsActions) return undefined;
-  const canDeadlock = checksDeadlock && !terminal.some((formula) => formula.kind === "literal" && formula.value);
-  const classes = classesOf(model, new Set([...observed.queried, ...code.queried]), canDeadlock);
+  const mayDeadlock = checksDeadlock && canDeadlock(model);
+  // A trial would take the rewriting of removed data for a change.
+  if (mayDeadlock && model.actions.some((action) => cutTrialOf(model, action).needsChange)) return undefined;
+  const classes = classesOf(model, new Set([...observed.queried, ...code.queried]), mayDeadlock);
   const isPrivate = (variable: Variable) => !observed.reads.has(variable) && !code.shared.has(variable);
   const processes = model.processes.flatMap((kind) => analyseProcess(kind, model, classes, isPrivate) ?? []);
   if (processes.length === 0) return undefined;
@@ -87,7 +91,7 @@ const testedBy = (actions: readonly Action[]) =>
     actions.map((action) => accessesOf(action).conditions),
   ]);
 
-function classesOf(model: Model, queried: ReadonlySet<Message>, canDeadlock: boolean): Map<Message, MessageClasses> {
+function classesOf(model: Model, queried: ReadonlySet<Message>, mayDeadlock: boolean): Map<Message, MessageClasses> {
   const classes = new Map<Message, MessageClasses>();
   let first = 0;
   for (const message of model.messages) {
@@ -96,7 +100,7 @@ function classesOf(model: Model, queried: ReadonlySet<Message>, canDeadlock: boo
       message.fields.filter(({ name }) => tested.fields.has(name)),
       maxClassesPerMessage,
     );
-    classes.set(message, { fields, first, rule: removalRuleOf(message, model, queried, canDeadlock) });
+    classes.set(message, { fields, first, rule: removalRuleOf(message, model, queried, mayDeadlock) });
     first += combinationCount(fields);
   }
   return classes;
@@ -118,7 +122,12 @@ function analyseProcess(
   const tested = [...testedBy(actions).reads].filter((one) => one.process === kind && !writtenByOthers.has(one));
   for (const limit of controlLimits) {
     const control = digitsOf(tested, limit);
-    const members = analyseMembers({ kind, control, bits }, actions, messages);
+    const members = analyseMembers(
+      { kind, control, bits },
+      actions,
+      messages,
+      (one) => cutTrialOf(model, one).afterBound,
+    );
     if (!members) continue;
     const dead = members.map((member) => member.dead);
     const sets = dead.flat();
@@ -135,6 +144,7 @@ function analyseMembers(
   { kind, control, bits }: Omit<DeadDataOfProcess, "dead">,
   actions: readonly Action[],
   messages: ReadonlyMap<Message, MessageClasses>,
+  isTried: AbstractProcess["isTried"],
 ): readonly ReturnType<typeof deadSetsOf>[] | undefined {
   let spent = 0;
   let usesIndex = false;
@@ -149,7 +159,7 @@ function analyseMembers(
         usesIndex = true;
         return kind.firstIndex + at;
       };
-      if (!result || usesIndex) result = deadSetsOf({ control, bits, index, spend }, actions, messages);
+      if (!result || usesIndex) result = deadSetsOf({ control, bits, index, spend, isTried }, actions, messages);
       return result;
     });
   } catch (error) {

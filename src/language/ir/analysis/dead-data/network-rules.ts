@@ -1,6 +1,6 @@
 /**
- * Decides when a dead envelope may be removed. Although no handler reacts to it, it takes up capacity, and its delivery
- * is a step that rules out a deadlock.
+ * Decides when a dead envelope may be removed. Although no handler reacts to it, it takes up capacity, and its delivery,
+ * or on a `network set` the sending of it, is a step that rules out a deadlock.
  */
 import { unreachable } from "../../../../base/support/index.ts";
 import type { Action, Message, Model, Network } from "../../model/model.ts";

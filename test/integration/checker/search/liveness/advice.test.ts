@@ -136,30 +136,28 @@ describe("`held-up`", () => {
     return vacuityOf(machine, verdict).warnings.find(({ rule }) => rule === "held-up")!;
   }
 
-  it("shows the stuck run, and a declaration that reveals the bug", async () => {
+  it("shows the run to the cut, and a declaration that reveals the bug", async () => {
     const { found, hint } = await warningOf(lagging(bounded, "fair weak Server"));
-    expect(found).toMatch(/^this stuck run:\n(\d server: (ask|serve) · \w+: .* → .*\n){4}then no further steps$/);
-    expect(hint).toContain("a bound cuts `Server.ask`");
+    expect(found).toMatch(/^this run to the cut:\n(\d server: ask · \w+: .* → .*\n){2}then a bound cuts `Server.ask`$/);
     expect(await followedFairness(lagging(bounded, /`(fair .*?)`/.exec(hint!)![1]))).toEqual([]);
   });
 
   it("names the action that a constraint cuts", async () => {
-    const { hint } = await warningOf(
+    const { found } = await warningOf(
       lagging("action ask { asked += 1 }", "constraint server.asked < 3 fair weak Server"),
     );
-    expect(hint).toContain("a constraint cuts `Server.ask` there");
+    expect(found).toContain("a constraint cuts `Server.ask`");
   });
 
   it.each(["property Live: eventually exists p in Node: p.x = 2", "refines Goal with { done = False }"])(
-    "shows a loop under symmetry, for `%s`",
+    "shows a run under symmetry, for `%s`",
     async (claim) => {
-      const { found, hint } = await warningOf(`model M process Node as n[1..2] {
+      const { found } = await warningOf(`model M process Node as n[1..2] {
         durable x: 0..2 = 0 durable b: Bool = False action flip { b := not b } action count when b bound x < 1 { x += 1 }
       }
       fair strong Node.flip, Node.count ${claim}
       model Goal state done: Bool = False action finish { done := True } fair weak finish`);
-      expect(found).toMatch(/count.*count.*\nthen forever:\n\d n\d: flip/s);
-      expect(hint).toContain("a bound cuts `Node.count` there");
+      expect(found).toMatch(/1 (n\d): flip.*\n2 \1: count.*\nthen a bound cuts `Node.count`$/);
     },
   );
 });

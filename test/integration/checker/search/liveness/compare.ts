@@ -9,6 +9,7 @@ import { NothingCompared } from "../../../../comparisons.ts";
 import { check, summary } from "../../../../unit/checker/search/liveness/check.ts";
 import { decideByReference, temporalParts } from "./reference.ts";
 import { graphOf } from "./reference-graph.ts";
+import { cutWhileOpen } from "./reference-open.ts";
 import { hasRefutingPrefix } from "./reference-prefixes.ts";
 
 export interface Sample {
@@ -17,7 +18,7 @@ export interface Sample {
   readonly conditions: number;
   /** The number of temporal operators in the expanded formula. */
   readonly operators: number;
-  /** The property holds only because steps were cut. */
+  /** A fair step is cut while the property is open. */
   readonly heldUp: boolean;
   /** The property is refuted by a finite prefix, but by no lasso. */
   readonly isRefutedByPrefix: boolean;
@@ -37,15 +38,6 @@ const maxOperators = 12;
 /** Small models are common and similar to each other, so only one in `smallOnesToo` is kept. */
 const fewStates = 60;
 const smallOnesToo = 5;
-
-/**
- * Whether a formula has `enabled` of an action with a bound. A cut step counts as enabled, because its statements are not
- * run. Without the bound, a `send` to a full network may block the same step, so the formula has another value.
- */
-const testsBoundedAction = (text: string): boolean =>
-  [...text.matchAll(/\benabled\((?:\w+\.)?(\w+)\)/g)].some(([, name]) =>
-    new RegExp(`action ${name}\\b[^{]* bound `).test(text),
-  );
 
 /** Compares the procedures on `text`, which is random model number `run`. */
 export async function compare(text: string, run: number): Promise<Comparison> {
@@ -73,12 +65,19 @@ export async function compare(text: string, run: number): Promise<Comparison> {
   if (found?.verdict !== reference) differences.push(`automata: ${found?.verdict}, reference: ${reference}`);
   const heldUp = (found?.heldUp ?? []).length > 0;
   const loosely = reference === "holds" ? decideByReference(graph, property.formula, fairness, true) : "holds";
-  if (heldUp !== (loosely === "violated"))
+  // A step without fairness may have led out of the constraints.
+  if (loosely === "violated" && !heldUp && !(model.constraints.length > 0 && found?.ifStops))
     differences.push(
       `automata: held up by ${found?.heldUp?.join() ?? "nothing"}, reference without cut steps: ${loosely}`,
     );
+  const cut = reference === "holds" ? cutWhileOpen(graph, property.formula) : undefined;
+  if (cut !== undefined) {
+    const names = new Set(fairness.filter((_condition, at) => cut & (1 << at)).map(({ name }) => name));
+    if ([...names].sort().join() !== (found?.heldUp ?? []).toSorted().join())
+      differences.push(`automata: held up by ${found?.heldUp?.join() ?? "nothing"}, reference: ${[...names]}`);
+  }
   const unbounded = text.replace(/^constraint .*$/m, "").replace(/ bound (x < \d|not flag|level = 0) /g, " ");
-  if (reference === "violated" && unbounded !== text && !testsBoundedAction(text)) {
+  if (reference === "violated" && unbounded !== text) {
     // Bounds can hide behaviours, but never add any.
     const { verdict: whole } = await check(unbounded, { maxStates: 10 * maxStates });
     const same = whole.properties.find(({ name }) => name === property.name);

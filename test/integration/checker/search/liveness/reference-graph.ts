@@ -22,6 +22,8 @@ export interface Vertex {
   readonly enabled: number;
   /** Like `enabled`, but without the steps that a bound or a constraint cuts. */
   readonly enabledInside: number;
+  /** The fairness conditions that have a step which a bound or a constraint cuts. */
+  readonly cut: number;
 }
 
 export interface ReferenceGraph {
@@ -76,12 +78,14 @@ export function graphOf(machine: Machine, maxStates: number): ReferenceGraph | u
     let [enabled, enabledInside] = [expansion.failures.length > 0 ? -1 : 0, 0];
     isCut ||= expansion.cuts.length > 0;
     for (const label of expansion.cuts) enabled |= fairOf(label);
+    let cut = enabled;
     for (const { label, target } of expansion.steps) {
       const key = machine.key(target);
       const fair = key === own ? 0 : fairOf(label);
       enabled |= fair;
       if (!isInside && key !== own) {
         isCut = true;
+        cut |= fair;
         continue;
       }
       enabledInside |= fair;
@@ -89,7 +93,7 @@ export function graphOf(machine: Machine, maxStates: number): ReferenceGraph | u
       steps.set(textOf(step), step);
     }
     const truth = atoms.map(isTrue(state));
-    vertices.push({ state, isInside, truth, steps: [...steps.values()], enabled, enabledInside });
+    vertices.push({ state, isInside, truth, steps: [...steps.values()], enabled, enabledInside, cut });
   }
   return { places: vertices, initial: [...initial], isCut };
 }

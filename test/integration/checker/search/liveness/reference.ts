@@ -34,7 +34,7 @@ function occurrencesIn(formula: Formula): Formula[] {
 
 /** A graph without concrete states. */
 export interface Walkable extends Pick<ReferenceGraph, "initial"> {
-  readonly places: readonly Omit<ReferenceGraph["places"][number], "state">[];
+  readonly places: readonly Omit<ReferenceGraph["places"][number], "state" | "cut">[];
 }
 
 /** The product of states and guesses that is reachable from an initial node where the formula is false. */

@@ -247,7 +247,7 @@ describe("a temporal property", () => {
       "property Live: eventually x = 4",
     );
     expect(await warningsIn(text)).toEqual([
-      "held-up 5 Live holds only within the bounds, because a bound cut steps that are declared fair (up)",
+      "held-up 5 Live may fail beyond the bounds, which cut a fair step while it is open (up)",
     ]);
   });
 
@@ -258,7 +258,7 @@ describe("a temporal property", () => {
       "property Live: eventually ∀ n ∈ Node: n.x = 4",
     );
     expect(await warningsIn(text)).toEqual([
-      "held-up 4 Live holds only within the bounds, because a bound cut steps that are declared fair (Node.down of n1, n2; Node.up of n1, n2)",
+      "held-up 4 Live may fail beyond the bounds, which cut a fair step while it is open (Node.down of n1, n2; Node.up of n1, n2)",
     ]);
   });
 });

@@ -1,0 +1,63 @@
+/** Generates the trial that tells a step that a bound cuts from one that would block anyway (see `CutTrial`). */
+import { type Action, cutTrialOf } from "../../../language/ir/index.ts";
+import type { Scope } from "../code/routine.ts";
+import { sameCells } from "../code/values.ts";
+import { type Code, i32, local } from "../wasm/instructions.ts";
+import { block, jumpIf, Label, when } from "../wasm/structure.ts";
+import { type Instance, materializeParameters } from "./instances.ts";
+import { type BranchHooks, runInstance } from "./run.ts";
+
+/** Generates what keeps the working copy equal to the previous state at the start of each branch. */
+type Resets = () => Pick<BranchHooks, "start" | "end">;
+
+/** Generates code that runs `cut` for an instance whose `bound` is false, unless its body would block. */
+export function cutByBound(action: Action, instance: Instance, working: Scope, resets: Resets, cut: Code): Code {
+  const { model, features } = working.routine.unit;
+  if (!features.strictDeadlocks || !cutTrialOf(model, action).afterBound) return cut;
+  const { trial, goesOn } = tryWithoutBounds(action, instance, working, resets);
+  return [trial, when(goesOn, cut)];
+}
+
+/** Like `runInstance`, but a branch that is cut ends as blocked if the body would block without the bounds. */
+export function runWithTriedCuts(
+  action: Action,
+  instance: Instance,
+  working: Scope,
+  resets: Resets,
+  makeHooks: () => Omit<BranchHooks, "start" | "end">,
+): Code {
+  const { model, features } = working.routine.unit;
+  const isTried = features.strictDeadlocks && cutTrialOf(model, action).afterBranch;
+  const tried = isTried ? tryWithoutBounds(action, instance, working, resets) : undefined;
+  const run = runInstance(action, instance, working, () => ({ ...makeHooks(), ...resets() }), tried?.goesOn);
+  return [tried?.trial ?? [], run];
+}
+
+/** After `trial`, `goesOn` is whether some branch does not block. */
+function tryWithoutBounds(
+  action: Action,
+  instance: Instance,
+  working: Scope,
+  resets: Resets,
+): { readonly trial: Code; readonly goesOn: Code } {
+  const { routine } = working;
+  const cutTrial = cutTrialOf(routine.unit.model, action);
+  const scope: Scope = { ...working, names: new Map(working.names), trial: true, cutTrial };
+  const [answer, done] = [routine.local(), new Label("tried without bounds")];
+  const yes = local.set(answer, i32.const(1));
+  const { touched } = routine;
+  routine.touched = { cells: new Set(), own: new Set() };
+  const parameters = materializeParameters(action, scope);
+  const run = runInstance(action, instance, scope, () => {
+    const { start, end } = resets();
+    const [after, before] = [
+      { base: scope.state, offset: 0 },
+      { base: scope.past, offset: 0 },
+    ];
+    const changes = () => i32.eqz(sameCells(routine, after, before, routine.unit.plan.cellCount));
+    const completed = cutTrial.needsChange && !working.trial ? when(changes(), yes) : yes;
+    return { start, completed, cut: yes, failed: yes, end: [end, jumpIf(local.get(answer), done)] };
+  });
+  routine.touched = touched;
+  return { trial: [local.set(answer, i32.const(0)), parameters, block(done, run)], goesOn: local.get(answer) };
+}

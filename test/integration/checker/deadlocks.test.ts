@@ -1,0 +1,111 @@
+/** Tests which steps rule out a deadlock, in every kind of search. */
+import { describe, expect, it } from "vitest";
+import { runLine } from "../apps/cli/option-effects.ts";
+
+const run = (text: string, flags = "") => runLine(`m.spec -w 1 ${flags}`.trim(), { "m.spec": `model M\n${text}` });
+
+const workers = (action: string) => `type Worker = symmetric w[1..2]
+state idle: Set<Worker> = Worker
+state jobs: 0..2 = 0
+${action}`;
+
+const client = (network: string, ask: string, handler: string) => `message Ask from Client to Server
+network ${network}
+process Server as server { durable seen: 0..1 = 0  ${handler} }
+process Client as client { durable asks: 0..1 = 0  ${ask} }`;
+const neverReads = "on Ask when seen = 1 { }";
+const askOnce = "action ask when asks = 0 { asks := 1; send Ask to server }";
+
+const deadlocking = {
+  "an empty `pick` behind a bound": workers(
+    "action assign bound jobs < 2 { pick w in idle; remove w from idle; jobs += 1 }",
+  ),
+  "a `require` in a procedure behind a bound": workers(`procedure take() { require jobs < 2 }
+action assign bound jobs < 2 { take(); jobs += 1 }`),
+  "a blocked send behind a bound": client(
+    "unordered capacity 1 overflow block",
+    "action ask bound asks < 1 { send Ask to server; asks += 1 }",
+    neverReads,
+  ),
+  "a `require` after a send that is cut": client(
+    "unordered capacity 1 overflow bound",
+    "action ask { send Ask to server; require asks = 0; asks := 1 }",
+    neverReads,
+  ),
+  "a receiver of a handshake that would block behind its bound": client(
+    "unordered capacity 0",
+    "action ask { send Ask to server }",
+    "on Ask bound seen < 1 { require seen = 0; seen += 1 }",
+  ),
+  "a redelivery that changes nothing": client("set", askOnce, "on Ask { seen := 1 }"),
+  "a redelivery that would change nothing behind a bound": client(
+    "set",
+    askOnce,
+    "on Ask bound seen < 1 { seen := 1 }",
+  ),
+  "a redelivery that sends the same message": `message Answer from Server to Client
+${client("set", askOnce, "on Ask { reply Answer }")}`,
+};
+
+const going = {
+  "a body that completes": workers("action assign bound jobs < 2 { pick w in idle; jobs := min(jobs + 1, 2) }"),
+  "a range error": workers("action assign bound jobs < 2 { pick w in idle; jobs += 1 }"),
+  "a range error before a block": workers(
+    "action assign bound jobs < 2 { jobs += 1; pick w in idle; remove w from idle }",
+  ),
+  "a failed assertion": workers('action assign bound jobs < 2 { pick w in idle; assert jobs < 2, "room"; jobs += 1 }'),
+  "one branch of several": workers("action assign bound jobs < 2 { pick n in 0..3; require n = 3; jobs += 1 }"),
+  "an overflow": client(
+    "unordered capacity 1",
+    "action ask bound asks < 1 { send Ask to server; require asks = 0; asks := 1 }",
+    neverReads,
+  ),
+  "a body that needs the message that has no room": `message Note from Client to Server
+${client(
+  "set capacity 1 overflow bound",
+  "action note when asks = 0 { asks := 1; send Note to server } action ask when asks = 1 { send Ask to server; require sent(Ask) }",
+  "on Ask { } on Note { }",
+)}`,
+  "a redelivery that changes the state": client("set", askOnce, "on Ask { seen := 1 - seen }"),
+  "an idle action": `${client("set", askOnce, "on Ask { seen := 1 }")}\naction idle { }`,
+  "a redelivery that a bound cuts": client("set", askOnce, "on Ask bound seen < 1 { seen += 1 }"),
+};
+
+const searches = ["", "--engine interpreter", "--reduce auto", "--symmetry auto", "--exact"];
+
+describe.each(searches)("with the options `%s`", (flags) => {
+  it.each(Object.entries(deadlocking))("%s is a deadlock", async (_name, text) => {
+    expect(await run(text, flags)).toMatchObject({ exit: 11, errors: "" });
+  });
+
+  it.each(Object.entries(going))("%s is no deadlock and no error", async (_name, text) => {
+    const { checks } = JSON.parse((await run(text, `--json ${flags}`)).output);
+    expect(checks.slice(0, 2)).toMatchObject([
+      { name: "no deadlock", verdict: "holds" },
+      { name: "no model error", verdict: "holds" },
+    ]);
+  });
+});
+
+it.each(Object.entries(deadlocking))("walks find %s", async (_name, text) => {
+  expect((await run(text, "--simulate --walks 5")).exit).toBe(11);
+});
+
+it("explains what blocks the body, and which handlers change nothing", async () => {
+  expect((await run(deadlocking["an empty `pick` behind a bound"])).output).toContain("nothing to pick for w");
+  expect((await run(deadlocking["a `require` after a send that is cut"])).output).toContain("asks = 0 is false");
+  expect((await run(deadlocking["a redelivery that changes nothing"])).output).toMatch(
+    /server +on Ask +delivering its messages again changes nothing/,
+  );
+});
+
+it.each(["compiled", "interpreter"])(
+  "a step that would block is neither enabled nor counted as cut (%s)",
+  async (engine) => {
+    const text = `${deadlocking["an empty `pick` behind a bound"]}
+terminal when jobs = 2
+invariant Disabled: enabled(assign) = (idle != {})`;
+    const { results } = JSON.parse((await run(text, `--json --engine ${engine}`)).output);
+    expect(results).toMatchObject([{ verdict: "holds", cut: 0 }]);
+  },
+);
