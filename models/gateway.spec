@@ -296,11 +296,6 @@ satisfies Faults only { CrashedIsSilent, CrashKeepsMemory } with {
   memory = { s: s.effects for s in Store }
 }
 
-define isSteady(load: Int) =
-  len(gateway.requests) = load
-  ∧ gateway.wanted = 0
-  ∧ ∀ b ∈ Backend: gateway.status[b] ≠ Ejected ∧ gateway.breaker[b] = Closed
-property Settles: ∀ load ∈ 0..Capacity: ◇ □ isSteady(load) → ∃ n ∈ 0..Backends: ◇ □ gateway.scale = n
 property ScalesToZero:
   Managed ∧ MinScale = 0 ∧ ◇ □ (gateway.requests = {} ∧ gateway.wanted = 0)
     → ◇ □ ∀ b ∈ Backend: gateway.status[b] = Stopped

@@ -81,6 +81,7 @@ fault crash { total: 0 }
 fault partition { total: 0 }
 /// Enabled steps eventually happen, and sent messages are eventually delivered. Termination depends on this.
 fair weak Coordinator, ResourceManager, heal, restart
+terminal when ∀ r ∈ ResourceManager: r.vote ∈ {Committed, Aborted}
 
 satisfies Transactions with {
   Participant = ResourceManager,

@@ -31,6 +31,7 @@ process ResourceManager as r[1..Managers] {
 }
 
 invariant Consistent: ∀ a, b ∈ ResourceManager: ¬(a.vote = Aborted ∧ b.vote = Committed)
+terminal when ∀ r ∈ ResourceManager: r.vote ∈ {Committed, Aborted}
 
 
 fair weak Coordinator, ResourceManager

@@ -31,6 +31,7 @@ process ResourceManager as r[1..Managers] {
 }
 
 invariant Consistent: ∀ a, b ∈ ResourceManager: ¬(a.vote = Aborted ∧ b.vote = Committed)
+terminal when ∀ r ∈ ResourceManager: r.vote ∈ {Committed, Aborted}
 
 check default { } expect holds, states 1745408, transitions 18507778
 check three { Managers = 3 } expect holds, states 288, transitions 1146

@@ -56,6 +56,9 @@ process ResourceManager as r[1..Managers] {
   on Abort { vote := Aborted }
 }
 
+// TLC needs no such condition, because it counts the receipt of a message that changes nothing as a step.
+terminal when ∀ r ∈ ResourceManager: r.vote ∈ {Committed, Aborted}
+
 // THEOREM TPSpec => TC!TCSpec: only the invariant of TCommit, TC!TCConsistent, is checked here.
 invariant Consistent: ∀ m, n ∈ ResourceManager: ¬(m.vote = Aborted ∧ n.vote = Committed)
 

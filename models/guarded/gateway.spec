@@ -21,8 +21,17 @@ process Gateway {
   action trip(b in eligible) when Capacity = 0 { open(b) }
 }
 
+define isSteady(load: Int) =
+  len(gateway.requests) = load
+  ∧ gateway.wanted = 0
+  ∧ ∀ b ∈ Backend: gateway.status[b] ≠ Ejected ∧ gateway.breaker[b] = Closed
+/// Under a constant load, backends are not started and stopped forever.
+property Settles: ∀ load ∈ 0..Capacity: ◇ □ isSteady(load) → ∃ n ∈ 0..Backends: ◇ □ gateway.scale = n
+
 /// A backend whose breaker has opened is replaced.
 check default { MinScale = 1, MaxId = 2, crash.total = 0 } checks KeepsInstances, Bypassed expect holds
+/// The load is none, one or two requests.
+check steady { Sessions = 2, crash.total = 0 } checks Settles expect holds
 /// The operator's number of backends is restored after a crash or an ejection.
 check instances { Resizable = True } checks KeepsInstances, Resized expect holds
 /// Two breakers are open, and both backends are replaced.

@@ -33,11 +33,14 @@ brokenRules("gateway", [
   ],
   ["a backend stops without draining", "Draining: attemptsAt(b) = {}", "Draining: True", "Drained", "default"],
   ["an answer from an earlier start counts", "msg.instance = instance[b] ∧ ", "", "Drained", "restarted"],
-  ["a backend that is needed is drained", "(usable > desired", "(usable ≥ desired", "Settles", "default"],
   ["an ejected backend never stops", "Ejected: desired = 0", "Ejected: False", "ScalesToZero", "default"],
   ["a crash resets the policy", "durable optional allowed", "volatile allowed", "OnlyAllowedCallers", "access"],
   ["the policy is not enforced", "caller in allowed", "caller in Option<User>", "OnlyAllowedCallers", "access"],
   ["a failure is not counted", "counters[b].failed += 1", "", "CountersAddUp"],
+]);
+
+brokenRules("guarded/gateway", [
+  ["a backend that is needed is drained", "(usable > desired", "(usable ≥ desired", "Settles", "steady"],
 ]);
 
 brokenRules("as-written/node-selection", [
