@@ -78,7 +78,7 @@ const exitCodesHelp = `Exit codes:
    12  a safety property is violated, or a \`reachable\` is not reached
    13  a liveness property is violated
    14  an assertion failed
-   15  there are warnings, and the check is strict
+   15  there is a warning, or advice in a strict check
    70  internal error
    75  model error: value out of range, capacity exceeded, undefined value read
   130  interrupted

@@ -52,7 +52,7 @@ function mayBeUsedElsewhere(warning: Diagnostic, { model, configuration }: Confi
 
 /** For a run that covers only what the user has chosen, and so cannot be expected to use everything. */
 export const withUnusedPartsAsNotes = (warnings: readonly Diagnostic[], job: Configured): readonly Diagnostic[] =>
-  warnings.map((one) => (mayBeUsedElsewhere(one, job) ? asNote(one) : one));
+  warnings.map((one) => (mayBeUsedElsewhere(one, job) && !one.acceptance ? asNote(one) : one));
 
 export class RunWarnings {
   readonly #checks: readonly Check[];

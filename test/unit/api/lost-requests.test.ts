@@ -91,14 +91,13 @@ it("`simulate` refuses options where `lockstep` takes them", async () => {
   await expect(simulated).rejects.toThrow("there is no third argument");
 });
 
-it("a strict `check` is undecided if a limit ends the search for warnings", async () => {
+it("`check` is undecided if a limit ends the search for warnings", async () => {
   const { runBriefly } = Supervisor.prototype;
   vi.spyOn(Supervisor.prototype, "runBriefly").mockImplementation(function (this: Supervisor, work) {
     if (String(work).includes("vacuityOf")) throw new Cancelled("time");
     return runBriefly.call(this, work);
   });
-  expect((await check(file)).report).toBe("");
-  expect((await check(file, { strict: true })).report).toContain("1 other check is undecided");
+  expect((await check(file)).report).toContain("1 other check is undecided");
 });
 
 it("`simulate` warns if the definition's `set` overrides the configuration that the caller selects", async () => {

@@ -67,7 +67,7 @@ describe.each(["compiled", "interpreter"])("with the engine %s", (engine) => {
     ["inherits", "copy --strict", 15, "does not check Small in M"],
     ["sizes", "copy --strict", 15, "does not check Small in M"],
     ["sizes", "copy spec --strict", 0, "✓ M"],
-    ["sizes", "spec/capped.spec --models models --strict", 15, "`--models` has no effect"],
+    ["sizes", "spec/capped.spec --models models", 151, "`--models` has no effect"],
     ["misspelled", "spec", 150, "Smal"],
     ["unimported", "spec/small.spec", 150, "Small"],
     ["badKeyword", "spec", 150, "satisfes"],

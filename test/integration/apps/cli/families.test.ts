@@ -175,25 +175,12 @@ describe("a `no-effect` warning that only some members have", () => {
     invariant Voted: ¬sent(Vote from n) ∨ ¬l2.done ∨ sent(Vote from n to l1)
     terminal when True
     check sizes for F in 0..1 { } expect holds`;
-  const timed = `model Timed
-    param Fair = True
-    process Node as n {
-      volatile timer wait: 0..1 = 1
-      durable done: Bool = False
-      action finish when expired(wait) { done := True }
-    }
-    fair weak Node
-    fair weak tick when Fair
-    property Finishes: ◇ n.done
-    terminal when True
-    check both for Fair in Bool { } expect holds`;
 
   it.each([
     ["because the message is discarded", voting("byzantine { of: Leader, total: F }", "self = l1")],
     ["sees messages from the other side", voting("partition { total: F }", "sent(Vote from n)")],
-    ["stays weakly fair", timed],
   ])("is reported if it can hide a violation: %s", async (message, text) => {
-    const report = await check(text, ["--strict", "--engine", "interpreter"]);
+    const report = await check(text, ["--engine", "interpreter"]);
     expect(JSON.stringify(report.families)).toContain(message);
     expect(report.exit).toBe(15);
   });

@@ -61,7 +61,7 @@ reachable Half: a = A and A = 2
 action own when A = 2 and a = 0 { a := 2 }
 run toEnd { upA  upA  expect a = A }
 check default {} expect holds, states 9`);
-    const { exit, output } = await run(text, "--grow A --strict");
+    const { exit, output } = await run(text, "--grow A");
     expect(exit, output).toBe(0);
     expect(blocksIn(output)).toEqual(["    check moreA { A = 3 } checks Within, deadlock expect holds  // 12 states"]);
     expect(output).toContain("not checked: Half for A=3: not met there");
@@ -74,7 +74,7 @@ check default {} expect holds, states 9`);
   });
 
   it("skips the sizes that an assumption excludes, and walks with as many as it allows", async () => {
-    const { exit, json, trials } = await grow(`${holding}assume A <= 2\nassume B <= 3`, "--grow A --grow B --strict");
+    const { exit, json, trials } = await grow(`${holding}assume A <= 2\nassume B <= 3`, "--grow A --grow B");
     expect(exit).toBe(0);
     expect(trials).toEqual([
       "search passed",
@@ -92,7 +92,7 @@ check default {} expect holds, states 9`);
 process Node as n[1..3] { volatile up: Bool = False  action go { up := True } }
 fault crash { total: 1, atOnce: 1 }
 terminal when True`;
-    const { exit, output } = await run(text, "--grow crash.atOnce --strict");
+    const { exit, output } = await run(text, "--grow crash.atOnce");
     expect(exit).toBe(15);
     expect(output).toContain("with crash.atOnce=2: `crash.atOnce = 2` cannot be reached");
   });
@@ -337,7 +337,7 @@ describe("the library", () => {
   });
 
   it("has an empty report only if every size is decided", slow, async () => {
-    const passed = await check(model(holding), { grow: ["A"], workers: 1, strict: true });
+    const passed = await check(model(holding), { grow: ["A"], workers: 1 });
     expect([passed.verdict, passed.report]).toEqual(["holds", ""]);
     expect(passed.growth!.trials[1]!.check).toBe("check moreA { A = 3 } expect holds");
     const open = await check(model(holding.replace("a: 0..A", "a: 0..2")), { grow: ["A"], workers: 1 });

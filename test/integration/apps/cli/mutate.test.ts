@@ -42,9 +42,9 @@ const twoSizes = `${seats}check default { } expect holds, states 2\ncheck two { 
 const crowding = "sit without `seated = {}`";
 
 describe("edits", () => {
-  it("lead to a missing property, and fail no strict check", async () => {
-    const { exit, edit } = await run(parcel, "--strict");
-    expect(exit).toBe(0);
+  it("lead to a missing property, and fail only a strict check", async () => {
+    const { exit, edit } = await run(parcel);
+    expect([exit, (await run(parcel, "--strict")).exit]).toEqual([0, 15]);
     expect(edit(latePayment)).toMatchObject({ verdict: "survived", line: 4, path: { steps: ["cancel", "pay"] } });
     expect(edit("pay without `paid := True`")).toMatchObject({ verdict: "survived", effect: "fewer-steps" });
     expect((await run(parcel + unpaid)).edit(latePayment)).toMatchObject({
@@ -258,7 +258,7 @@ describe("configurations", () => {
     ["a larger size", seats, { config: "default", set: "Guests=2" }],
     ["another configuration", twoSizes, { config: "two" }],
   ])("retry a survivor in %s", async (_name, text, noticedBy) => {
-    const { edit, exit } = await run(text, "--strict");
+    const { edit, exit } = await run(text);
     expect(edit(crowding)).toMatchObject({ verdict: "survived", effect: "unchanged", noticedBy });
     expect(edit("sit without `insert g into seated`")?.verdict).toBe("survived");
     expect(exit).toBe(15);
@@ -275,7 +275,7 @@ describe("configurations", () => {
   });
 
   it.each(["--all", "--config two", "--set Guests=2"])("are selected by %s", async (flags) => {
-    const { edit, exit } = await run(twoSizes, `--strict ${flags}`);
+    const { edit, exit } = await run(twoSizes, flags);
     expect([exit, edit(crowding)?.verdict]).toEqual([0, "noticed"]);
   });
 
@@ -373,7 +373,7 @@ it.each([
   ["invariant P: x = y or (Big and x = 3)", []],
   ["reachable P: x = 2 or x = 3", []],
 ])("tests the strength of %s", async (property, kinds) => {
-  const { exit, weakProperties, undecidedProperties } = await run(counter + property, "--strict");
+  const { exit, weakProperties, undecidedProperties } = await run(counter + property);
   expect(weakProperties.map(({ kind }) => kind)).toEqual(kinds);
   expect([exit, undecidedProperties]).toEqual([kinds.length > 0 ? 15 : 0, []]);
 });
@@ -390,8 +390,8 @@ it.each([
     param Locks = 1
     state inside: Set<1..3> = {}
     action enter(i in 1..2) { inside := {i} }\n${property}`;
-  expect(await run(text, "--strict")).toMatchObject({ exit: 0, weakProperties: [] });
-  expect((await run(text, "--strict --set Locks=2")).exit).toBe(15);
+  expect(await run(text)).toMatchObject({ exit: 0, weakProperties: [] });
+  expect((await run(text, "--set Locks=2")).exit).toBe(15);
 });
 
 it("calls no part weak that another configuration needs", async () => {
@@ -427,9 +427,10 @@ describe("a part is undecided", () => {
       process Node as n[1..1] { action greet { send Hi to self }  on Hi { waiting := {} } }
       ${comment}
       invariant P: forall w in waiting: inFlight(Hi)`;
-    expect(await run(text(""), "--strict")).toMatchObject(undecided);
-    const { exit, json } = await run(text("// lockstep-ignore weak-property: for later"), "--strict");
-    expect([exit, json.results[0].warnings]).toEqual([0, undefined]);
+    expect(await run(text(""))).toMatchObject(undecided);
+    const { exit, json } = await run(text("// lockstep-ignore weak-property: for later"));
+    const rules = (json.results[0].warnings ?? []).map(({ rule }) => rule);
+    expect([exit, rules]).toEqual([0, expect.not.arrayContaining(["weak-property"])]);
   });
 
   it("if its retry is", async () => {
@@ -440,8 +441,8 @@ describe("a part is undecided", () => {
       invariant P: x < 50 or x = 50
       check default { } expect holds
       check big { N = 50 } expect holds`;
-    expect(await run(text, "--strict --max-states 20")).toMatchObject(undecided);
-    expect((await run(text, "--strict")).exit).toBe(0);
+    expect(await run(text, "--max-states 20")).toMatchObject(undecided);
+    expect((await run(text)).exit).toBe(0);
   });
 });
 
@@ -459,19 +460,19 @@ describe("a warning of the check", () => {
   const weak = (kind: string) => ({ exit: 15, weakProperties: [{ kind }] });
 
   it.each(["", accepted])("hides no weak part of another configuration %s", async (comment) => {
-    expect(await run(model(comment + ofLate), "--strict --all")).toMatchObject(weak("alternative"));
+    expect(await run(model(comment + ofLate), "--all")).toMatchObject(weak("alternative"));
   });
 
   it("hides no neighbouring part", async () => {
     const text = model(`${accepted}invariant P: if k < 3 then (k < 2 and (late != {} => k = 1)) else late = {}`);
-    expect(await run(text, "--strict --config small")).toMatchObject(weak("conclusion"));
+    expect(await run(text, "--config small")).toMatchObject(weak("conclusion"));
   });
 
   it.each([ofLate, "invariant P: (k = 2) => late != {}", "property P: k = 2 leadsto late != {}"])(
     "is not repeated: %s",
     async (property) => {
       const text = model(accepted + property).replace("N = 2", "N = 1");
-      expect(await run(text, "--strict --all")).toMatchObject({ exit: 0, weakProperties: [] });
+      expect(await run(text, "--all")).toMatchObject({ exit: 0, weakProperties: [] });
     },
   );
 });
@@ -485,7 +486,7 @@ describe("lockstep-ignore", () => {
     const { output } = await runLine("m.spec --mutate --engine interpreter", { "m.spec": ofEdit });
     expect(output).not.toContain(latePayment);
     expect(output).toContain("path: pay, cancel");
-    expect(await run(ofProperty, "--strict")).toMatchObject({ exit: 0, weakProperties: [{ accepted: "for later" }] });
+    expect(await run(ofProperty)).toMatchObject({ exit: 0, weakProperties: [{ accepted: "for later" }] });
   });
 
   it("is stale only in a mutation", async () => {
@@ -603,7 +604,7 @@ it("shows a time limit in the verdict of the library", { tags: "slow" }, async (
     state y: 0..1 = 0
     invariant Typed: y <= 1
     terminal when True`;
-  const options = { mutate: true, strict: true, maxTime: 2, maxStates: 1e9, workers: 1 };
+  const options = { mutate: true, maxTime: 2, maxStates: 1e9, workers: 1 };
   expect(await check({ file: "m.spec", text }, options)).toMatchObject({
     verdict: "inconclusive",
     limit: "time",

@@ -14,7 +14,7 @@ terminal when True
 const standard = "check default { } expect holds\n";
 
 async function warningsOf(text, flags = "--all") {
-  const { exit, output, errors } = await runLine(`m.spec ${flags} --json`, { "m.spec": text });
+  const { exit, output, errors } = await runLine(`m.spec --json ${flags}`.trim(), { "m.spec": text });
   const { results, families = [] } = JSON.parse(output);
   const found = [...results, ...families].flatMap(({ config, warnings = [] }) =>
     warnings.map(({ rule, severity }) => `${config} ${rule}${severity === "note" ? " (note)" : ""}`),

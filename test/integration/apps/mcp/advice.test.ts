@@ -159,13 +159,21 @@ const files = {
 it.each([
   ["check", { path: "idle.spec", config: "sizes" }, "never enabled"],
   ["conform", { model: "idle.spec", log: "idle.jsonl" }, "not fully checked"],
-  ["explore", { path: "size.mjs" }, "had no effect"],
 ])("gives one verdict for a run that a warning fails in `%s`", async (tool, given, message) => {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   expect(await agent.ask(tool, { ...given, maxTime })).toMatchObject({
     verdict: "warning",
     next: expect.stringContaining("`accept`"),
     warnings: [{ message: expect.stringContaining(message), accept: expect.any(String) }],
+  });
+});
+
+it("passes a run that has only advice, and lists that", async () => {
+  writeFileSync(join(folder, "size.mjs"), files["size.mjs"]);
+  expect(await agent.ask("explore", { path: "size.mjs", maxTime })).toMatchObject({
+    verdict: "holds",
+    next: expect.stringContaining("only advice"),
+    warnings: [{ severity: "advice", message: expect.stringContaining("had no effect") }],
   });
 });
 
