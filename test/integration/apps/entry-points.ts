@@ -38,7 +38,6 @@ export function projectOf({
   statement = "",
   definition = "",
   mapped = "",
-  logged = "",
   system = "",
   config = "default",
 }) {
@@ -74,7 +73,7 @@ object Bell { state rung: Bool = False  op ring() { rung := True } }
     ),
     log: write(
       "run.jsonl",
-      `{"trace":"lockstep/1","model":"${variant ? "Dimmed" : "Light"}","constants":{},"order":[],"nodes":["lamp"],"logged":{"variables":["lit"${logged}],"args":true,"msg":false,"pre":false,"faults":true}}
+      `{"trace":"lockstep/1","model":"${variant ? "Dimmed" : "Light"}","constants":{},"order":[],"nodes":["lamp"],"logged":{"variables":["lit"],"args":true,"msg":false,"pre":false,"faults":true}}
 {"node":"lamp","i":1,"action":"toggle","set":{"lit":true}}
 {"end":{"lamp":1}}\n`,
     ),
@@ -174,9 +173,9 @@ async function runTool(kind, { spec, config, protocol, system, log, history }, s
   const call = { ...tool.use(tool.input.parse({ ...operands, strict })), suggestSeconds: 0 };
   await answerCall(call, main, hostOf(), async ({ answer }) => void answers.push(answer));
   const { verdict, warnings, report, notChecked } = answers.at(-1);
-  expect([kind === "simulate" ? "inconclusive" : "holds", "violated"], report.join("\n")).toContain(verdict);
+  expect([kind === "simulate" ? "inconclusive" : "holds", "warning"], report.join("\n")).toContain(verdict);
   return {
-    passes: verdict !== "violated",
+    passes: verdict !== "warning",
     warnings,
     isAccepted: report.join().includes("1 accepted warning"),
     omissions: textsOf(notChecked),

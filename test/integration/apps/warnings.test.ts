@@ -48,7 +48,13 @@ const sources = [
     statement: "Date.now()",
     reaches: ["compare", "simulate"],
   },
-  { name: "the log", rule: "unchecked-log-data", text: "`lot`", logged: ',"lot"', reaches: ["conform"] },
+  {
+    name: "the log",
+    rule: "unevaluated-property",
+    text: "Stays",
+    model: "property Stays: always (lamp.lit => always (lamp.lit or not lamp.lit))",
+    reaches: ["conform"],
+  },
   {
     name: "the exploration",
     rule: "explore-warning",

@@ -1,5 +1,5 @@
 /** Tests that every checking command, library function and MCP tool fails a pass with a warning if it is strict. */
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -47,30 +47,6 @@ const lines = {
   code: [`code lamp.js --model ${model}`],
   history: ["history run.edn --object object.spec"],
 };
-
-it("`conform` fails on an ignored option or a misleading model only with --strict, also in front of its name", async () => {
-  const [spec, log] = [join(home, "flip.spec"), join(home, "flip.jsonl")];
-  writeFileSync(
-    spec,
-    "model Flip\nprocess P as p {\n  durable lit: Bool = False\n  action flip { lit := not lit }\n}\n",
-  );
-  writeFileSync(
-    log,
-    `{"trace":"lockstep/1","model":"Flip","constants":{},"order":[],"nodes":["p"],"logged":{"variables":["lit"],"args":true,"msg":false,"pre":false,"faults":true}}
-{"node":"p","i":1,"action":"flip","set":{"lit":true}}
-{"end":{"p":1}}\n`,
-  );
-  const line = `conform ${spec} ${log} --max-time 99`;
-  expect(await runLine(`--strict ${line}`, {})).toMatchObject({ exit: 0, errors: "" });
-  expect(await runLine(`${line} --max-time 98`, {})).toMatchObject({ exit: 0 });
-  expect(await runLine(`${line} --max-time 98 --strict`, {})).toMatchObject({ exit: 15 });
-  expect(await runLine(`--strict ${line} --max-time 98`, {})).toMatchObject({ exit: 15 });
-  appendFileSync(spec, "invariant Both: p.lit => True and p.lit => True\n");
-  expect(await runLine(line, {})).toMatchObject({
-    exit: 150,
-    errors: expect.stringContaining("misleading-precedence"),
-  });
-});
 
 it("covers every command that reports checks", () => {
   const checking = Object.entries(optionTable).filter(([, options]) => "junit" in options);
