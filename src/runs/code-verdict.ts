@@ -115,7 +115,7 @@ function guessWarnings(guesses: readonly GrowthGuess[]): readonly ProtocolWarnin
   return [
     {
       ...{ rule: "widened-type", call: "widened-type" },
-      message: `the code was matched with larger sizes than the model's, on the guess that ${grown} may grow`,
+      message: `the code exceeds the model's sizes, and passes only on the guess that ${grown} may grow`,
       hint: `${forTypes}list the parameters that only keep the model small in \`grow\`; if the sizes are rules of your system, write \`grow: []\``,
     },
   ];

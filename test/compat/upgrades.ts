@@ -1,4 +1,4 @@
-/** The upgrade steps that stored logs need: the declarations that an earlier release guessed or did without. */
+/** The upgrade steps that stored logs and programs need: the declarations that an earlier release guessed or did without. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -27,6 +27,10 @@ export const upgrades: Readonly<Record<string, { readonly flags?: string; readon
   // `logs.test.ts` checks this log with `loggedFaults: false`.
   "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 15 },
   "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --json": { exit: 15 },
+  "a2a68938/definitions: compare warm.mjs --workers 1 --json": { flags: "--accept widened-type" },
+  "a2a68938/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": {
+    flags: "--accept widened-type",
+  },
 };
 
 /** Writes a mapping with the `grow` and `sequences` of a bundled protocol, and returns the flag that names it. */

@@ -416,7 +416,8 @@ function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attem
     isActive,
     taken,
     declined,
-    guess: play.bounds.usedGuess,
+    // A walk has ample sizes from its start, whether or not the code needs them.
+    guess: first.exceedsWritten ? play.bounds.usedGuess : undefined,
     sequences,
     operations: 0,
     matchLimit,

@@ -16,6 +16,9 @@ import { type CommandName, optionsOf, optionTable } from "../../../src/base/opti
 /** The file that receives the options, and the files or folders of lower layers to which it passes all of them. */
 type Receivers = Partial<Record<CommandName, readonly string[]>>;
 
+const ofComparePlan = ["runs/compare.ts", "runs/searches.ts", "runs/code-verdict.ts", "checker/driver/"];
+const ofSimulatePlan = ["runs/simulate.ts", "runs/simulation.ts", "runs/protocol-runs.ts", "runs/code-verdict.ts"];
+
 const ofFlags: Receivers = {
   check: ["base/support/supervisor.ts", "apps/cli/arguments.ts", "checker/driver/"],
   prove: ["base/support/supervisor.ts", "apps/cli/commands/prove.ts", "prover/driver/"],
@@ -23,8 +26,8 @@ const ofFlags: Receivers = {
   fmt: ["apps/cli/commands/fmt.ts"],
   eval: ["apps/cli/commands/eval.ts", "base/support/supervisor.ts"],
   explore: ["apps/cli/commands/explore.ts"],
-  compare: ["apps/cli/commands/compare.ts"],
-  simulate: ["apps/cli/commands/simulate.ts"],
+  compare: ["apps/cli/commands/compare.ts", ...ofComparePlan],
+  simulate: ["apps/cli/commands/simulate.ts", ...ofSimulatePlan],
   code: ["apps/cli/commands/code.ts"],
   cluster: ["apps/cli/cluster/cluster.ts"],
   node: ["apps/cli/cluster/node.ts"],
@@ -43,8 +46,8 @@ const ofLibraryOptions: Receivers = {
   explore: ["api/explore.ts", "explore/", "checker/driver/request.ts"],
   server: ["api/database-stores.ts"],
   postgres: ["api/database-stores.ts"],
-  compare: ["api/lockstep.ts", "conformance/compare/"],
-  simulate: ["api/simulate.ts"],
+  compare: ["api/lockstep.ts", ...ofComparePlan, "conformance/compare/"],
+  simulate: ["api/simulate.ts", ...ofSimulatePlan],
   asyncProcess: ["api/async-process.ts"],
   conform: ["api/conform.ts"],
 };

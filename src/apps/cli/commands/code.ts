@@ -75,8 +75,6 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   if (unknown.length > 0) return concludeWithErrors(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
   if (diagnostics.length > 0) return concludeWithErrors(request, context, diagnostics, exitCodes.usage);
-  const absent = absentFunctions(request, files);
-  if (absent.length > 0) return concludeWithErrors(request, context, absent, exitCodes.usage);
   context.warn(warningsForConformance(model.warnings), !request.json && !request.quiet);
 
   const started = host.now();
@@ -93,6 +91,11 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   };
   const report = withinLimit(host, {}, () => reader.checkCode(files, model, names));
   if (report.errors.length > 0) return concludeWithErrors(request, context, report.errors, exitCodes.input);
+  const absent = absentFunctions(request, files);
+  if (absent.length > 0 && report.findings.length === 0)
+    return concludeWithErrors(request, context, absent, exitCodes.usage);
+  // A name that matches nothing may be the cause of the findings.
+  context.warn(absent.map((one) => ({ ...one, severity: "note" })));
   const seconds = (host.now() - started) / 1000;
   const checks = checksOfCode(report, model, request.paths[0] ?? "", request.unchecked);
   const judged = judgeWarnings(checks, context.warnings.all, request);

@@ -126,13 +126,14 @@ const each = (command: string, operands: readonly string[], flags = ""): string[
 const proofs = (flags = ""): string[] => each("prove", ["proved.spec", "open.spec"], flags);
 const codeNames = "--trace-point journal.step --persist disk.save --send network.post --variable votedFor=vote";
 const settings = { config: "other", set: "Max=1", fault: "missing.total=1", model: "Missing" };
-const ofCode = { ...settings, set: "Last=1", run: "invalid", sequence: "missing", uncompared: "Missing.n" };
+const ofCode = { ...settings, set: "Last=1", run: "invalid", sequence: "missing", uncompared: "Missing.n", accept: "side-effect" };
 const clock = { "the fake clock stands still": "max-time" };
 const resources = { "it changes how the same result is computed": "workers max-memory" };
 
 const memory = { "these inputs need little memory": "max-memory" };
 const ofSearch = { ...resources, "these models have no dead data and no hash collisions": "reduce seed" };
 const noWarnings = { "these inputs have no warnings, and `strict.test.ts` has some": "strict" };
+const noCodeWarnings = { "this code has no warnings, and `test/integration/runs` has some": "accept" };
 const implied = "the mode does that anyway";
 
 export const cases: Partial<Record<CommandName, CommandCases>> = {
@@ -208,12 +209,13 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       ...resources,
       "both engines give the same report": "engine",
       "these definitions have one search": "verbose",
+      ...noCodeWarnings,
     },
     modes: { "a search": { lines: each("compare", knobs) } },
   },
   simulate: {
     values: { ...ofCode, seeds: "2", validate: "none", nodes: "2" },
-    unseen: clock,
+    unseen: { ...clock, ...noCodeWarnings },
     modes: {
       "several runs": { lines: each("simulate", knobs, "--seeds 3"), unseen: resources },
       "one run": { lines: each("simulate", knobs, "--seed 1") },

@@ -36,7 +36,10 @@ const selfSufficient = (process: Process): Process => ({
 
 it("accepts a node that is proposer, acceptor and learner", async () => {
   const set = { Proposers: 1, Learners: 1 };
-  expect(await lockstep("models/paxos.spec", { Proposer: node }, { set })).toMatchObject({ pairs: 183, never: [] });
+  expect(await lockstep("models/paxos.spec", { Proposer: node }, { set, grow: ["Rounds"] })).toMatchObject({
+    pairs: 183,
+    never: [],
+  });
 });
 
 it("finds an acceptor that forgets its promise", async () => {

@@ -34,7 +34,7 @@ const counter: Process = {
 };
 
 const run = (model: string, Node = counter, more: Partial<Protocol> = {}, options: Options = {}) =>
-  lockstep({ model, processes: { Node }, ...more }, {}, options);
+  lockstep({ model, processes: { Node }, accept: ["widened-type"], ...more }, {}, options);
 const cutsOf = async (result: ReturnType<typeof run>) =>
   (await result).cutBy.map(({ bound, steps }) => `${steps} by ${bound}`);
 const errorOf = (result: Promise<unknown>) =>

@@ -210,7 +210,7 @@ it("names what was and was not checked in every report", async () => {
   expect(readFileSync(junit, "utf8")).toMatch(/name="invariant Fits".*\/>\n.*name="Used".*\n *<skipped/);
   expect(JSON.parse((await compare("--set=Guests=3", "--json")).text)).toMatchObject({
     exit: 12,
-    lockstep: { verdict: "violated", violation: { title: "Fits violated" } },
+    lockstep: { verdict: "violated", violation: { title: "invariant Fits violated" } },
     checks: [{ verdict: "holds" }, broken("Fits")],
     notChecked: [{ name: "Used" }],
   });

@@ -35,4 +35,8 @@ const Server = {
   },
 };
 
-export default { model: new URL("../../../../models/raft.spec", import.meta.url), processes: { Server } };
+export default {
+  model: new URL("../../../../models/raft.spec", import.meta.url),
+  grow: ["MaxTerm", "MaxLog", "Values", "MaxElections", "InFlight"],
+  processes: { Server },
+};

@@ -77,7 +77,7 @@ describe.each(Object.entries(commands))("%s", (name, run) => {
 
   it("does not pass code that ignores a guard on the size of a type", async () => {
     const model = modelWith("when n < len(Seat)");
-    await run(model, 2, []);
+    await run(model, 2);
     await expect(run(model, 3)).rejects.toThrow(name === "compare" ? "✗" : /passes\s+only\s+because\s+Size\s+grew/);
   });
 });

@@ -301,7 +301,7 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     const crediting = (largest: number): Protocol => {
       const step: Process["step"] = ({ balance }, { type, n }) =>
         type === "deposit" ? { state: { balance: balance + (n === 3 ? largest : n) } } : undefined;
-      return { model, processes: { Server: { recover: () => ({ balance: 0 }), step } } };
+      return { model, accept: ["widened-type"], processes: { Server: { recover: () => ({ balance: 0 }), step } } };
     };
     await expectPass(crediting(3), options);
     await expectFailure(crediting(6), options, "one request takes deposit more than once");

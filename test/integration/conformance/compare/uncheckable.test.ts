@@ -44,5 +44,5 @@ describe.each([
 
 it("does not call an impure step wrong", async () => {
   const Gate = stepping(() => ({ state: { isOpen: false, at: Date.now() } }));
-  await expect(lockstep(model, { Gate })).rejects.toMatchObject({ checks: [error] });
+  await expect(lockstep(model, { Gate })).rejects.toMatchObject({ checks: [error, { rule: "side-effect" }] });
 });

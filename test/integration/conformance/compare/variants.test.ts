@@ -155,7 +155,9 @@ describe("the extra fields of a message", () => {
   });
 
   it("may otherwise be in flight in two orders at once", async () => {
-    expect(await lockstep({ ...parcels(() => 3), set: { Parcels: 2 } })).toMatchObject({ never: [] });
+    expect(await lockstep({ ...parcels(() => 3), set: { Parcels: 2 }, grow: ["Parcels"] })).toMatchObject({
+      never: [],
+    });
   });
 });
 

@@ -10,5 +10,5 @@ it("cuts off a step at a bound that determines the size of a set", async () => {
     recover: () => ({ steps: 0 }),
     step: ({ steps }, { type }) => (type === "walk" ? { state: { steps: steps + 1 } } : undefined),
   };
-  expect(await lockstep("grid.spec", { Walker })).toMatchObject({ pairs: 9, cut: 1 });
+  expect(await lockstep("grid.spec", { Walker }, { grow: ["Size"] })).toMatchObject({ pairs: 9, cut: 1 });
 });

@@ -23,7 +23,7 @@ const parcels: Protocol = {
 };
 
 it("distinguishes product states that differ only in a message's extra fields", async () => {
-  expect(await lockstep(parcels)).toMatchObject({ pairs: 5, never: [] });
+  expect(await lockstep({ ...parcels, grow: ["Parcels"] })).toMatchObject({ pairs: 5, never: [] });
 });
 
 it("checks the projection of a message against the model", async () => {

@@ -8,6 +8,8 @@ type Service = (memory: Data, operation: Data) => unknown;
 
 const served = (object: string, service: Service, isForgetful = false): Protocol => ({
   model: "desk.spec",
+  // These tests are about histories, so the model describes nothing of the service.
+  accept: ["incomplete-simulation validate"],
   object,
   processes: {
     Server: {
