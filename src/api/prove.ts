@@ -2,7 +2,7 @@
 
 import { valueText } from "../base/options/index.ts";
 import { Supervisor } from "../base/support/index.ts";
-import { settingTexts } from "../checker/driver/index.ts";
+import { limitOf, settingTexts, stoppedDiagnostic } from "../checker/driver/index.ts";
 import { disk } from "../host/host.ts";
 import { configOf } from "../host/model-path.ts";
 import { refusedOutputs } from "../host/outputs.ts";
@@ -105,6 +105,10 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   const watch = new Supervisor(libraryEnvironment(signal));
   const environment = { files: { ...disk, ...files }, host: disk, variables: process.env, watch };
   const run = await runProve(request, environment)
+    .catch((error: unknown) => {
+      const limit = limitOf(error);
+      throw limit ? diagnosticsError(caller, [stoppedDiagnostic(limit)]) : error;
+    })
     .finally(watch.end)
     .finally(() => signal?.throwIfAborted());
   const [proof] = run.proofs;

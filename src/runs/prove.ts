@@ -138,7 +138,8 @@ export async function runProve(request: ProveRequest, environment: ProveEnvironm
   const onQueryOf = request.smt2 === undefined ? undefined : queryWriter(request.smt2, saveQuery);
   try {
     for (const job of solver ? jobs : []) {
-      if (watch.limit) {
+      // The first proof starts even after an interrupt, so that `save` writes its partial proof.
+      if (watch.limit && job !== jobs[0]) {
         const subject = { suite: job.name, name: "all claims", file: job.path };
         checks.push({ ...subject, verdict: "undecided", reason: limitTexts.interrupted, cause: "interrupt" });
         continue;

@@ -193,10 +193,9 @@ ${rest}`;
     const model = gate(bounded, "fair weak knock, unlock\nproof default { } proves Opens");
     const { exit, text } = await prove(model);
     expect({ exit, text }).toEqual(ending(15, /warning\[bounded-progress\] Opens .* the fair action knock/));
-    const accepted = model.replace(
-      "action knock",
-      "// lockstep-ignore bounded-progress, held-up: few knocks\naction knock",
-    );
+    const accepted = model
+      .replace("action knock", "// lockstep-ignore bounded-progress: few knocks\naction knock")
+      .replace("property", "// lockstep-ignore held-up: few knocks\nproperty");
     expect(await prove(accepted)).toEqual(ending(0, /^✓ .*, but progress assumes that knock stays within a bound/));
   });
 

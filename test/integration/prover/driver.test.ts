@@ -264,7 +264,8 @@ invariant Small: ∀ p ∈ Node: p.pings ≤ Max
 proof default { loss.total = any } proves Small`;
     expect(await textOf(model, { induce: inducing() })).toMatchInlineSnapshot(`
       "
-      ✓ Scope is proved for the sizes below  1 obligation · …
+      ✓ Scope is proved only within a fixed bound, up to the first model error
+        1 obligation · …
         proved Small
                in every run up to its first model error
         for    any F, Max

@@ -61,7 +61,8 @@ async function run(args: readonly string[], settings?: FakeSettings) {
 }
 const proveWith = (line: string, settings?: FakeSettings) =>
   run(["prove", "--z3=z3", "--no-search", ...line.split(" ")], settings);
-const jsonOf = async (line: string) => JSON.parse((await proveWith(`${line} --json`)).text).results[0];
+const jsonOf = async (line: string) =>
+  JSON.parse(/^\{$.*/ms.exec((await proveWith(`${line} --json`)).text)![0]).results[0];
 
 /** Proves and saves with a scripted search, which leaves open what the real one would prove. */
 async function searchAndSave(path: string, findLemmas: LemmaSearch, only: readonly string[] = []) {
@@ -205,10 +206,10 @@ describe("a partial proof", () => {
   ])("keeps what the user has added to its check when it is completed, with %j", async (list, completed) => {
     await proveWith("a.spec --save");
     files.set(partial, files.get(partial).replace("expect holds", `${list}expect holds`));
-    add(`${all}\nproperty Full: ◇ top = Max`);
+    add(`${all}\nfair weak up\nproperty Full: ◇ top = Max`);
     expect(await jsonOf(`${partial} --save`)).toMatchObject({ saved: "a-proof.spec" });
     expect(files.get("a-proof.spec")).toContain(`check default { } ${completed}expect holds`);
-    expect(await run(["a-proof.spec"])).toMatchObject({ exit: 13 });
+    expect(await run(["a-proof.spec"])).toEqual({ exit: 0, text: expect.stringMatching(/holds .*Full/s) });
   });
 
   it("is named if the complete proof imports it", async () => {

@@ -79,5 +79,7 @@ describe("saving", () => {
 
 it("the library names the verdict if it cannot write `smt2`", async () => {
   const file = join(project({ "a.spec": tickets + drawn }), "a.spec");
-  await expect(prove(file, { z3: "z3", smt2: file })).rejects.toThrow(/cannot write.*the verdict was "proved"/s);
+  await expect(prove(file, { z3: "z3", smt2: join(file, "out") })).rejects.toThrow(
+    /cannot write.*the verdict was "proved"/s,
+  );
 });
