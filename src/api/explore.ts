@@ -328,7 +328,7 @@ export async function explore<
     ...libraryWording(caller, options?.name),
     file: caller.file,
     files: { ...disk, ...files },
-    environment: libraryEnvironment(signal),
+    environment: libraryEnvironment(undefined),
   });
   if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
   if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);

@@ -85,10 +85,19 @@ export async function searchSystem(options: unknown, host: SearchHost): Promise<
   const followed = model === undefined ? undefined : cancellable(() => loadModel(model, settings, host));
   if (followed && !("machine" in followed)) return followed;
   const { machine, warnings: modelWarnings = [] } = followed ?? {};
+  const onInterrupt = (handler: () => void) => {
+    const release = host.environment.onInterrupt(handler);
+    if (settings.signal?.aborted) handler();
+    settings.signal?.addEventListener("abort", handler);
+    return () => {
+      release();
+      settings.signal?.removeEventListener("abort", handler);
+    };
+  };
   let runner: CheckerSupervisor | undefined;
   // All searches of `operations` share the time limit.
   const createRunner = () => {
-    runner ??= codeSupervisor(host.environment, { maxTime: settings.maxTime, started });
+    runner ??= codeSupervisor({ ...host.environment, onInterrupt }, { maxTime: settings.maxTime, started });
     runner.memory = new MemoryGuard(memoryFor(settings, host.environment));
     return runner;
   };

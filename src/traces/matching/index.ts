@@ -42,4 +42,4 @@ export {
 } from "./sequences.ts";
 export type { TargetValue } from "./target-value.ts";
 export { unchecked } from "./trends.ts";
-export { differingParts, isMixtureOf, type PartDifference } from "./value-parts.ts";
+export { differingParts, type PartDifference } from "./value-parts.ts";

@@ -92,17 +92,44 @@ it("reports a failing `prepare` as an input error, and exits although the file h
   expect(readFileSync(junit, "utf8").match(/<error [^>]*`prepare` returns 401/g)).toHaveLength(3);
 });
 
-it("warns if each operation repeats the requests of the file's top level", () => {
+it.each([
+  ["", 15],
+  ['accept: ["top-level requests to db"],', 0],
+])("warns if each operation repeats the requests of the file's top level, unless it has `%s`", (line, exit) => {
   const file = project({
     "system.mjs": `import { postgres } from "lockstep";
       import pg from "${pathToFileURL("test/clients/node_modules/pg/lib/index.js")}";
       const db = await postgres({ setup: "create table seats (n int)" });
       const pool = new pg.Pool({ connectionString: db.url });
       await pool.query("delete from seats");
-      export default { stores: { db }, operations: { count: () => pool.query("select from seats") }, delays: 0 };`,
+      export default { ${line} stores: { db }, operations: { count: () => pool.query("select from seats") }, delays: 0 };`,
   });
-  const { stdout } = spawnSync(process.execPath, [cli, "explore", file, "--json"], { encoding: "utf8" });
-  expect(stdout).toContain("repeats the requests that its top level sends to db");
+  const { stdout, status } = spawnSync(process.execPath, [cli, "explore", file], { encoding: "utf8" });
+  expect(stdout).toContain("each operation evaluates system.mjs again");
+  expect([status, stdout.includes('accept: ["top-level requests to db"],')]).toEqual([exit, exit === 15]);
+});
+
+it.each([
+  ["", 1],
+  ['share: ["ids"],', 0],
+])("rejects if the nodes change a package that they share, unless it has `%s`", (line, exit) => {
+  const file = project({
+    "test.mjs": `import { explore } from "${pathToFileURL("dist/index.js")}";
+      import ids from "ids";
+      const a = async ({ db }) => { ids.use("a"); await db.add(1); };
+      await explore({ ${line} stores: { db: new Set() }, nodes: { a } });`,
+    "node_modules/ids/index.js": "const used = new Set(); exports.use = (name) => void used.add(name);",
+  });
+  const { status, stderr } = node(file);
+  expect([status, stderr.includes('share: ["ids"],')], stderr).toEqual([exit, exit === 1]);
+});
+
+it("is undecided if a script may make further calls", () => {
+  const file = project({
+    "script.mjs": `import { explore } from "lockstep";
+      explore({ stores: { db: new Set() }, nodes: { a: ({ db }) => db.add(1) } }).then(() => setTimeout(() => {}, 60_000));`,
+  });
+  expect(node(cli, "explore", file)).toMatchObject({ status: 3, stdout: expect.stringContaining("has not finished") });
 });
 
 it("a store may return, throw and test instances of classes, with the command and with the library", () => {

@@ -137,6 +137,12 @@ for (const [name, options] of Object.entries(warned))
     expect((await runCommand(moduleWith(`${options}, ${line}`), "--strict")).exit).toBe(0);
   });
 
+it("stops at the `signal` of the options", async () => {
+  const options = "nodes: { a: add, b: add, c: add }, signal: AbortSignal.abort()";
+  expect((await runLibrary(moduleWith(options))).found.name).toBe("AbortError");
+  expect((await runCommand(moduleWith(options))).text).toContain("the search was interrupted");
+});
+
 it("saves a failure in the file that the options name", async () => {
   for (const [at, run] of [runCommand, runLibrary].entries()) {
     const path = join(folder, `failure-${at}.json`);
