@@ -77,7 +77,7 @@ describe.each(sources)("a warning from $name", (source) => {
           for (const strict of modes) {
             const found = await run(kind, projectOf(source), strict);
             expect(found, `strict: ${strict}`).toMatchObject({
-              passes: passes.includes(kind) && !(strict && rule === "unused-ignore"),
+              passes: passes.includes(kind) && !(strict && (rule === "unused-ignore" || rule === "explore-warning")),
               isAccepted,
             });
             if (!rule || isAccepted) expect(found.warnings).toEqual([]);

@@ -24,7 +24,8 @@ const virtualPorts = { port: cache.port, tlsPort: cache.port };
 
 it.each(Object.keys(contexts))("the callbacks of %s run in the contexts of real Node", async (name) => {
   const app = ({ load }) => load(file).contexts[name](virtualPorts);
-  const ends = await endsOf({ stores: { cache }, nodes: { app }, delays: 0 }, ({ app }) => app);
+  const cause = name === "a request that the server drops" ? "allRejected" : undefined;
+  const ends = await endsOf({ stores: { cache }, nodes: { app }, delays: 0 }, ({ app }) => app, cause);
   expect(ends.map((one) => JSON.parse(one))).toEqual([await contexts[name]({ port, tlsPort })]);
 });
 
