@@ -32,8 +32,9 @@ describe.each(readdirSync("models/proofs").filter((name) => name.endsWith(".spec
     "%s is proved for all values of those parameters",
     slowIf(!name.startsWith("two-phase-commit")),
     async (config) => {
-      const { exit, text, scope } = await proveModel(path, { config });
+      const { exit, text, scope, result } = await proveModel(path, { config });
       expect(exit, text).toBe(0);
+      expect(result.job.warnings.filter(({ acceptance }) => !acceptance)).toEqual([]);
       expect(scope.arbitrary).toEqual(listedParameters(name));
     },
   );
