@@ -118,8 +118,11 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const simulators = started().map((runs) => runs.simulator);
   const warnings = simulators.flatMap((one) => one.warnings());
   const hasFailed = "value" in ran && ran.value !== undefined;
-  if (own.totals.runs > 0 && !hasFailed)
-    warnings.push(...simulator.unusedNames(started().flatMap(({ nameUses }) => [...nameUses])));
+  if (own.totals.runs > 0 && !hasFailed) {
+    const unused = simulator.unusedNames(started().flatMap(({ nameUses }) => [...nameUses]));
+    // A single run may end before correct code uses a name.
+    warnings.push(...(seeds === 1 ? unused.map((one) => ({ ...one, severity: "note" as const })) : unused));
+  }
   const isMatched = simulator.isModelDriven || started().some(({ totals }) => totals.validated.events > 0);
   const totals: CampaignResult = {
     ...own.totals,

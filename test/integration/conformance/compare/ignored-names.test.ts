@@ -79,6 +79,13 @@ it.each<[string, Protocol, RegExp]>([
   expect(texts(await resultOf(simulate(protocol, { seeds: 3 })))).toEqual([expect.stringMatching(text)]);
 });
 
+it("only notes a name that a narrowed run has not used", async () => {
+  const protocol = desk({ readings: { Unlock: { now: clock } } });
+  const warnings = [{ rule: "ignored-name", severity: "note" }];
+  expect(await lockstep(protocol, {}, { maxStates: 3, partial: true })).toMatchObject({ warnings });
+  expect(await simulate(protocol, { seeds: 1 })).toMatchObject({ warnings });
+});
+
 it("does not list unused readings as tried, and fails the check", async () => {
   const protocol = desk({ step: closesLate, readings: { Unlock: { now: clock } } });
   expect((await resultOf(lockstep(protocol))).readings).toBeUndefined();
