@@ -2,7 +2,7 @@
 
 export { commentsLikeDivisions } from "./ambiguities/division.ts";
 export { misleadingPrecedences } from "./ambiguities/precedence.ts";
-export { ignoreDirective } from "./ignore-directive.ts";
+export { ignoreDirective } from "./lexer/ignore-directive.ts";
 export { isSameTree } from "./tree/equality.ts";
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";

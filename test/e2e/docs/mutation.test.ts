@@ -49,7 +49,7 @@ const shownModels: ReadonlyMap<string, string> = new Map(
 async function expectSurvivors(model: string, survivors: readonly string[]): Promise<void> {
   const session = createSession();
   session.files.set("model.spec", model);
-  const { code, text, output } = await session.run(["model.spec", "--mutate", "--strict", "--json", "-w", "1"]);
+  const { code, text, output } = await session.run(["model.spec", "--mutate", "--json", "-w", "1"]);
   expect(code, text).toBe(0);
   const { mutations } = JSON.parse(output) as { readonly mutations: readonly MutationResult[] };
   expect(mutations).toMatchObject([{ weakProperties: [], undecidedProperties: [] }]);

@@ -1,6 +1,8 @@
 /** Tests that ambiguous text stops a check, and that the line printed with each warning about a model accepts it. */
 import { describe, expect, it } from "vitest";
 import { applyEdits, type Diagnostic, modelWarningRules } from "../../../src/base/source/index.ts";
+import { selectJobs } from "../../../src/checker/driver/index.ts";
+import { parse } from "../../../src/language/syntax/index.ts";
 import { createSession } from "../../e2e/docs/session.ts";
 import { diagnose } from "../../unit/language/ir/program.ts";
 
@@ -64,6 +66,17 @@ describe("ambiguous text", () => {
     expect(diagnose(counter("property P: x = 1 => eventually y = 2"))).toMatchObject([{ rule: "unknown-name" }]);
   });
 
+  it("is a warning in a file that a stored search needs as it is", () => {
+    const file = parse({ path: "m.spec", text: cases[0]![1]! }).value;
+    const library = { resolve: (use: string) => use, load: () => ({ file, failed: false }) };
+    const select = (isStored: boolean) => {
+      const stored = { hasSources: () => isStored, hasText: () => isStored, engineVersion: 6 };
+      return selectJobs("m.spec", library, { all: false, only: [], settings: [], stored });
+    };
+    expect(select(true).value!.jobs[0]!.warnings).toMatchObject([{ rule: "misleading-precedence" }]);
+    expect(select(false).diagnostics).toMatchObject([{ rule: "misleading-precedence" }]);
+  });
+
   it("is reported in the abstract model of a refinement", () => {
     const abstract = "model A state y: 0..3 = 0 action go when y < 2 { y += 1; return; y := 0 }";
     const [error] = diagnose(`${counter("refines A with { y = x }")}\n${abstract}`);
@@ -91,16 +104,20 @@ describe("a warning", () => {
       "model M\nstate x: 0..3 = 0\naction up bound x < 2 { x += 1 }\naction idle { }\nfair weak up\nproperty Top: eventually x = 3",
       ": Top rests on a bound",
     ],
-    ["no-effect", counter("check default { N = 1, N = 2 } expect holds\nassume N > 0"), "has the warning `no-effect`"],
+    [
+      "no-effect",
+      counter("check default { N = 1, N = 2 } expect holds\nassume N > 0"),
+      ": a part has no effect (line 7)",
+    ],
     [
       "restart-guard",
       nodes("on Ping { }\non restart { require done }", "fault restart { total: 1 }"),
-      "has the warning `restart-guard`",
+      ": a restart can be blocked (line 7)",
     ],
     [
       "sent-and-fault",
       nodes("action see when sent(Ping) { done := True }", "network set\nfault partition { total: 1 }"),
-      "has the warning `sent-and-fault`",
+      ": `sent` does not follow a fault (line 6)",
     ],
     [
       "silence-not-checked",
@@ -108,7 +125,7 @@ describe("a warning", () => {
         "on Ping { done := True }",
         `${onSet}invariant I: forall p in correct(Node): enabled(p.on Ping) or not enabled(p.on Ping)`,
       ),
-      "has the warning `silence-not-checked`",
+      ": a Byzantine process is never silent",
     ],
     [
       "unclaimed-property",
@@ -155,7 +172,10 @@ describe("a warning", () => {
     const model = (comment: string) => counter(`invariant Small: x < 3\n${comment}\ninvariant Typed: x <= 3`);
     const { code, text } = await run(model(""), "--mutate");
     expect(code, text).toBe(15);
-    expect((await run(model(/accept +(.*)/.exec(text)![1]!), "--mutate")).code).toBe(0);
+    const accepted = model(/accept +(.*)/.exec(text)![1]!);
+    expect((await run(accepted, "--mutate")).code).toBe(0);
+    // The edit that removes the fairness survives, which is advice.
+    expect((await run(accepted, "--mutate", "--strict")).code).toBe(15);
   });
 
   it("is one of at most three clauses in the headline", async () => {

@@ -1,7 +1,7 @@
 /** Keeps a trailing `lockstep-ignore` comment in force if formatting splits its line, by moving it above that line. */
 
 import { applyEdits, positionAt, type SourceEdit, type Span, spanText } from "../../../base/source/index.ts";
-import { ignoreDirective } from "../ignore-directive.ts";
+import { ignoreDirective } from "../lexer/ignore-directive.ts";
 import { tokenize } from "../lexer/tokenize.ts";
 import type { File } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";

@@ -2,7 +2,7 @@
  * The warnings, advice and notes of one run. Every command and library function adds them to a `WarningCollector`, and `judgeWarnings`
  * decides which of them fail the run. The lists of warnings in JSON, SARIF, MCP and the web UI are views of the collector.
  */
-import { type Diagnostic, diagnosticKey, severityOf, spanKey } from "../../../base/source/index.ts";
+import { type Diagnostic, diagnosticKey, modelWarningRules, severityOf, spanKey } from "../../../base/source/index.ts";
 import { distinct } from "../../../base/support/index.ts";
 import { plural } from "../text/numbers.ts";
 import { type Checked, type CheckSubject, fileOf, lineOf } from "./checked.ts";
@@ -104,7 +104,8 @@ export function checkOfWarning(warning: Warning): Checked & { readonly verdict: 
     name = `${severityOf(warning)} ${message}`,
     place = span,
   } = warning;
-  const ownGist = warning.gist ?? (span ? `line ${lineOf(span)} has the warning \`${rule}\`` : message);
+  const ofRule = modelWarningRules[rule]?.gist;
+  const ownGist = warning.gist ?? (span && ofRule ? `${ofRule} (line ${lineOf(span)})` : message);
   const gist = severityOf(warning) === "warning" ? ownGist : undefined;
   return {
     suite,

@@ -22,7 +22,7 @@ it.each([
   const models = checks.map(
     (check, at) => `model M${at}\nparam N = 1\nstate i: 0..N = 0\ninvariant Small: next(i) < 0\n${check}`,
   );
-  const text = ["theory T\ndefine next(i: Int) = i + 1\nstate unused: Bool = False", ...models].join("\n");
+  const text = ["theory T\ndefine next(i: Int) = i + 1\ntype Id = symmetric id[1..2] ordered", ...models].join("\n");
   const output = await outputOf({ "m.spec": text }, ...command, "m.spec", "--config", "sizes");
   expect(output).toMatch(/M0.*M1/s);
   expect(output.match(/no-effect\]/g)).toHaveLength(1);

@@ -66,7 +66,7 @@ describe("a check's reports", () => {
     expect(code).toBe(0);
     expect(cases).toEqual([
       "Lamp: invariant Few: passed",
-      "Lamp: invariant Sane: passed",
+      "Lamp: invariant Sane: skipped",
       "Lamp: reachable On: passed",
       "Lamp: no deadlock: passed",
       "Lamp: no model error: passed",
@@ -203,9 +203,8 @@ describe("SARIF", () => {
     expect((await run("sets.spec")).results[0]?.message.text).toContain("s = {{0}}");
   });
 
-  it("has the warnings of a run that passes, and makes them errors under --strict", async () => {
-    expect(await run("idle.spec")).toMatchObject({ code: 0, results: [{ ruleId: "never-enabled", level: "warning" }] });
-    expect(await run("idle.spec", "--strict")).toMatchObject({
+  it("has an error for a warning that fails the run", async () => {
+    expect(await run("idle.spec")).toMatchObject({
       code: 15,
       results: [{ ruleId: "never-enabled", level: "error" }],
     });

@@ -202,7 +202,11 @@ test("a passing result counts the steps of each action, and an undecided one is 
     tone: "good",
     actions: [{ name: "P.count", place: { first: 6 }, steps: 24, newStates: 8 }],
   });
-  expect(data.asked.map(({ answer }) => answer)).toEqual(Array(3).fill("in every state"));
+  expect(data.asked.map(({ answer }) => answer)).toEqual([
+    "not checked: it cannot be false with these parameters",
+    "in every state",
+    "in every state",
+  ]);
   const cut = (await resultOf(text, { maxStates: 2 })).data;
   expect([cut, ...cut.asked].map(({ tone }) => tone)).toEqual(Array(4).fill("open"));
   expect((await resultOf(text.replace("9", "8"))).data.tone).toBe("bad");
