@@ -37,6 +37,8 @@ export const upgrades: Readonly<Record<string, { readonly flags?: string; readon
 export async function declarationsOf(protocol: string, folder: string): Promise<readonly string[]> {
   const { grow, sequences } = (await import(`../../src/protocols/${protocol}/index.ts`)).default;
   const file = join(folder, `${protocol}.map.mjs`);
-  writeFileSync(file, `export const mapping = ${JSON.stringify({ grow, sequences })};`);
+  writeFileSync(file, `export const mapping = ${JSON.stringify({ grow, sequences })  // A surviving edit is advice, which a strict check must follow.
+  "a2a68938/commands: parcel.spec --mutate --strict --workers 1 --json": { exit: 15 },
+};`);
   return ["--map", file];
 }
