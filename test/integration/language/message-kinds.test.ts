@@ -147,7 +147,9 @@ describe("a warning", () => {
   ];
 
   it("has a case for each rule", () => {
-    const others = ["no-choice", "surviving-edit", "unchanged", "weak-property"];
+    const advice = ["no-choice", "surviving-edit", "unchanged"];
+    // `prover/default-check.test.ts` has the rules for bounds in a proof.
+    const others = [...advice, "weak-property", "bounded-progress", "fixed-bound"];
     expect(new Set([...cases.map(([rule]) => rule), ...others])).toEqual(new Set(Object.keys(modelWarningRules)));
   });
 

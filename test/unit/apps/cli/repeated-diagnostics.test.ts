@@ -25,7 +25,7 @@ it.each([
   const text = ["theory T\ndefine next(i: Int) = i + 1\ntype Id = symmetric id[1..2] ordered", ...models].join("\n");
   const output = await outputOf({ "m.spec": text }, ...command, "m.spec", "--config", "sizes");
   expect(output).toMatch(/M0.*M1/s);
-  expect(output.match(/no-effect\]/g)).toHaveLength(1);
+  expect(output.match(/no-effect\]/g), output).toHaveLength(1);
 });
 
 it("`check` reports a variable that is too large in each file, even at the same position", async () => {
