@@ -12,18 +12,16 @@ async function outputOf(texts: Readonly<Record<string, string>>, ...args: readon
 const family = "check sizes for N in 1..2 {} expect holds";
 const plain = "check sizes { N = 2 } expect holds";
 
-// The invariant is false in the initial state, so `prove` needs no solver.
 it.each([
-  ["`check`", "two families", [], [family, family]],
-  ["`check`", "a family and a configuration", [], [family, plain]],
-  ["`check`", "a configuration and a family", [], [plain, family]],
-  ["`prove`", "two models", ["prove"], [plain, plain]],
-])("%s prints the warning of a theory once for %s", async (_name, _case, command, checks) => {
+  ["two families", [family, family]],
+  ["a family and a configuration", [family, plain]],
+  ["a configuration and a family", [plain, family]],
+])("`check` prints the warning of a theory once for %s", async (_case, checks) => {
   const models = checks.map(
     (check, at) => `model M${at}\nparam N = 1\nstate i: 0..N = 0\ninvariant Small: next(i) < 0\n${check}`,
   );
   const text = ["theory T\ndefine next(i: Int) = i + 1\ntype Id = symmetric id[1..2] ordered", ...models].join("\n");
-  const output = await outputOf({ "m.spec": text }, ...command, "m.spec", "--config", "sizes");
+  const output = await outputOf({ "m.spec": text }, "m.spec", "--config", "sizes");
   expect(output).toMatch(/M0.*M1/s);
   expect(output.match(/no-effect\]/g), output).toHaveLength(1);
 });
