@@ -16,6 +16,7 @@ const Bell = {
 
 export const door = (requests) => ({
   model: new URL("door.spec", import.meta.url),
+  grow: ["Rings"],
   processes: { Bell, Door },
   properties: () => ({ Any: () => undefined }),
   *workload() {

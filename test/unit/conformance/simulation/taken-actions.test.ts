@@ -14,8 +14,7 @@ import { simulatorOf } from "./simulators.ts";
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-taken-"));
 afterAll(() => rmSync(home, { recursive: true }));
 
-const neverTaken = async (protocol, options = {}) =>
-  (await simulate(protocol, { seeds: 3, grow: ["Rings"], ...options })).neverTaken;
+const neverTaken = async (protocol, options = {}) => (await simulate(protocol, { seeds: 3, ...options })).neverTaken;
 
 it("lists the actions that the workload never triggers, and tells handlers apart by their guards", async () => {
   expect(await neverTaken(door(["ring"]))).toEqual(["Door.lock", "Door.unlock", "Door.on Ring when locked"]);
@@ -55,7 +54,7 @@ it("prints the list, and has it in the JSON report", async () => {
   writeFileSync(file, `import { door } from ${source};\nexport default door(["ring", "lock", "ring"]);\n`);
   const output = async (...flags: string[]) => {
     const host = { ...createFakeHost(new Map(), { columns: 400 }), ...disk };
-    expect(await main(["simulate", file, "--seeds=3", "--grow=Rings", ...flags], host)).toBe(0);
+    expect(await main(["simulate", file, "--seeds=3", ...flags], host)).toBe(0);
     return host.written.map(({ text }) => text).join("");
   };
   expect(await output()).toContain("never exercised: Door.unlock; the sample may have missed some");
