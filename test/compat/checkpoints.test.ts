@@ -61,6 +61,12 @@ it.each(searchesIn(own))(
   },
 );
 
+/** In these searches a duplicate could take the room of another message. The counts are those of a new search. */
+const withMarkedDuplicates: Readonly<Record<string, object>> = {
+  "raft-duplicates": { states: 1783, transitions: 3391, depth: 27, disk: { restarted: true } },
+  "saga-duplicates": { states: 19260, transitions: 104325, depth: 23, disk: { restarted: true } },
+};
+
 describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled models by %s", (release) => {
   const root = `${release}/bundled-checkpoints`;
 
@@ -71,9 +77,9 @@ describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled mode
       async () => {
         const { output } = await resume(`${root}/${name}`, line);
         const [result] = JSON.parse(output).results;
-        expect(result).toMatchObject(counts);
-        // The code that is generated for this model has changed, so its search has to start again.
-        if (name === "quorum") expect(result.disk.restarted).toBe(true);
+        expect(result).toMatchObject({ ...counts, ...withMarkedDuplicates[name] });
+        // The code that is generated for these models has changed, so their searches have to start again.
+        if (name === "quorum" || name in withMarkedDuplicates) expect(result.disk.restarted).toBe(true);
         else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
         // The models of the older releases were chosen because their text has changed.
         if (["e7064343", "587ab68e"].includes(release)) expect(result.warnings[0].rule).toBe("earlier-text");

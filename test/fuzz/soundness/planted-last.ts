@@ -99,7 +99,7 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/engine/network/changes.ts",
-        'network.discipline === "fifo" ? [plan.from, plan.to] : [plan.tag, plan.from, plan.to]',
+        'discipline === "fifo" ? [plan.from, plan.to] : [plan.tag, plan.from, plan.to]',
         "[plan.tag, plan.from, plan.to]",
       ],
     ],

@@ -149,8 +149,8 @@ export const planted: readonly Planted[] = [
     edits: [
       [
         "src/checker/interpreter/states/network.ts",
-        "? parcels.toSpliced(position, 0, item)",
-        "? parcels.toSpliced(parcels.length, 0, item)",
+        "? parcels.toSpliced(endOfEqual(parcels, position), 0, copy)",
+        "? parcels.toSpliced(parcels.length, 0, copy)",
       ],
     ],
   },

@@ -248,7 +248,7 @@ export class Comparison {
     const { refusals, cuts = [] } = this.#machine.take(state, { action });
     // The encoded networks have no capacity.
     if ([...refusals, ...cuts].some(({ network }) => network)) return;
-    if (action.kind === "duplication" && refusals.some(({ reason }) => reason.includes("capacity"))) return;
+    if (action.kind === "duplication" && refusals.some(({ reason }) => /capacity|can wait/.test(reason))) return;
     const targets = steps.map(({ target }) => this.#instance.contentsOf(target));
     const isReal = () =>
       targets.some((target) => {
