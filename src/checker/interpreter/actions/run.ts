@@ -50,7 +50,8 @@ function runOnce({ action, envelope, position }: Instance, scope: Scope, branch:
     const network = networkOf(scope.universe.model, envelope.message);
     if (action.kind === "duplication") {
       const { model } = scope.universe;
-      const waits = action.waitsForRoom && usesExtraRoom(model, branch) && holds(action.waitsForRoom, scope);
+      const condition = model.duplicatesAtAnyLoad ? undefined : action.waitsForRoom;
+      const waits = condition && usesExtraRoom(model, branch) && holds(condition, scope);
       if (waits || !duplicate(network, branch, position)) {
         const reason = waits
           ? "a network is beyond its declared capacity"

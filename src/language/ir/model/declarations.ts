@@ -112,7 +112,7 @@ export interface Action {
    */
   readonly affectedMessages?: readonly Message[];
   /** For duplication: while this holds, the step is blocked if a network with extra room exceeds its declared capacity. */
-  readonly waitsForRoom?: Expr | undefined;
+  readonly waitsForRoom?: Expr;
   /** For a round: the handlers that the processes run before `body`. */
   readonly rounds?: readonly RoundHandler[];
   readonly urgent: boolean;

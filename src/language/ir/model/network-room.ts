@@ -1,5 +1,5 @@
 /** The room in the networks of a model with duplicates. `environment/duplicates.ts` decides how much they get. */
-import type { Action, Model, Network } from "./model.ts";
+import type { Model, Network } from "./model.ts";
 
 /** Whether each duplicate in the network has a mark, and so takes no room. Without a capacity, marks would have no effect. */
 export const marksDuplicates = ({ needsMarks, capacity }: Network): boolean =>
@@ -25,6 +25,6 @@ export function allowingDuplicates(model: Model, count: number): Model {
   return {
     ...model,
     networks: model.networks.map((one): Network => (isLimiting(one) ? { ...one, maxDuplicates: count } : one)),
-    actions: model.actions.map((one): Action => (one.waitsForRoom ? { ...one, waitsForRoom: undefined } : one)),
+    duplicatesAtAnyLoad: true,
   };
 }

@@ -81,10 +81,15 @@ it("duplicates a message of a model that exceeds its capacity by itself", async 
 
 it("lets a scenario and its saved trace have more waiting duplicates than a search makes", async () => {
   const session = createSession();
-  const steps = `client.ask\n${"duplicate Order\n".repeat(4)}expect copies(Order) = 5`;
-  session.files.set("m.spec", `${model("fifo capacity 1")}\nrun storm { ${steps} }`);
+  // The two answers are beyond the capacity.
+  const answered = "client.ask\nduplicate Order\nduplicate Order\ndeliver Order\ndeliver Order";
+  const steps = `${answered}\n${"duplicate Order\n".repeat(4)}expect copies(Order) = 5`;
+  session.files.set("m.spec", `${model("fifo capacity 1 each")}\nrun storm { ${steps} }`);
   expectOutcome(await session.run(["m.spec", "--scenario", "storm"]), holds);
-  session.files.set("m.spec", `${model("fifo capacity 1")}\ninvariant Few: copies(Order) < 5\nrun storm { ${steps} }`);
+  session.files.set(
+    "m.spec",
+    `${model("fifo capacity 1 each")}\ninvariant Few: copies(Order) < 5\nrun storm { ${steps} }`,
+  );
   expectOutcome(await session.run(["m.spec", "--max-states", "1", "--trace-out", "m.itf.json"]), violated);
   expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
 });
