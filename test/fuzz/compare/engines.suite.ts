@@ -19,6 +19,14 @@ const pairs = 1000;
  */
 const headline = (error: string) => /\d+ steps?, shortest/.exec(error)?.[0];
 
+/** The first seeds from `start` whose models duplicate messages. The tables have to follow the marks of duplicates. */
+function seedsWithDuplicates(start: number, count: number): readonly number[] {
+  const seeds: number[] = [];
+  for (let seed = start; seeds.length < count; seed++)
+    if (rolled(randomProtocol, 1, seed).text.includes("fault duplication")) seeds.push(seed);
+  return seeds;
+}
+
 export function lockstepEngineTests(sample: Sample): void {
   const count = Number(process.env.LOCKSTEP_PAIRS ?? (sample.isExtended ? 60 : 12));
 
@@ -26,7 +34,7 @@ export function lockstepEngineTests(sample: Sample): void {
     const folder = mkdtempSync(path.join(tmpdir(), "lockstep-engines-"));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     const endings = { conforms: 0, diverges: 0, states: 0 };
-    for (const seed of sample.seeds(count)) {
+    for (const seed of [...sample.seeds(count), ...seedsWithDuplicates(sample.seed(500), count / 2)]) {
       const { text, definition, isNondeterministic } = rolled(randomProtocol, 1, seed);
       const model = path.join(folder, `${seed}.spec`);
       writeFileSync(model, text);

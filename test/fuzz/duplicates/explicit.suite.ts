@@ -6,6 +6,7 @@ import { compareGenerated, NothingCompared } from "../../comparisons.ts";
 import { createSession } from "../../e2e/docs/session.ts";
 import type { Sample } from "../../sample.ts";
 import { compare } from "../../unit/checker/engine/differential.ts";
+import { compareReduced } from "../../unit/checker/engine/symmetry/comparison.ts";
 import { rolled } from "../soundness/dice.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { explore, modelOf, type Protocol, protocol, viewOf } from "./explicit-network.ts";
@@ -40,6 +41,7 @@ async function compareProtocol(seed: number, run: number): Promise<boolean> {
   const text = modelOf(subject);
   const model = modelIn(text);
   expect(compare(model, 400).difference, text).toBeUndefined();
+  if (subject.workers.length > 1) expect((await compareReduced(model, 400)).differences, text).toEqual([]);
   const views = viewsOf(subject, model);
   if (!views) {
     // The extra room is enough for a protocol that keeps to its capacities without duplicates.

@@ -1,5 +1,7 @@
 /** Converts states and steps of the reference model and of the interpreter to a common text form for comparison. */
+
 import type * as checker from "../../../src/checker/interpreter/index.ts";
+import { storedEnvelopes } from "../../../src/checker/interpreter/index.ts";
 import type { Model, Type, Variable } from "../../../src/language/ir/index.ts";
 import type { Label } from "../reference/actions.ts";
 import { arranged } from "../reference/networks.ts";
@@ -10,7 +12,10 @@ export function stateText({ at, networks }: State): string {
   const names = Object.keys(at).filter((name) => !name.startsWith("!used"));
   const flying = networks
     .flat()
-    .map(({ message, from, to, fields }) => `${from}>${to}:${message}${JSON.stringify(fields)}`);
+    .map(
+      ({ message, from, to, fields, isCopy }) =>
+        `${from}>${to}:${message}${JSON.stringify(fields)}${isCopy ? " copy" : ""}`,
+    );
   return [...names.sort().map((name) => `${name}=${JSON.stringify(at[name])}`), ...flying].join(" ");
 }
 
@@ -36,14 +41,13 @@ export function plainState({ variables, networks }: Model, state: checker.State)
     networks: networks.map((network) =>
       arranged(
         network,
-        state.envelopes(network.id).flatMap(({ envelope: { message, from, to, fields }, count }) =>
-          Array.from({ length: count }, () => ({
-            message: message.name,
-            from,
-            to,
-            fields: fieldsOf(message.fields, (_name, position) => fields.get(position)),
-          })),
-        ),
+        storedEnvelopes(state, network.id).map(({ message, from, to, fields, isDuplicate }) => ({
+          message: message.name,
+          from,
+          to,
+          fields: fieldsOf(message.fields, (_name, position) => fields.get(position)),
+          ...(isDuplicate && { isCopy: true as const }),
+        })),
       ),
     ),
   };

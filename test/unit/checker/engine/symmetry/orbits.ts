@@ -67,7 +67,8 @@ export function renamed(layout: Layout, state: PlainState, names: Names): PlainS
       return moved;
     }),
     networks: state.networks.map((envelopes) =>
-      envelopes.map(({ message, from, to, fields }) => ({
+      envelopes.map(({ message, from, to, fields, ...mark }) => ({
+        ...mark,
         message,
         from: nameOf(from),
         to: nameOf(to),
