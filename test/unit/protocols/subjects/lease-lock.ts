@@ -9,7 +9,7 @@ export const leaseLock: Subject = {
   named: {
     small: 1282,
     crash: 6302,
-    reordering: 16097,
+    reordering: 29470,
     "three-requests": 7594,
     "slow-clock": 6446,
     "two-applications": 2285,

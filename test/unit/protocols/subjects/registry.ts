@@ -16,7 +16,7 @@ export const registry: Subject = {
     "two-roles": 318,
     links: 37,
     "two-links": 129,
-    watches: 21_572,
+    watches: 81_618,
     restart: 23832,
     snapshots: 620,
   },

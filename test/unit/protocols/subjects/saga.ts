@@ -6,11 +6,11 @@ export const saga: Subject = {
   code: ["coordinator.ts", "log.ts", "service.ts"],
   named: {
     small: 15168,
-    "three-steps": 18721,
+    "three-steps": 62350,
     "two-crashes": 11475,
     "two-seats": 31618,
   },
-  searches: [[{ Sagas: 1 }, 265], [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 4595], "small"],
+  searches: [[{ Sagas: 1 }, 265], [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 11345], "small"],
   seeds: 2000,
   cluster: {
     options: ["--set", "Sagas=2", "--set", "Steps=2", "--set", "Places=1", "--wait", "deadline=600000"],

@@ -7,7 +7,7 @@ export const vectorClocks: Subject = {
   named: {
     small: 919,
     restart: 412,
-    duplicates: 404,
+    duplicates: 495,
     "three-sites": 1816,
     reconciliation: 382,
     rivals: 388,
