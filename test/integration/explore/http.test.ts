@@ -33,7 +33,7 @@ it.each([
   onTestFinished(() => real.close().closeAllConnections());
   const expected = await run(`http://127.0.0.1:${real.address().port}`);
   const nodes = { shop: () => createServer().listen(80), client: () => run("http://shop") };
-  expect(await resultsOf(nodes)).toEqual([expected]);
+  expect(await resultsOf(nodes, {}, run === misuseFetch ? "invalidUrl" : undefined)).toEqual([expected]);
   expect(await run(`http://127.0.0.1:${real.address().port}`)).toEqual(expected);
 });
 

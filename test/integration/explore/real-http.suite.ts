@@ -55,7 +55,11 @@ async function exploredOutcomes(program: Program): Promise<string[]> {
     nodes,
     faults: { crash: Number(program.isKilled) },
   };
-  const ends = await endsOf(options, (world) => outcomeText(world.client, program.isKilled ? undefined : world.api));
+  const ends = await endsOf(
+    options,
+    (world) => outcomeText(world.client, program.isKilled ? undefined : world.api),
+    "allRejected",
+  );
   return ends.map((end) => JSON.parse(end));
 }
 

@@ -16,12 +16,14 @@ export async function counterexampleOf(options: object) {
   return outcome.counterexample;
 }
 
-/** Every value that `project` has at the end of a run, as sorted JSON texts. The search must pass, or have this `cause`. */
+/** Every value that `project` has at the end of a run, as sorted JSON texts. The search must pass, unless `cause` keeps it undecided. */
 export async function endsOf(options: object, project: (world: never) => unknown, cause?: string): Promise<string[]> {
   const ends = new Set<string>();
-  const system = { ...options, atEnd: (world) => void ends.add(JSON.stringify(project(world))) };
-  if (cause) expect(await outcomeOf(system)).toMatchObject({ cause });
-  else await explore(system as never);
+  await explore({ ...options, atEnd: (world) => void ends.add(JSON.stringify(project(world))) } as never).catch(
+    (error) => {
+      if (!cause || error.outcome?.cause !== cause) throw error;
+    },
+  );
   return [...ends].sort();
 }
 

@@ -44,15 +44,7 @@ export function explorationData(exploration: Exploration, read: (file: string) =
       one.answer === "holds" && isSample(outcome) ? { ...one, answer: "no failure found" } : one,
     ),
     name,
-    notes: [
-      ...verdict.notes,
-      ...outcome.remarks.flatMap(({ severity, message }) =>
-        severity === "warning" ? [] : { text: `${severity}: ${message}` },
-      ),
-    ],
-    warnings: outcome.remarks.flatMap(({ severity, message, accept }) =>
-      severity === "warning" ? { message, hint: `to accept it, add ${accept}` } : [],
-    ),
+    warnings: outcome.remarks.map(({ severity, message, accept }) => ({ severity, message, accept })),
     runs: trace ? [runOf(trace, exploration)] : [],
   };
   return { data, runs: [], files: Object.fromEntries(files) };
