@@ -31,14 +31,14 @@ export const upgrades: Readonly<Record<string, { readonly flags?: string; readon
   "a2a68938/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": {
     flags: "--accept widened-type",
   },
+  // A surviving edit is advice, which a strict check must follow.
+  "a2a68938/commands: parcel.spec --mutate --strict --workers 1 --json": { exit: 15 },
 };
 
 /** Writes a mapping with the `grow` and `sequences` of a bundled protocol, and returns the flag that names it. */
 export async function declarationsOf(protocol: string, folder: string): Promise<readonly string[]> {
   const { grow, sequences } = (await import(`../../src/protocols/${protocol}/index.ts`)).default;
   const file = join(folder, `${protocol}.map.mjs`);
-  writeFileSync(file, `export const mapping = ${JSON.stringify({ grow, sequences })  // A surviving edit is advice, which a strict check must follow.
-  "a2a68938/commands: parcel.spec --mutate --strict --workers 1 --json": { exit: 15 },
-};`);
+  writeFileSync(file, `export const mapping = ${JSON.stringify({ grow, sequences })};`);
   return ["--map", file];
 }
