@@ -37,7 +37,7 @@ export declare function asyncProcess(file: string | URL, options?: AsyncProcessO
 export interface CheckOptions extends ModelOptions {
   /** The names of the properties to check (default: all). `deadlock` names the deadlock check. */
   readonly only?: readonly string[];
-  /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
+  /** Whether advice fails the check too (default `false`). */
   readonly strict?: boolean;
   /**
    * Whether to test, after a pass, if the check would have noticed a bug. The result then has `mutation`, and a warning
@@ -109,10 +109,10 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   readonly config: string;
   /**
    * The outcome of the search. `violated`: a property is false. `error`: the model failed at run time, for example with
-   * an index out of range. `inconclusive`: a limit was reached first. Unlike `report`, it does not cover scenarios or the
-   * `expect` clause.
+   * an index out of range. `inconclusive`: a limit was reached first. `warning`: only a warning fails the check. Unlike
+   * `checks`, it does not cover a failed scenario or `expect` clause.
    */
-  readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive";
+  readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive" | "warning";
   /** The name of the violated property, if any. */
   readonly property?: string;
   readonly error?: Diagnostic;
@@ -196,6 +196,8 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
     readonly name: string;
     readonly kind: string;
     readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
+    /** For a claim of progress: the steps without fairness that a bound cut while it was open. It holds if they stop. */
+    readonly ifStops?: readonly string[];
     /** For a `possible` claim that holds, or a `reachable` claim that `only` names: a trace that satisfies it. */
     readonly witness?: ModelTrace;
   }[];
@@ -203,7 +205,7 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   readonly runs: readonly ScenarioResult[];
   /** Present if the search was inconclusive, and the counterexample is from a scenario: the name of that. */
   readonly fromScenario?: string;
-  /** Warnings, such as those about properties that hold vacuously. */
+  /** The warnings, advice and notes, such as those about properties that hold vacuously. */
   readonly warnings: readonly Diagnostic[];
   /** A counterexample, if the verdict is a failure that has one. */
   readonly trace?: ModelTrace;
@@ -245,12 +247,12 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
  * `model` is a path, a file URL or the model's text. A relative path is resolved against the calling file's folder,
  * then against the working directory.
  *
- * A violation or an inconclusive search resolves normally, so inspect `report`. The promise rejects if the model or
- * the options are invalid; the error has the command line's message and a `diagnostics` array.
+ * The promise rejects exactly when the command fails. After a violation, a limit or a warning, the error's message is
+ * the report, and `error.result` is the result. If the model or the options are invalid, the error has a `diagnostics`
+ * array instead.
  *
  * @example
- * const { report } = await check("lock.spec", { set: { Clients: 3 } });
- * assert.equal(report, "");
+ * await check("lock.spec", { set: { Clients: 3 } });
  */
 export declare function check(model: string | URL | ModelText, options?: CheckOptions): Promise<CheckResult>;
 /** The lists on the results and errors of checks of code. They are not enumerable, so `toEqual` and `JSON.stringify` skip them. */
@@ -268,7 +270,7 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
-  /** Whether a log with `warnings`, such as an unlogged fault or a misleading invariant, is `unknown`, not `accepted`. */
+  /** Whether advice fails the check too. */
   readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
@@ -278,7 +280,7 @@ export interface ConformResult extends WithAcceptedWarnings, WithCheckLists {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
-   * assertion fails. `unknown`: a limit was reached, there was nothing to check, or `strict` forbids a warning.
+   * assertion fails. `unknown`: a limit was reached, part of the log was not checked, or there is a warning.
    * `damaged`: a log in Lockstep's format is partly unreadable.
    */
   readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
@@ -298,34 +300,33 @@ export interface ConformResult extends WithAcceptedWarnings, WithCheckLists {
   }[];
   /** The conforming keys that have not reached a `terminal` state. */
   readonly unfinished: readonly string[];
-  /** The faults that the log needs, although no line shows them. The mapping's `loggedFaults` excludes them. */
+  /** The faults that the log needs, although no line shows them. The mapping's `loggedFaults` must allow them. */
   readonly assumedFaults: readonly AssumedFaultItem[];
   /** The keys that conform only in another order than that of their times and lines. See the mapping's `ordered`. */
   readonly reorderedKeys: readonly string[];
-  /** The keys that conform only if their identical lines are copies. The mapping's `repeats: false` makes them fail. */
+  /** The keys that conform only if their identical lines are copies. The mapping's `repeats` must allow that. */
   readonly assumedCopies: readonly string[];
-  /** The conforming keys in which different lines have the same version, as after a lost update. */
+  /** The conforming keys in which different lines have the same version, and at most one is a change. */
   readonly sharedVersions: readonly string[];
   /** The actions of the model that the log never exercised. */
   readonly neverTaken: readonly string[];
   /** The arguments that no event supplied, as in `refund(cents)`. Absent if there are none. */
   readonly omittedArguments?: readonly string[];
-  /** If something grew without `grow`: the value of that option which matches the guess. */
+  /** If the log exceeds the model's sizes without `grow`: the value of that option which would allow it. */
   readonly guessedGrow?: readonly string[];
-  /** The warnings, each of which fails a `strict` check. Absent if there are none. */
+  /** The warnings, advice and notes that are not accepted. Absent if there are none. */
   readonly warnings?: readonly LogWarningItem[];
-  /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
+  /** The report as the command line prints it. It is empty for a pass. */
   readonly report: string;
 }
 /**
  * Checks that one or more logs are behaviours of a model. `model` is found as by `check`.
  *
- * A log that does not conform resolves normally, so inspect `verdict` or `report`. The promise rejects if the model, the
- * mapping or the options are invalid, or if a log cannot be opened; the error has a `diagnostics` array.
+ * The promise rejects exactly when the command fails. The error's message is the report, and its `result` has the
+ * details. If the model, the mapping or the options are invalid, or a log cannot be opened, it has `diagnostics` instead.
  *
  * @example
- * const { report } = await conform("order.spec", ["a.log", "b.log"], { mapping });
- * assert.equal(report, "");
+ * await conform("order.spec", ["a.log", "b.log"], { mapping });
  */
 export declare function conform(model: string | URL | ModelText, logs: LogSource | readonly LogSource[], options?: ConformOptions): Promise<ConformResult>;
 /**
@@ -405,6 +406,10 @@ export interface Diagnostic {
   /** The rule id. `npx lockstep explain RULE` describes it. */
   readonly rule: string;
   readonly message: string;
+  /** Absent for an error. A `warning` fails the check, `advice` fails only a strict one, and a `note` never does. */
+  readonly severity?: "warning" | "advice" | "note";
+  /** For a warning: the line that accepts it. */
+  readonly accept?: string;
   readonly file?: string;
   readonly line?: number;
   readonly column?: number;
@@ -427,7 +432,10 @@ export type ExploredWorld<Stores, Results, Shown = unknown> = {
 };
 /** The error with which {@link explore} rejects, unless its options are invalid. Its message is the whole report. */
 export interface ExploreError extends Error, WithChecks {
+  /** A search that fails only because of a warning is `inconclusive`. */
   readonly verdict: "violated" | "inconclusive" | "error";
+  /** The outcome, under the name that it has on the errors of the other functions. */
+  readonly result: ExploreError["outcome"];
   /** With `operations`, it has the first failure, and all cases in its field `operations`. */
   readonly outcome: ExploreOutcome & {
     readonly operations?: OperationsOutcome;
@@ -473,10 +481,13 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly bodies?: boolean;
   /** Tables, columns and keys that are not compared, such as `"db.users.last_seen"` or `"cache.hits:*"`. */
   readonly ignore?: readonly string[];
-  /** The cache entries, which a race may remove, such as `["kv.price:*"]`. Without this list, they are guessed. */
+  /** The cache entries, which a race may remove, such as `["kv.price:*"]`. Without this list, a guess gives a warning. */
   readonly caches?: readonly string[];
-  /** Pairs of operations whose outcomes are not compared. A single name accepts that the operation never succeeds. */
-  readonly accept?: readonly (readonly string[])[];
+  /**
+   * Pairs of operations whose outcomes are not compared. A list of one name accepts that the operation never succeeds. A
+   * text accepts the warning that prints it, such as `"errors of db.save"`.
+   */
+  readonly accept?: readonly (readonly string[] | string)[];
   /** Explores only this pair of operations. A single name selects its retry. */
   readonly case?: readonly string[];
   /** How often each fault may happen in one run (default 0). */
@@ -504,18 +515,13 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly maxPause?: number;
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
   readonly refusals?: number;
-  /** Checked in every state. It fails if it throws or returns `false`. */
+  /** Checked in every state. It must return `true`, or only assert. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
-  /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
+  /** Checked in every state in which nothing is left to do. It must return `true`, or only assert. */
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
-  /** Checked at the time `until` in every run, even if its nodes never stop. It fails if it throws or returns `false`. */
+  /** Checked at the time `until` in every run, even if its nodes never stop. It must return `true`, or only assert. */
   readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
-  /**
-   * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
-   * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
-   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`, and the
-   * model must have no warning that casts doubt on the pass.
-   */
+  /** Whether advice fails too, such as that about a fault or a stand-in without an effect (default false). */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
   readonly env?: {
@@ -557,8 +563,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    */
   readonly mergeIdle?: boolean;
   /**
-   * A model that every run must follow. Each change of `as` must match steps of the model in which no shown variable
-   * passes through a third value. The model's invariants and step invariants must hold.
+   * A model that every run must follow. Each change of `as` must match one visible step of the model, or one of
+   * `sequences`. The model's invariants and step invariants must hold.
    */
   readonly model?: string | URL | ModelText;
   /**
@@ -568,7 +574,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
   /**
    * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
-   * in the model is then a rule. By default, they are guessed.
+   * in the model is then a rule. Without this list, a guess gives a warning.
    */
   readonly grow?: readonly string[];
   /**
@@ -617,8 +623,8 @@ export type ExploreResult = Extract<ExploreOutcome, {
  * `always` and `atEnd`, it checks for exceptions, unhandled rejections and nodes that wait forever. The result states
  * the bounds and assumptions of the search.
  *
- * The promise rejects with an {@link ExploreError} if a check fails, with a trace, or if anything remains
- * undecided.
+ * The promise rejects with an {@link ExploreError} if a check fails, with a trace, if anything remains undecided, or if
+ * there is a warning.
  *
  * @example
  * test("an order is charged once", () => explore({
@@ -655,17 +661,6 @@ export type NodeWorld<Stores, Names extends PropertyKey = never> = NodeHandles<S
 export type Remote<Store> = {
   readonly [Name in keyof Store as Name extends string ? Store[Name] extends (...args: never[]) => unknown ? Name : never : never]: Store[Name] extends (...args: infer Args) => infer Result ? (...args: Args) => Promise<RemoteResult<Awaited<Result>, Store>> : never;
 };
-/** Selects a model in a file, and its configuration. */
-export interface ModelOptions {
-  /** The name of the model, if the file contains several. */
-  readonly model?: string;
-  /** The name of a `check` declaration of the model (default: `default`, or else the first). */
-  readonly config?: string;
-  /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
-  readonly set?: {
-    readonly [parameter: string]: number | boolean | string;
-  };
-}
 /**
  * A model that can be executed step by step. Its states are plain data, which can be stored, compared and serialized.
  */
@@ -713,7 +708,7 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
   readonly readings?: readonly ReadingDomain[];
   /** What the check of a `system` has covered; with several searches, the first. The result's own `pairs` then counts positions. */
   readonly system?: SystemCoverage;
-  /** The statistics of each named search, if the `search` option selected any. */
+  /** The statistics of each named search, if any ran. */
   readonly searches?: {
     readonly [name: string]: Report & SearchExtent;
   };
@@ -723,15 +718,16 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
  * implements its processes. The model supplies the network, the faults, and every process type that has no code. A
  * definition with `system` is tested instead, by tours of the model.
  *
- * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
- * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option, together
- * with its `search` property. Both the result and the error list the verdict of each check in `checks`. If bounds
- * stop the code before it reaches any `reachable` claim, the error's `raise` property names the bound to raise.
+ * The promise rejects exactly when `check compare` fails: if the code takes a step that the model does not allow, if
+ * anything remains undecided, or if there is a warning. The error's message shows a shortest counterexample, and its
+ * `replay` property can be passed back as an option, together with its `search` property. The error has the `result`,
+ * and both list the verdict of each check in `checks`. If bounds stop the code before it reaches any `reachable` claim,
+ * the error's `raise` property names the bound to raise.
  *
  * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
  * folders above it, then the working directory.
  * @param processes The implementation of each process type. These override the protocol's own.
- * @param options These override the protocol's own. Its named `searches` run only if `search` selects them.
+ * @param options These override the protocol's own.
  * @example
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
@@ -793,7 +789,7 @@ export interface ProveOptions extends Omit<ModelOptions, "set"> {
    * the configuration).
    */
   readonly only?: readonly string[];
-  /** Whether the promise rejects if the result is a pass with any warning (default `false`). */
+  /** Whether advice fails the proof too (default `false`). */
   readonly strict?: boolean;
   /** Tries only the steps of these actions, so that no claim is proved. */
   readonly action?: readonly string[];
@@ -819,7 +815,7 @@ export interface ProveOptions extends Omit<ModelOptions, "set"> {
 }
 /** The result of one proof. Field names match those of `prove --json`. */
 export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithCheckLists {
-  /** The warnings about the model and its settings, each of which fails a `strict` proof. Absent if there are none. */
+  /** The warnings, advice and notes about the model and its settings. Absent if there are none. */
   readonly warnings?: readonly Diagnostic[];
   /** With `save`: the path of the complete proof. */
   readonly saved?: string;
@@ -827,19 +823,20 @@ export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithChe
   readonly savedPartial?: string;
   /** For `violated` and `error`: a run from an initial state. */
   readonly trace?: ModelTrace;
-  /** The failure report as the command line prints it. It is empty if and only if the verdict is `proved`. */
+  /** The failure report as the command line prints it. It is empty if and only if the proof passes. */
   readonly report: string;
 }
 /**
  * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes. It also
- * proves temporal properties and the absence of deadlocks, if `proves` or the option `only` names them.
+ * proves temporal properties and the absence of deadlocks, if `proves` or the option `only` names them. It includes
+ * the default check, up to a fixed number of states.
  *
- * `model` is a path, a file URL or the model's text, as for `check`. A failed proof resolves normally, so inspect
- * `verdict`. The promise rejects if the model or the options are invalid, or if there is no solver.
+ * `model` is a path, a file URL or the model's text, as for `check`. The promise rejects exactly when the command would
+ * fail. The error then has the report as its message, and the result in `result`. If the model or the options are
+ * invalid, or if there is no solver, it has `diagnostics` instead.
  *
  * @example
- * const { verdict, report } = await prove("lock-proof.spec");
- * if (verdict !== "proved") console.error(report);
+ * const { scope } = await prove("lock-proof.spec");
  */
 export declare function prove(model: string | URL | ModelText, options?: ProveOptions): Promise<ProveResult>;
 /** Statistics of the runs at one cluster size. */
@@ -855,8 +852,11 @@ export interface SimulatedSize {
   readonly skipped?: string;
 }
 /** Options of {@link simulate}. */
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict"> {
-  /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict" | "accept"> {
+  /**
+   * The number of runs at the protocol's own size, one per seed (default: 100, or as many as `maxTime` allows). Other
+   * cluster sizes get fewer.
+   */
   readonly seeds?: number;
   /** The seed of the first run (default 1). Later runs count up. With `seeds: 1`, no other size is run. */
   readonly seed?: number;
@@ -885,7 +885,7 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
   }[];
   /** What the walks of a `system` have covered at the last size. The property is not enumerable. */
   readonly system?: SystemCoverage;
-  /** The warnings, any of which would fail a strict check. Absent if there were none. */
+  /** The warnings, advice and notes. A simulation that passes has no warning. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
 /**
@@ -893,8 +893,9 @@ export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
  * per seed. It also runs other cluster sizes, and validates a sample of the runs against the model. `options.set`
  * overrides the parameters in the protocol's `runs` and `sizes`.
  *
- * The promise rejects with the first failing run, shrunk as far as possible, or if anything remains undecided. Both the
- * result and the error list the verdict of each check in `checks`.
+ * The promise rejects exactly when `check simulate` fails: with the first failing run, shrunk as far as possible, if
+ * anything remains undecided, or if there is a warning. The error has the `result`, and both list the verdict of each
+ * check in `checks`.
  *
  * @example
  * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
@@ -1239,7 +1240,10 @@ export type OneOrMany<T> = T | readonly T[];
 export interface Options {
   /** The name of a `check` declaration of the model (default: `default`, or else the first). */
   readonly config?: string;
-  /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
+  /**
+   * Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`.
+   * As an option, it is merged into the definition's.
+   */
   readonly set?: {
     readonly [parameter: string]: number | boolean | string;
   };
@@ -1262,11 +1266,13 @@ export interface Options {
   readonly maxStates?: number;
   /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
-  /**
-   * Fail if there is any warning (default `false`). A definition that spreads a bundled protocol does not inherit this
-   * setting.
-   */
+  /** Fail on advice too, and not only on warnings (default `false`). */
   readonly strict?: boolean;
+  /**
+   * The warnings that do not fail the check, each as its `accept` line names it: `["side-effect Date.now"]`. As an option,
+   * it adds to the definition's list.
+   */
+  readonly accept?: readonly string[];
   /**
    * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
    * the limit is reached, the result is inconclusive and the promise rejects.
@@ -1279,9 +1285,8 @@ export interface Options {
    */
   readonly sequences?: readonly (readonly string[])[];
   /**
-   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `maxStates`
-   * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
-   * search, with the definition's own settings.
+   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. By default, all of
+   * them run, unless `config`, `set` or `replay` asks for a single search with the definition's own settings.
    */
   readonly search?: string | readonly string[];
   /** `tables` (default), or `interpreter` for the slow reference search. Both give the same verdict. */
@@ -1449,7 +1454,7 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
   readonly partialDesign?: boolean;
   /**
    * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `maxStates` and
-   * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
+   * `partial`. `check compare` and `lockstep` run them all, in this order.
    */
   readonly searches?: {
     readonly [name: string]: Search;
@@ -1561,7 +1566,7 @@ export interface Report {
   readonly unsent: number;
   /** The actions of the model that the code never took. */
   readonly never: readonly string[];
-  /** The warnings, any of which would fail a strict check. Absent if there were none. */
+  /** The warnings, advice and notes. A check that passes has no warning. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
   /** The variables that were left uncompared, such as `Server.nextIndex`. Absent if there are none. */
   readonly uncompared?: readonly string[];
@@ -2029,7 +2034,7 @@ export interface SavedFailure {
   readonly now?: number;
   /** The time in the initial data because of which the run started at the real time. */
   readonly dataTime?: number;
-  /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
+  /** The conditions that are known to be predicates, so that `undefined` fails in the replay too. */
   readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
   /** With `operations`: where it has happened. */
   readonly case?: SavedCase;
@@ -2091,6 +2096,8 @@ export interface CheckItem {
   readonly verdict: "holds" | "violated" | "undecided" | "not requested" | "error";
   /** Why the verdict is not `holds`. */
   readonly reason?: string;
+  /** For `holds`: what a claim of progress rests on, such as `if ask stops`. */
+  readonly condition?: string;
   /** The id of the rule, for `violated` and `error`. */
   readonly rule?: string;
   readonly file?: string;
@@ -2205,6 +2212,14 @@ export interface MutationResult {
   /** The part of `seconds` that the retries took. */
   readonly retrySeconds: number;
 }
+/** The check that a proof has included. */
+export interface ProofCheck {
+  /** The name of the `check` declaration. */
+  readonly config: string;
+  readonly states: number;
+  /** Whether it has passed and decided everything. Otherwise `checks` or `notChecked` says why not. */
+  readonly isComplete: boolean;
+}
 /** A property, lemma or loop invariant that a proof claims, or `noModelError` or `deadlock`. */
 export interface ProofClaim {
   readonly name: string;
@@ -2301,14 +2316,27 @@ export interface ProofScope {
   readonly anyCapacity: boolean;
   /** The `bound` clauses and constraints. The proof covers only the runs that they do not cut. */
   readonly bounds: readonly string[];
+  /** The parts of those that no parameter moves, such as `deposits < 2`. Absent if there are none. */
+  readonly fixedBounds?: readonly string[];
   /** If a temporal property or `deadlock` is claimed: the fairness that its proof assumes, such as `weak Client.enter`. */
   readonly fairness?: readonly string[];
-  /** Set if a temporal property or `deadlock` may hold only because of `bounds`: `a bound may be why runs end`. */
+  /** Set if a temporal property may hold only because of `bounds`: `progress assumes that Client.ask stays within a bound`. */
   readonly caveat?: string;
   /** The axioms that the model exempts itself from, and the parts that a variant removes. */
   readonly exemptions: readonly string[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
   readonly inferredQuorums?: readonly InferredQuorum[];
+}
+/** Selects a model in a file, and its configuration. */
+export interface ModelOptions {
+  /** The name of the model, if the file contains several. */
+  readonly model?: string;
+  /** The name of a `check` declaration of the model (default: `default`, or else the first). */
+  readonly config?: string;
+  /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
+  readonly set?: {
+    readonly [parameter: string]: number | boolean | string;
+  };
 }
 /** An event that a mapping's `read` finds in a line. */
 export interface LogEvent {
@@ -2358,7 +2386,7 @@ export interface Mapping {
   readonly lost?: number;
   /** Matches the lines that hold no event, although they look like damaged records, such as a shortened request body. */
   readonly noise?: RegExp;
-  /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
+  /** Whether a line that is identical to an earlier one may be a copy of it. A log that needs this must declare it. */
   readonly repeats?: boolean;
   /**
    * Declares that the lines of each file, or those of each `node` within a file, are in the order in which their events
@@ -2366,8 +2394,8 @@ export interface Mapping {
    */
   readonly ordered?: "file" | "node";
   /**
-   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any
-   * fault that the model declares, and the verdict lists those that it assumed.
+   * The kinds of fault that never happen without an event, or `true` for all. The search may assume any other fault
+   * that the model declares, so `false` allows all. A log that needs such a fault must declare this field.
    */
   readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
   /**
@@ -2387,7 +2415,7 @@ export interface Mapping {
   readonly silent?: Readonly<Record<string, string>>;
   /**
    * The actions that must occur in the log, or else the check is undecided. `true` stands for all actions and handlers
-   * that are not `silent`.
+   * that are not `silent`, and is the default if `read` skips any line.
    */
   readonly required?: boolean | readonly string[];
   /** The properties that are not to be checked on the log, each with a reason. */
@@ -2400,7 +2428,7 @@ export interface Mapping {
   readonly sequences?: readonly (readonly string[])[];
   /**
    * The parameters that may take larger values to fit the log. Every other number in the model is then a rule. By
-   * default, the log's header says which they are, or else they are guessed.
+   * default, the log's header says which they are, and otherwise a log that exceeds a size is undecided.
    */
   readonly grow?: readonly string[];
   /** The values at which growing parameters start (default: those of the model). */
@@ -2437,9 +2465,11 @@ interface WithCheckLists {
 interface ScenarioResult {
   readonly name: string;
   readonly passed: boolean;
-  /** Why it fails. */
+  /** True if it did not pass because a bound cuts one of its steps. Otherwise absent. */
+  readonly inconclusive?: boolean;
+  /** Why it did not pass. */
   readonly message?: string;
-  /** The checked properties that its steps violate, which may include `deadlock`. They do not make it fail. */
+  /** The checked properties that its steps violate, which may include `deadlock`. They fail it unless its configuration expects them. */
   readonly violates?: readonly {
     readonly property: string;
     readonly step: number;
@@ -2485,10 +2515,14 @@ interface AssumedFaultItem {
   /** The line that follows the fault, as `file:line`. Absent after the last line, and for a Byzantine process. */
   readonly before?: string;
 }
-/** A warning about a log. It fails a strict check. */
+/** A message about a log or its model. */
 type LogWarningItem = {
   readonly rule: string;
   readonly message: string;
+  /** A `warning` fails the check, `advice` fails only a strict one, and a `note` never does. */
+  readonly severity: "warning" | "advice" | "note";
+  /** The line that accepts a warning, such as `repeats: true` in the mapping. */
+  readonly accept?: string;
   readonly file?: string;
   readonly line?: number;
 };
@@ -2522,7 +2556,10 @@ interface ProofSummary {
   readonly model: string;
   /** The name of the `proof` or `check` declaration. */
   readonly config: string;
-  /** `violated` and `error` (a model error) come with a real trace. After `not proved`, the claims may still be true. */
+  /**
+   * `violated` and `error` (a model error) come with a real trace. After `not proved`, the claims may still be true.
+   * That is also the verdict if all claims are proved, but a warning or the included check fails the proof.
+   */
   readonly verdict: "proved" | "violated" | "error" | "not proved";
   /** The requested claims, and those that their proofs assume. */
   readonly claims: readonly ProofClaim[];
@@ -2531,6 +2568,8 @@ interface ProofSummary {
   /** What `check` would decide, but this proof does not claim. */
   readonly notRequested: readonly string[];
   readonly scope: ProofScope;
+  /** The check that the proof has included, if that has run. */
+  readonly check?: ProofCheck;
   /** The sizes at which short searches have tested the proved claims, if there are any. `isComplete`: in every state. */
   readonly otherSizes?: readonly {
     readonly values: {
@@ -2562,6 +2601,10 @@ interface CodeWarning {
   readonly rule?: string;
   /** How to resolve it. */
   readonly hint?: string;
+  /** A `warning` fails the check, `advice` fails only a strict one, and a `note` never does. */
+  readonly severity?: "warning" | "advice" | "note";
+  /** For a warning: the line that accepts it. */
+  readonly accept?: string;
 }
 type Variables = {
   readonly [variable: string]: Json;
@@ -2648,7 +2691,7 @@ type TimerOf<I> = I extends Typed ? Omit<I, "from"> & {
   readonly after: number | string | readonly [from: number, to: number] | null;
 } : never;
 /** The properties that mean the same with `system` as with `processes`. */
-declare const sharedProperties: readonly ["model", "config", "set", "runs", "sizes", "values", "unchecked", "maxStates", "maxMatchStates", "strict"];
+declare const sharedProperties: readonly ["model", "config", "set", "runs", "sizes", "values", "unchecked", "maxStates", "maxMatchStates", "strict", "accept"];
 interface OutcomeBase {
   /** `bounded` covers the schedules within `delays`, `random` is a sample of the schedules, and `replay` is a single one. */
   readonly mode: "exhaustive" | "bounded" | "random" | "replay";
@@ -2669,9 +2712,11 @@ interface OutcomeBase {
   readonly standardAssumptions?: readonly string[];
   /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
   readonly omissions?: readonly Omission[];
-  /** Sentences about what was probably not intended, such as a fault that could never happen. */
+  /** The warnings, advice and notes. */
+  readonly remarks: readonly Remark[];
+  /** The messages of all `remarks`. */
   readonly warnings: readonly string[];
-  /** The warnings about what the search has not reached. Absent if there are none. */
+  /** The remarks about what the search has not reached. Absent if there are none. */
   readonly unreached?: readonly UnreachedPart[];
   readonly statistics: ExploreStatistics;
   readonly seconds: number;
@@ -2700,11 +2745,11 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "unfinishedRun"
 /** A condition or `as` never read its argument, so it cannot have seen the explored states. */
  | "checkReadsNothing"
-/** With `strict`: every HTTP request was rejected before it reached a store. */
+/** Every HTTP request was rejected before it reached a store. */
  | "allRejected"
-/** With `strict`: `http` got the requests for a node that never listened, and no other node used a database. */
+/** `http` got the requests for a node that never listened. */
  | "neverListened" | "invalidUrl"
-/** With `strict`: data that an operation has changed was not compared, because an endless timer changes it too. */
+/** Data that an operation has changed was not compared, because an endless timer changes it too. */
  | "timerData"
 /** The saved failure does not fit the code any more. */
  | "staleReplay"
@@ -2714,7 +2759,7 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "sharedState"
 /** The values that `as` returns never changed, so the model took no step. */
  | "projectionNeverChanges"
-/** With `strict`: fitting the model to the values of the code may have hidden a violation. */
+/** Fitting the model to the values of the code may have hidden a violation. */
  | "weakenedModel"
 /** The model was not searched far enough to accept or reject a step. */
  | "modelBudget";
@@ -2853,8 +2898,6 @@ interface ExploredModel {
   readonly neverExercised: readonly string[];
   /** The actions that write no variable that `as` shows. They count as exercised only if a change needed them. */
   readonly hidden: readonly string[];
-  /** The undeclared sequences of visible actions that single changes matched, as entries for the option `sequences`. */
-  readonly sequences: readonly (readonly string[])[];
   /** The temporal properties of the model, which are not checked. Absent if it has none. */
   readonly temporalProperties?: readonly string[];
   /** If `as` returns a Map: the number of its distinct keys in all runs. */
@@ -2902,9 +2945,18 @@ interface Omission {
   /** What was left out, and what to do about it. It is also one of the `assumptions`. */
   readonly message: string;
 }
-/** A warning that the search has not reached something: a fault, a stand-in, or a store through a request. */
+/** Something that the search has noticed. A warning fails the check, advice fails a strict one, and a note never does. */
+interface Remark {
+  readonly severity: "warning" | "advice" | "note";
+  readonly message: string;
+  /** For a warning: the line of the options that accepts it. */
+  readonly accept?: string;
+  /** Set if it is about something that the search has not reached. */
+  readonly kind?: UnreachedPart["kind"];
+}
+/** Advice about a fault or a stand-in that the search has not reached. */
 interface UnreachedPart {
-  readonly kind: "fault" | "standIn" | "store";
+  readonly kind: "fault" | "standIn";
   /** It is also one of the `warnings`. */
   readonly message: string;
 }
