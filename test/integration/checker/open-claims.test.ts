@@ -78,8 +78,11 @@ it("every output has the condition", async () => {
   expect(files["m.xml"]).toContain("holds, if Node.ask stops");
   expect(JSON.parse((await run(text, "--json")).output).checks[0]).toMatchObject({ condition: "if Node.ask stops" });
   for (const family of ["", "for Size in 1..2"]) {
-    const all = await run(`${text}\nparam Size = 1\ncheck default ${family} { } expect holds\ncheck more { }`, "--all");
-    expect(all.output).toMatch(/holds +Served, if Node.ask stops/);
+    const all = await run(
+      `${text}\nparam Size = 1\ncheck default { } expect holds\ncheck more ${family} { } expect holds`,
+      "--all",
+    );
+    expect(all.output.match(/holds +Served, if Node.ask stops/g)).toHaveLength(2);
   }
 });
 

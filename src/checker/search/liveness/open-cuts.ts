@@ -33,71 +33,87 @@ export async function findOpenCuts(search: CutSearch): Promise<OpenCuts | "large
   const [fair, unfair] = [new Set<number>(), new Set<string>()];
   let path: OpenCuts["path"];
   const isFair = enablingLabels(graph.labels);
+  const nameOf = ({ label }: Cut): string => graph.labels[label]!.name!;
+  const cuts = watch.cancellable(() => cached(knownCuts, graph, () => cutsOf(search)));
   for (const { example, images } of watch.cancellable(() => casesToSearch(graph, formula, true, shared))) {
     const product = await productOf(graph, example, watch);
     if (!product || product === "large") return product ?? "stopped";
-    const found = await openCutsIn(product, isFair, search);
-    if (!found) return "stopped";
-    for (const label of found.labels) {
-      const { fair: conditions, name } = graph.labels[label]!;
-      if (isFair[label]) for (const image of images) for (const at of conditions) fair.add(image?.[at] ?? at);
-      else if (name !== undefined) unfair.add(name);
+    const { automaton, width } = product;
+    const openingStatesOf = openingStates(product);
+    /** The automaton can wait in its initial state, so every state of the graph is reached with it. */
+    const waits = automaton.initialLoops || automaton.initial === automaton.acceptAllState;
+    const ofFairSteps = new BitSet((graph.size + 1) * width);
+    let reached: BitSet | undefined;
+    for (const cut of cuts) {
+      const opening = isFair[cut.label] || !unfair.has(nameOf(cut)) ? openingStatesOf(cut) : [];
+      if (opening.length === 0) continue;
+      if (!isFair[cut.label] && waits && opening.includes(automaton.initial)) {
+        unfair.add(nameOf(cut));
+        continue;
+      }
+      reached ??= await reachedNodes(product, watch);
+      if (!reached) return "stopped";
+      const nodes = opening.flatMap((from) =>
+        cut.states.map((state) => state * width + from).filter((node) => reached!.has(node)),
+      );
+      if (nodes.length === 0) continue;
+      if (!isFair[cut.label]) {
+        unfair.add(nameOf(cut));
+        continue;
+      }
+      for (const image of images) for (const at of graph.labels[cut.label]!.fair) fair.add(image?.[at] ?? at);
+      for (const node of nodes) ofFairSteps.add(node);
     }
-    if (fair.size > 0) path ??= watch.cancellable(() => prefixInto(product, { good: found.ofFairSteps }));
+    if (fair.size > 0) path ??= watch.cancellable(() => prefixInto(product, { good: ofFairSteps }));
   }
   return { fair: [...fair].sort((one, other) => one - other), unfair: [...unfair].sort(), path };
 }
 
-/** Returns the labels of the steps, and the nodes in which one of them is fair. Undefined if stopped. */
-async function openCutsIn(
-  product: Product,
-  isFair: Uint8Array,
-  { watch, isExcluded }: CutSearch,
-): Promise<{ readonly labels: ReadonlySet<number>; readonly ofFairSteps: BitSet } | undefined> {
-  const { graph, width, automaton } = product;
-  const labels = new Set<number>();
-  const ofFairSteps = new BitSet((graph.size + 1) * width);
-  const accepting = new Set(automaton.components.flatMap(({ states, accepts }) => (accepts ? states : [])));
-  /** The automaton reads a state with the step from it, so the node of a state does not yet reflect it. */
-  const isOpen = (state: number, from: number): boolean =>
-    product.moves(from, graph.valuation[state]!, 0).some(({ target }) => accepting.has(target));
-  const cutStates = accepting.size === 0 ? [] : cached(knownCutStates, graph, () => cutStatesOf(graph, isExcluded));
-  if (cutStates.length === 0) return { labels, ofFairSteps };
-  const reached = await reachedNodes(product, watch);
-  if (!reached) return undefined;
-  const isCutWhileOpen = (state: number, from: number, step: number): boolean => {
-    const next = graph.target(step);
-    if (next === outside) return isOpen(state, from);
-    if (next === state || !isExcluded?.(next)) return false;
-    const moves = product.moves(from, graph.valuation[state]!, product.eventsOf[graph.label(step)]!);
-    return moves.some(({ target }) => isOpen(next, target));
-  };
-  for (const state of cutStates)
-    for (let from = 0; from < width; from++) {
-      if (!reached.has(state * width + from) || !(isExcluded || isOpen(state, from))) continue;
-      for (let step = graph.offsets[state]!; step < graph.offsets[state + 1]!; step++) {
-        if (!isCutWhileOpen(state, from, step)) continue;
-        labels.add(graph.label(step));
-        if (isFair[graph.label(step)]) ofFairSteps.add(state * width + from);
-      }
-    }
-  return { labels, ofFairSteps };
+/** The steps that are cut, and that no formula can tell apart. */
+interface Cut {
+  readonly label: number;
+  readonly valuation: number;
+  /** For a step that leaves the constraints: the valuation after it. */
+  readonly valuationAfter: number | undefined;
+  /** The states from which it is cut. */
+  readonly states: number[];
 }
 
-const knownCutStates = new WeakMap<StateGraph, readonly number[]>();
+/** Returns a function that lists the states of the automaton in which the claim is open at a cut. */
+function openingStates(product: Product): (cut: Cut) => readonly number[] {
+  const { automaton, eventsOf } = product;
+  const accepting = new Set(automaton.components.flatMap(({ states, accepts }) => (accepts ? states : [])));
+  /** The automaton reads a state with the step from it, so `from` does not yet reflect the valuation. */
+  const isOpen = (from: number, valuation: number): boolean =>
+    product.moves(from, valuation, 0).some(({ target }) => accepting.has(target));
+  return ({ label, valuation, valuationAfter }) =>
+    [...automaton.moves.keys()].filter((from) =>
+      valuationAfter === undefined
+        ? isOpen(from, valuation)
+        : product.moves(from, valuation, eventsOf[label]!).some(({ target }) => isOpen(target, valuationAfter)),
+    );
+}
 
-/** The states from which a step is cut. Of those outside the constraints, only initial ones have no such step before them. */
-function cutStatesOf(graph: StateGraph, isExcluded: CutSearch["isExcluded"]): readonly number[] {
-  const { offsets, size } = graph;
-  const states = graph.initial.filter((state) => isExcluded?.(state));
+const knownCuts = new WeakMap<StateGraph, readonly Cut[]>();
+
+/** Of the states outside the constraints, only initial ones count. The others come after a step that is cut. */
+function cutsOf({ graph, isExcluded }: CutSearch): readonly Cut[] {
+  const { offsets, size, labels, valuations } = graph;
+  const initial = new Set(graph.initial);
+  const cuts = new Map<number, Cut>();
   for (let state = 1; state <= size; state++) {
-    if (isExcluded?.(state)) continue;
+    if (isExcluded?.(state) && !initial.has(state)) continue;
     for (let step = offsets[state]!, end = offsets[state + 1]!; step < end; step++) {
       const target = graph.target(step);
-      if (target !== outside && !isExcluded?.(target)) continue;
-      states.push(state);
-      break;
+      if (target !== outside && (target === state || !isExcluded?.(target))) continue;
+      const [label, valuation] = [graph.label(step), graph.valuation[state]!];
+      // The label of steps that fail has no name. It counts only for fairness.
+      if (labels[label]!.fair.length === 0 && labels[label]!.name === undefined) continue;
+      const valuationAfter = target === outside ? undefined : graph.valuation[target]!;
+      const key = (((valuationAfter ?? -1) + 1) * valuations.length + valuation) * labels.length + label;
+      const { states } = cached(cuts, key, (): Cut => ({ label, valuation, valuationAfter, states: [] }));
+      if (states.at(-1) !== state) states.push(state);
     }
   }
-  return states;
+  return [...cuts.values()];
 }
