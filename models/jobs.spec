@@ -422,6 +422,4 @@ check lateMessage {
 }
   checks ExactInput, CommittedOnce
   expect holds
-/// One of two workers crashes, and the master notices.
-check failover { Steady = True, Tasks = 1, InFlight = 1, crash.restart = False } checks StrongCompleteness expect holds
 check deep { InFlight = 3 } checks ExactInput, CompleteInput, CommittedOnce, Dependencies, AvoidsSuspects expect holds

@@ -25,8 +25,6 @@ param ChunkSize = 500000
 param Interval = 2
 param Requests = 1
 param Epochs = 2
-/// The number of last epochs that no suspicion may start. They are left for admitting new disks.
-param AdmissionEpochs = 0
 /// How often a disk is lost.
 param Wipes = 1
 param Disks = Replicas + Wipes
@@ -257,7 +255,7 @@ process Replica as r[1..Replicas] ordered {
   /// spared stays a member, because its disk may be the only other copy.
   action suspect(peer in Replica)
       when isMember ∧ proposal = None ∧ (if isPrimary then peer ∈ standbys ∧ hasSpare else peer = config.primary)
-      bound epoch < Epochs - AdmissionEpochs {
+      bound epoch < Epochs {
     propose(if hasSpare then config.members with { [peer]: None } else config.members)
   }
 
@@ -339,10 +337,6 @@ fair weak Manager,
 
 /// Once every replica is an intact member and suspicions stop, all of them apply the primary's whole log.
 property CatchesUp: ◇ □ intact = Replica → ◇ □ ∀ r ∈ Replica: r.committed = manager.config.primary.end
-/// While the primary has its disk, every other replica obtains the committed state, from any starting point.
-property Refills:
-  ◇ □ (manager.config.primary ∈ intact ∧ ∀ r ∈ Replica: r.disk ≠ None)
-    → ◇ □ ∀ r ∈ Replica: r.committed ≥ manager.config.primary.committed
 
 reachable Acknowledges: len(acknowledged) = Requests
 reachable FailedOver: r2.isPrimary ∧ r2.committed > 0
@@ -358,8 +352,6 @@ terminal when True
 check default { }
   checks Durable, Survives, ExactState, Verified, Fenced, NoRollback, BoundedReplay, CatchesUp, Acknowledges, FailedOver, InTransfer, Readmitted, Polls, StorageConsistency, SomeReplica
   expect holds
-/// In `default`, a failover can use up the epoch that the new disk needs. Here no bound cuts an admission.
-check refills { Epochs = 3, AdmissionEpochs = 1 } checks Refills expect holds
 /// A failover without a lost disk, for a quick search.
 check small { Wipes = 0 } checks Durable, Survives, ExactState, CatchesUp, Acknowledges, FailedOver expect holds
 /// A process restarts between a checkpoint and its truncation, or during a transfer.

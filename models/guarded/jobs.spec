@@ -11,6 +11,20 @@ replace network unordered capacity InFlight each overflow drop
 /// The checks select the nodes that crash with `crash.of`, so that the constraint cuts no step.
 replace param MasterCrashes = True
 
+process Worker {
+  /// A graph job may go on for any number of supersteps. `Ends` is claimed only of jobs that need at most `Stages`.
+  replace action finish(e in executions, active in Bool)
+      when e.missing = {} ∧ (active → e.kind = Graph ∧ isStored(e.kind, e.work.stage) ∧ e.work.stage + 2 ≤ Stages) {
+    fetched[e.slot] := {}
+    insert e.work into computed
+    remove e from executions
+    if ¬isStored(e.kind, e.work.stage) {
+      outputs := { o for o in outputs where o.job ≠ e.work.job ∨ o.stage ≥ e.work.stage } ∪ {e.work}
+    }
+    send Done { work: e.work, active } to master
+  }
+}
+
 /// A message is lost, and either node restarts.
 check default { Workers = 1, loss.total = 1 } checks Ends expect holds
 /// Two workers send heartbeats.

@@ -72,7 +72,10 @@ it.each([
   ["jobs", "two", "Ends"],
 ])("the bounds of the released %s hid a violation", { tags: "slow" }, async (name, config, property) => {
   const textIn = (folder: string): string => readFileSync(`${folder}/${name}.spec`, "utf8");
-  const edits: readonly Edit[] = [[textIn("models"), textIn("released/9312cc89/models")]];
+  const edits: readonly Edit[] = [
+    [textIn("models"), textIn("released/9312cc89/models")],
+    [textIn("models/guarded"), textIn("released/a2a68938/models/guarded")],
+  ];
   const model = modelOf(`models/guarded/${name}.spec`, { config, edits });
   expect(await judge(model, { only: [property] })).toBe(`violates ${property}`);
 });

@@ -39,10 +39,6 @@ brokenRules("gateway", [
   ["a failure is not counted", "counters[b].failed += 1", "", "CountersAddUp"],
 ]);
 
-brokenRules("guarded/gateway", [
-  ["a backend that is needed is drained", "(usable > desired", "(usable ≥ desired", "Settles", "steady"],
-]);
-
 brokenRules("as-written/node-selection", [
   ["round robin does not advance", "selected.value.node + 1", "selected.value.node", "SharesFollowWeights", "twin"],
 ]);

@@ -13,6 +13,7 @@ brokenRules("guarded/gateway", [
   ],
   ["a replacement stops as it starts", "Starting: usable >", "Starting: scale >", "KeepsInstances", "four"],
   ["a replacement is drained", "(usable > desired ∨ desired = 0)", "scale > desired", "KeepsInstances", "four"],
+  ["a backend that is needed is drained", "(usable > desired", "(usable ≥ desired", "Settles", "steady"],
 ]);
 
 brokenRules("guarded/jobs", [
