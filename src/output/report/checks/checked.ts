@@ -114,7 +114,7 @@ const verdictRules = {
     exit: exitCodes.deadlock,
     title: "Deadlock: no step is enabled in a non-terminal state",
     explanation:
-      "The counterexample lists what blocks each action. Fix that, or add `terminal when …` if the model may stop there.",
+      "The counterexample lists what blocks each action. Fix that, or add `terminal when …` if the model may stop there. A step whose body would block is disabled even if its `bound` is false, and a delivery from a `network set` must change something.",
   },
   assertion: {
     exit: exitCodes.assertion,

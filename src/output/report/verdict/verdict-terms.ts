@@ -95,7 +95,7 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["cut", "cut by", "step cut", "within bounds"],
     title: "The number of steps not followed because of a `bound`, a `constraint` or a full network",
     explanation:
-      "The verdict applies only within these bounds, and says nothing about states beyond them. `cut by` names the bounds that cut a step, and the capacities whose `overflow drop` or `block` affected a send. Raise the bounds until larger ones reveal no new kinds of behaviour.",
+      "The verdict applies only within these bounds, and says nothing about states beyond them. `cut by` names the bounds that cut a step, and the capacities whose `overflow drop` or `block` affected a send. `holds Served, if ask stops` means that a bound cut `ask` while Served was waiting, so endless steps of `ask` might violate it. Raise the bounds until larger ones reveal no new kinds of behaviour.",
   },
   "states audited": {
     aliases: ["audit", "audited"],
