@@ -292,7 +292,13 @@ network unordered capacity 1 overflow block
 process Node as node { action go { send A to self }  on A { ${handler} }  on B { } }
 ${more}`;
   trap("a handler vacates room for one message", echo("reply B«; reply B|»"));
-  trap("a duplicate vacates no room", echo("reply B", "fault «duplication|loss» { total: 1 }"));
+  trap(
+    "a duplicate vacates no room",
+    echo("reply B", "fault «duplication|loss» { total: 1 }\nterminal when ¬inFlight(A)").replace(
+      "on B {",
+      "on B when False {",
+    ),
+  );
   trap(
     "a handler vacates no room in another network",
     echo("reply B", "«network unordered capacity 1 overflow block carries B|»").replace(

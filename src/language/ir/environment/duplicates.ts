@@ -13,7 +13,6 @@ import { type ActionDraft, assignment, comparison, literalOf, negation, plus, re
 import { isResettable } from "../model/connections.ts";
 import type { Message, Network, Variable } from "../model/model.ts";
 import { hasExtraRoom } from "../model/network-room.ts";
-import { integer, type Type } from "../model/types.ts";
 
 /** Without a `total`: the number of duplicates that can wait in a network, and that are made however full it is. */
 const fewDuplicates = 2;
@@ -36,9 +35,9 @@ export function withRoomForDuplicates(
   });
 }
 
-/** For duplication without a `total`: the type of the counter of the first duplicates, if the networks need one. */
-export const firstDuplicatesType = (networks: readonly Network[]): Type | undefined =>
-  networks.some(hasExtraRoom) ? integer(0, fewDuplicates) : undefined;
+/** For duplication without a `total`: up to how many duplicates a counter has to count, if the networks need one. */
+export const countedDuplicates = (networks: readonly Network[]): number | undefined =>
+  networks.some(hasExtraRoom) ? fewDuplicates : undefined;
 
 /** The parts of the duplication action that use that counter. */
 export function countingFirstDuplicates(counter: Variable, span: Span): Pick<ActionDraft, "body" | "waitsForRoom"> {
