@@ -451,8 +451,8 @@ describe("files in src", () => {
 
   it("use files, processes and the clock only in the modules that do I/O", () => {
     const io =
-      /\bprocess\.(env|argv|exit|std|cwd|on|cpu|memory|hr|pid|kill)|\bDate\.now|\bperformance\.now|\bconsole\.log/;
-    // Doc comments may show such calls in examples.
+      /\bprocess\.(env|argv|exit|std|cwd|on|cpu|memory|hr|pid|kill)|\bDate\.now(?!")|\bperformance\.now|\bconsole\.log/;
+    // Doc comments may show such calls in examples, and a message may quote `"side-effect Date.now"`.
     expect(namesOf(({ name, text }) => !mayDoIo(name) && io.test(text.replace(/^ *\* .*/gm, "")))).toEqual([]);
   });
 });
