@@ -4,22 +4,29 @@ import { secretMask } from "../host/secrets.ts";
 import { allHold, type Checked, checkItems, printableLines, uncheckedItems } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 
+/** Adds properties that are not enumerable, because tests compare whole results with `toEqual`, and print whole errors. */
+export const withHidden = <T extends object, Hidden extends object>(target: T, hidden: Hidden): T & Hidden =>
+  Object.defineProperties(
+    target,
+    Object.fromEntries(Object.entries(hidden).map(([name, value]) => [name, { value }])),
+  ) as T & Hidden;
+
 /**
- * Returns `result` if the run passes. Otherwise throws an error whose message is `report`, and which has `result`,
- * `checks` and `notChecked`. These are not enumerable, so a test runner prints only the report. `checks` must include
- * those that `judgeWarnings` adds.
+ * The error of a run that does not pass. Its message is `report`, and it has `result`, `checks` and `notChecked`.
+ * `checks` must include those that `judgeWarnings` adds.
  */
-export function concludeCall<Result>(
+export function failureOf(caller: Caller, checks: readonly Checked[], result: unknown, report: string): Error {
+  const { data } = secretMask().certain;
+  const hidden = { result: data(result), checks: data(checkItems(checks)), notChecked: data(uncheckedItems(checks)) };
+  return withHidden(errorAt(caller, printableLines(report)), hidden);
+}
+
+/** Returns `result` if the run passes, and otherwise throws its error. */
+export function concludeCall<Result extends { readonly report: string }>(
   caller: Caller,
   checks: readonly Checked[],
   result: Result,
-  report: string,
 ): Result {
   if (allHold(checks)) return result;
-  const { data } = secretMask().certain;
-  throw Object.defineProperties(errorAt(caller, printableLines(report)), {
-    result: { value: data(result) },
-    checks: { value: data(checkItems(checks)) },
-    notChecked: { value: data(uncheckedItems(checks)) },
-  });
+  throw failureOf(caller, checks, result, result.report);
 }

@@ -1,16 +1,16 @@
 /** Turns an explored system into the result or the error of the library's `explore`. */
 
 import { fileURLToPath } from "node:url";
-import { severityOf } from "../base/source/index.ts";
 import type { SystemOutcome } from "../explore/operations/index.ts";
 import { isOwnSource } from "../host/own-modules.ts";
 import { explorationText } from "../output/report/explore/index.ts";
-import { acceptedField, diagnosticText, jsonText, openWarnings } from "../output/report/index.ts";
+import { acceptedField, allHold, jsonText } from "../output/report/index.ts";
 import { type ExplorationHost, type ExploredSystem, showPath } from "../runs/exploration.ts";
 import type { Caller } from "./caller.ts";
 import { type WithChecks, withChecks } from "./code-checks.ts";
-import { concludeCall } from "./conclude.ts";
-import { emitModelWarning, paint, width } from "./model-file.ts";
+import { failureOf } from "./conclude.ts";
+import { paint, width } from "./model-file.ts";
+import { emitAdvice, unlistedTexts } from "./warnings.ts";
 
 /** How the report of a library call names the system, and says to run a failure again. */
 export const libraryWording = (caller: Caller, name = "the code"): Pick<ExplorationHost, "subject" | "again"> => ({
@@ -31,26 +31,25 @@ export const libraryWording = (caller: Caller, name = "the code"): Pick<Explorat
 export const explorationResult = ({ outcome, warnings, checks }: ExploredSystem): SystemOutcome & WithChecks =>
   withChecks({ ...outcome, ...acceptedField(warnings) }, checks);
 
-/** Returns the result if the system passes, and emits its advice, so that a test run which ignores the result shows it. */
+/** Returns the result if the system passes, and otherwise throws an `ExploreError`. */
 export function concludeExploration(explored: ExploredSystem, caller: Caller): SystemOutcome & WithChecks {
   const { outcome, checks, warnings, failing, saved, thrown } = explored;
+  const result = explorationResult(explored);
+  if (allHold(checks)) {
+    emitAdvice(warnings);
+    return result;
+  }
   const report = [
     explorationText(explored, paint, width),
-    ...failing.filter(({ listedIn }) => !listedIn).map((one) => diagnosticText(one, paint, width, "warning")),
+    ...unlistedTexts(failing),
     ...saved.map(({ kind, path, error }) => `  ${error?.message ?? `${kind} saved to ${showPath(path)}`}`),
-  ].join("\n");
-  const result = explorationResult(explored);
-  try {
-    concludeCall(caller, checks, result, report);
-  } catch (error) {
-    const verdict = outcome.verdict !== "holds" ? outcome.verdict : failing.length > 0 ? "inconclusive" : "error";
-    const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
-    for (const [key, value] of Object.entries({ verdict, outcome, replay, cause: withoutOwnFrames(thrown) }))
-      if (value !== undefined) Object.defineProperty(error, key, { value, configurable: true, writable: true });
-    throw error;
-  }
-  for (const one of openWarnings(warnings)) if (severityOf(one) === "advice") emitModelWarning(one);
-  return result;
+  ];
+  const error = failureOf(caller, checks, result, report.join("\n"));
+  const verdict = outcome.verdict !== "holds" ? outcome.verdict : failing.length > 0 ? "inconclusive" : "error";
+  const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
+  for (const [key, value] of Object.entries({ verdict, outcome, replay, cause: withoutOwnFrames(thrown) }))
+    if (value !== undefined) Object.defineProperty(error, key, { value, configurable: true, writable: true });
+  throw error;
 }
 
 /** Removes the frames of Lockstep and Node from the stack of a thrown error, because test runners print a `cause` in full. */

@@ -7,7 +7,6 @@ import { disk } from "../host/host.ts";
 import { configOf } from "../host/model-path.ts";
 import { refusedOutputs } from "../host/outputs.ts";
 import {
-  acceptedField,
   allHold,
   checkFields,
   diagnosticText,
@@ -24,7 +23,7 @@ import { libraryEnvironment } from "./environment.ts";
 import { diagnosticsError, locateModel, type ModelText, paint, refuseIgnoredProperties, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
-import { type WithAcceptedWarnings, warningData } from "./warnings.ts";
+import { acceptedProperty, type WithAcceptedWarnings, warningData } from "./warnings.ts";
 
 /** Options of {@link prove}. They mirror the command line. */
 export interface ProveOptions extends Omit<ModelOptions, "set"> {
@@ -134,10 +133,10 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
     verdict: proof.verdict,
     ...savedFields(saving?.value),
     ...(listed.length > 0 && { warnings: listed }),
-    ...(acceptedField(warnings) as WithAcceptedWarnings),
+    ...acceptedProperty(warnings),
     ...(finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) }),
     ...checkFields(checks),
     report,
   };
-  return concludeCall(caller, checks, data, report);
+  return concludeCall(caller, checks, data);
 }

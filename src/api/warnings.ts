@@ -1,13 +1,16 @@
 /** How a library call reports the warnings that it has collected. */
 
+import { severityOf } from "../base/source/index.ts";
 import {
   acceptedField,
+  diagnosticText,
   jsonWarning,
   openWarnings,
+  printableLines,
   type Warning,
-  type WarningCollector,
 } from "../output/report/index.ts";
 import type { Diagnostic } from "./diagnostic.ts";
+import { paint, width } from "./model-file.ts";
 
 /** The `acceptedWarnings` property of a result. */
 export interface WithAcceptedWarnings {
@@ -15,8 +18,22 @@ export interface WithAcceptedWarnings {
   readonly acceptedWarnings?: readonly (Diagnostic & { readonly reason: string })[];
 }
 
-export const acceptedProperty = (warnings: WarningCollector): WithAcceptedWarnings =>
-  acceptedField(warnings.all) as WithAcceptedWarnings;
+export const acceptedProperty = (warnings: readonly Warning[]) => acceptedField(warnings) as WithAcceptedWarnings;
 
 export const warningData = (warnings: readonly Warning[]): readonly Diagnostic[] =>
   openWarnings(warnings).map((warning) => jsonWarning(warning) as unknown as Diagnostic);
+
+/** Formats the warnings that the report on code or logs does not list itself. */
+export const unlistedTexts = (warnings: readonly Warning[]): readonly string[] =>
+  warnings.filter(({ listedIn }) => !listedIn).map((one) => diagnosticText(one, paint, width, "warning"));
+
+const emittedTexts = new Set<string>();
+
+/** Emits the advice of a call that passes, once in each process, since a test that ignores the result would not show it. */
+export function emitAdvice(warnings: readonly Warning[]): void {
+  for (const advice of openWarnings(warnings).filter((one) => severityOf(one) === "advice")) {
+    const text = printableLines(diagnosticText(advice, paint, width, "warning"));
+    if (!emittedTexts.has(text)) process.emitWarning(text, "LockstepWarning");
+    emittedTexts.add(text);
+  }
+}

@@ -44,9 +44,15 @@ export function jobsOf(
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];
   if (first && diagnostics.length === 0) return { jobs: [first, ...others] };
-  return {
-    diagnostics: diagnostics.length > 0 ? diagnostics : [{ rule: "usage", message: `\`${path}\` has no model` }],
-  };
+  return { diagnostics: diagnostics.length > 0 ? diagnostics : [notSingleError(path, [])] };
+}
+
+/** The error for a file that has no model, or has several where a result describes only one. */
+export function notSingleError(path: string, jobs: readonly Pick<Job, "model">[]): Diagnostic {
+  const names = jobs.map((job) => job.model.name);
+  const problem = jobs.length === 0 ? "no model" : `several models: ${names.join(", ")}`;
+  const hint = names[0] && `choose one, for example \`model: "${names[0]}"\``;
+  return { rule: "usage", message: `\`${path}\` has ${problem}`, hint };
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The plan of `prove`: selects the proofs, runs each with its check, and judges and saves it. Entry points only present the result. */
+
 import {
   type Diagnostic,
   diagnosticKey,
@@ -13,7 +14,6 @@ import {
   type NameMatches,
   parseSettings,
   type RequestedNames,
-  type SkippedModel,
   skippedWarning,
   unknownNames,
   withUnusedPartsAsNotes,
@@ -26,8 +26,8 @@ import {
   type Checked,
   type JudgedWarnings,
   judgeWarnings,
-  limitTexts,
   type Strictness,
+  undecidedByStop,
   type Warning,
 } from "../output/report/index.ts";
 import {
@@ -49,6 +49,8 @@ import {
   runDefaultCheck,
   selectProofs,
 } from "../prover/index.ts";
+import { checkOfSkipped } from "./check/index.ts";
+import { notSingleError } from "./jobs.ts";
 import { findLemmas, queryWriter, solverFor } from "./proofs.ts";
 import { saveProof } from "./save-proof.ts";
 
@@ -140,8 +142,12 @@ export async function runProve(request: ProveRequest, environment: ProveEnvironm
     for (const job of solver ? jobs : []) {
       // The first proof starts even after an interrupt, so that `save` writes its partial proof.
       if (watch.limit && job !== jobs[0]) {
-        const subject = { suite: job.name, name: "all claims", file: job.path };
-        checks.push({ ...subject, verdict: "undecided", reason: limitTexts.interrupted, cause: "interrupt" });
+        checks.push({
+          suite: job.name,
+          name: "all claims",
+          file: job.path,
+          ...undecidedByStop({ limit: "interrupted" }),
+        });
         continue;
       }
       const prover: ProverEnvironment = {
@@ -249,24 +255,11 @@ function select(request: ProveRequest, { files, watch }: ProveEnvironment): Sele
   const value = {
     jobs,
     warnings: skipped.map(skippedWarning),
-    notRequested: skipped.map(checkOfSkipped),
+    notRequested: skipped.map((one) => ({
+      ...checkOfSkipped(one, "all claims"),
+      ...(!one.isPartial && { summary: { label: one.model, reason: "a requested name is missing" } }),
+    })),
     skippedFiles: expanded.skipped,
   };
   return { value, diagnostics: [...errors] };
 }
-
-function notSingleError(path: string, jobs: readonly ProofJob[]): Diagnostic {
-  const names = jobs.map((job) => job.model.name);
-  const problem = jobs.length === 0 ? "no model" : `several models: ${names.join(", ")}`;
-  const hint = names[0] && `choose one, for example \`model: "${names[0]}"\``;
-  return { rule: "usage", message: `\`${path}\` has ${problem}`, hint };
-}
-
-const checkOfSkipped = ({ model, diagnostic, isPartial }: SkippedModel): Checked => ({
-  suite: model,
-  name: isPartial ? "the names that it lacks" : "all claims",
-  file: "",
-  verdict: "not requested",
-  reason: diagnostic.message,
-  ...(!isPartial && { summary: { label: model, reason: "a requested name is missing" } }),
-});

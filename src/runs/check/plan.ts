@@ -36,7 +36,7 @@ import {
   exitCodes,
   FamilySummary,
   judgeWarnings,
-  limitTexts,
+  undecidedByStop,
   type Warning,
   worstExitCode,
 } from "../../output/report/index.ts";
@@ -357,7 +357,7 @@ const unchecked = (
   name: "all properties",
   file: path,
   place: configuration.span,
-  verdict: "undecided",
-  reason: limit === "queue" ? "the queue did not deliver its result" : limitTexts[limit],
-  cause: limit === "interrupted" ? "interrupt" : undefined,
+  ...(limit === "queue"
+    ? { verdict: "undecided", reason: "the queue did not deliver its result" }
+    : undecidedByStop({ limit })),
 });

@@ -126,18 +126,19 @@ export const deepOmissions = ({ deep }: CheckSelection): readonly Checked[] =>
     deep > 0 && [`${plural(deep, "configuration")} named deep`, "needs `--config deep`"],
   ]);
 
+/** The item for a model that lacks a requested name. `whole` names what is left out if it lacks all of them. */
+export const checkOfSkipped = ({ model, diagnostic, isPartial }: SkippedModel, whole: string): Checked => ({
+  suite: model,
+  name: isPartial ? "the names that it lacks" : whole,
+  file: "",
+  verdict: "not requested",
+  reason: diagnostic.message,
+});
+
 /** The items that need no search: the theories, and what is not selected. */
 export const checksOfSelection = (selection: CheckSelection, settings: CheckSettings): readonly Checked[] => [
   ...(checksAll(settings) ? [] : selection.checks.flatMap(unselectedConfigurations)),
   ...deepOmissions(selection),
   ...selection.theories.map(checkOfTypes),
-  ...selection.skipped.map(
-    ({ model, diagnostic, isPartial }): Checked => ({
-      suite: model,
-      name: isPartial ? "the names that it lacks" : "all properties",
-      file: "",
-      verdict: "not requested",
-      reason: diagnostic.message,
-    }),
-  ),
+  ...selection.skipped.map((one) => checkOfSkipped(one, "all properties")),
 ];

@@ -6,14 +6,14 @@
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { Supervisor } from "../../../base/support/index.ts";
-import { type Job, limitOf, stoppedDiagnostic, unsupportedFeaturesOfJobs } from "../../../checker/driver/index.ts";
+import { type Job, unsupportedFeaturesOfJobs } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { expandPaths } from "../../../host/files.ts";
-import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";
+import { count, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/space/index.ts";
 import { jobsOf } from "../../../runs/jobs.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfError } from "../invocation/error-codes.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import type { CheckRequest } from "./requests.ts";
 
 export async function writeDot(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
@@ -22,12 +22,7 @@ export async function writeDot(request: CheckRequest, context: CommandContext): 
     const chosen = watch.cancellable(() => choose(request, context));
     if ("model" in chosen) return draw(chosen, request, context, watch);
     context.printDiagnostics(chosen);
-    return worstExitCode(chosen.map(exitCodeOfError));
-  } catch (error) {
-    const limit = limitOf(error);
-    if (limit === undefined) throw error;
-    context.printDiagnostics([stoppedDiagnostic(limit)]);
-    return exitCodeOfLimit(limit);
+    return exitCodeOfErrors(chosen);
   } finally {
     watch.end();
   }

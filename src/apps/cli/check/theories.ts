@@ -15,7 +15,6 @@ import {
   exitCodes,
   isProblem,
   jsonDocument,
-  limitTexts,
   omissionNotes,
   omissions,
   omissionsOfTheory,
@@ -24,6 +23,7 @@ import {
   traceabilityJson,
   traceabilityMarkdown,
   traceabilityText,
+  undecidedByStop,
 } from "../../../output/report/index.ts";
 import { checkOfTypes, type WellTyped } from "../../../runs/check/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
@@ -53,16 +53,7 @@ export async function checkTheories(
   const { rows, limit } = table;
   context.printDiagnostics([...diagnostics, ...(limit ? [stoppedDiagnostic(limit)] : [])]);
   const rest: readonly Checked[] = limit
-    ? [
-        {
-          suite: "models",
-          name: "the rest of the table",
-          file: "",
-          verdict: "undecided",
-          reason: limitTexts[limit],
-          cause: limit === "interrupted" ? "interrupt" : undefined,
-        },
-      ]
+    ? [{ suite: "models", name: "the rest of the table", file: "", ...undecidedByStop({ limit }) }]
     : [];
   const hasModels = rows.some(({ axioms }) => axioms.some(({ claims }) => claims.length > 0));
   const input =

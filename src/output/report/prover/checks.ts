@@ -6,7 +6,7 @@ import type { Checked } from "../checks/checked.ts";
 import { createPaint } from "../text/paint.ts";
 import { ruleOf } from "../verdict/checks.ts";
 import { modelOmissions } from "../verdict/model-omissions.ts";
-import { limitTexts } from "../verdict/verdict-line.ts";
+import { limitTexts, undecidedByStop } from "../verdict/verdict-line.ts";
 import { failureText } from "./failures.ts";
 import { nothingToProve, type ProofSummary } from "./summary.ts";
 
@@ -50,16 +50,7 @@ export function checksOfProof(result: ProofResult, summary: ProofSummary): reado
     ...(limit && limit !== "interrupted" && claims.every(({ verdict }) => verdict === "holds")
       ? [undecided("the searches at other sizes", limitTexts[limit])]
       : []),
-    ...(limit === "interrupted"
-      ? [
-          {
-            ...subject("the rest of the proof"),
-            verdict: "undecided",
-            reason: limitTexts[limit],
-            cause: "interrupt",
-          } as const,
-        ]
-      : []),
+    ...(limit === "interrupted" ? [{ ...subject("the rest of the proof"), ...undecidedByStop({ limit }) }] : []),
     ...job.notRequested
       .filter(({ name }) => summary.notRequested.includes(name))
       .map(({ name, span, unprovable }): Checked => {

@@ -8,7 +8,7 @@ import { diagnosticText } from "../text/diagnostics.ts";
 import { checksOfResult } from "../verdict/checks.ts";
 import { formatCounterexample } from "../verdict/counterexample.ts";
 import { shortestOption } from "../verdict/counterexample-options.ts";
-import { boundsPhrase, limitTexts, visitedText } from "../verdict/verdict-line.ts";
+import { boundsPhrase, limitTexts, undecidedByStop, visitedText } from "../verdict/verdict-line.ts";
 import type { FailureOptions } from "./failures.ts";
 
 /** The limits that are the same on every machine, and so leave a correct proof passing. */
@@ -25,10 +25,7 @@ export const leavesUsesOpen = (result: JobResult): boolean =>
 export function checksOfDefaultCheck(check: DefaultCheck, proof: ProofJob): readonly Checked[] {
   const { config, result, omitted, limit } = check;
   const subject = { suite: proof.name, file: proof.path, name: `check ${config}` };
-  if (limit) {
-    const cause = limit === "interrupted" ? "interrupt" : undefined;
-    return [{ ...subject, verdict: "undecided", reason: limitTexts[limit], cause }];
-  }
+  if (limit) return [{ ...subject, ...undecidedByStop({ limit }) }];
   if (!result) return omissions(subject, [[subject.name, omitted!]]);
   const { verdict } = result;
   const isFull = isFullNetwork(verdict.findings[0]);

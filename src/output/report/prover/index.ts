@@ -6,4 +6,4 @@ export { onlyCapacityText, type ProofObstacle } from "./obstacles.ts";
 export { type ProofFile, savingLines } from "./saving.ts";
 export type { ProofScope } from "./scope.ts";
 export { type ProofCheck, type ProofClaim, type ProofLemmaSearch, type ProofSummary, summaryOf } from "./summary.ts";
-export { type ProofTextOptions, proofText } from "./text.ts";
+export { proofText } from "./text.ts";

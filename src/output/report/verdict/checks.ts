@@ -23,7 +23,7 @@ import { type ExpectationText, expectationText, outcomeText } from "./expectatio
 import { checksOfGrowth } from "./growth-checks.ts";
 import { exclusionReasons } from "./model-omissions.ts";
 import { omissionsOfResult } from "./search-omissions.ts";
-import { limitTexts } from "./verdict-line.ts";
+import { undecidedByStop } from "./verdict-line.ts";
 
 export interface CheckListOptions {
   /** Whether the search continued after the first violation. */
@@ -67,10 +67,10 @@ const subjectOf = ({ job }: JobResult, name: string): CheckSubject => ({
 
 /** The outcome of an item that the search did not decide. */
 function undecided({ limit, findings }: Pick<Verdict, "limit" | "findings">): CheckOutcome {
-  if (limit === "interrupted") return { verdict: "undecided", reason: limitTexts[limit], cause: "interrupt" };
-  if (limit === undefined && findings.length > 0)
-    return { verdict: "undecided", reason: "the search stopped at the first violation", cause: "violation" };
-  return { verdict: "undecided", reason: limit === undefined ? "the search did not decide it" : limitTexts[limit] };
+  if (limit !== undefined) return undecidedByStop({ limit });
+  return findings.length > 0
+    ? { verdict: "undecided", reason: "the search stopped at the first violation", cause: "violation" }
+    : { verdict: "undecided", reason: "the search did not decide it" };
 }
 
 function checkOfExpectation(

@@ -5,7 +5,7 @@
 
 import { countsRepresentatives, type Statistics, type Verdict } from "../../../checker/counterexample/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { type Checked, exitCodeOf } from "../checks/checked.ts";
+import { type Checked, type CheckOutcome, exitCodeOf } from "../checks/checked.ts";
 import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { untestedText } from "../checks/warnings.ts";
@@ -86,6 +86,16 @@ export const limitTexts = {
   constraints: "no initial state satisfies the constraints, so no state was explored",
   interrupted: "interrupted",
 } as const;
+
+/** The outcome of a check that was stopped. `when` names the phase, such as `during the goal check`. */
+export const undecidedByStop = (
+  { limit }: { readonly limit: keyof typeof limitTexts },
+  when = "",
+): CheckOutcome & { readonly reason: string } => ({
+  verdict: "undecided",
+  reason: `${limitTexts[limit]} ${when}`.trimEnd(),
+  ...(limit === "interrupted" ? { cause: "interrupt" } : {}),
+});
 
 /** Describes what a stopped search had found. */
 function foundSoFar({ found = [] }: Verdict): string {

@@ -2,16 +2,9 @@
 import type { Stop } from "../../../../base/row-search/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
-import { limitTexts } from "../../verdict/verdict-line.ts";
+import { limitTexts, undecidedByStop } from "../../verdict/verdict-line.ts";
 
 export const stopText = ({ limit }: Pick<Stop, "limit">): string => limitTexts[limit];
-
-/** The outcome of a check that was stopped. `when` names the phase, such as `during the goal check`. */
-export const undecidedByStop = (stop: Pick<Stop, "limit">, when = ""): CheckOutcome & { readonly reason: string } => ({
-  verdict: "undecided",
-  reason: `${stopText(stop)} ${when}`.trimEnd(),
-  ...(stop.limit === "interrupted" ? { cause: "interrupt" } : {}),
-});
 
 export const afterViolation: CheckOutcome = {
   verdict: "undecided",

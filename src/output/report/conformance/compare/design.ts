@@ -9,10 +9,10 @@ import { type Checked, type CheckOutcome, fileOf, lineOf, type Suite } from "../
 import type { Paint } from "../../text/paint.ts";
 import { exclusionReasons, modelOmissions } from "../../verdict/model-omissions.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
-import { compactBoundsText } from "../../verdict/verdict-line.ts";
+import { compactBoundsText, undecidedByStop } from "../../verdict/verdict-line.ts";
 import { formatDivergence } from "../code/divergence.ts";
 import { assertionsName, declaredProperties } from "../code/model-properties.ts";
-import { stopText, undecidedByStop } from "../code/stopped-checks.ts";
+import { stopText } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 
 interface DesignViolation {

@@ -5,8 +5,8 @@ import type { SystemCoverage } from "../../../../conformance/protocol/definition
 import type { SystemOutcome } from "../../../../conformance/system/index.ts";
 import { type Checked, type CheckOutcome, type Omission, omissions } from "../../checks/checked.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
+import { undecidedByStop } from "../../verdict/verdict-line.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
-import { undecidedByStop } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 import { claimNotes, cutNotes, extentOf } from "./search-extent.ts";
 import { identificationNotes, raceOmissions, timingNotes, tourOmissions } from "./system-coverage.ts";

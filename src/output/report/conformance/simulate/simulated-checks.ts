@@ -15,10 +15,11 @@ import { type Checked, type CheckOutcome, notRequested, omissions } from "../../
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
+import { undecidedByStop } from "../../verdict/verdict-line.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { assertionsName, declaredProperties, hasAssertions } from "../code/model-properties.ts";
 import { outputCheckName } from "../code/output-checks.ts";
-import { afterFailure, uncheckable, undecidedByStop } from "../code/stopped-checks.ts";
+import { afterFailure, uncheckable } from "../code/stopped-checks.ts";
 import { failureTitle } from "./simulated-failure.ts";
 import { runName, sizeText, sumOverSizes, totalsBySize, validatedRuns } from "./simulated-sizes.ts";
 

@@ -3,7 +3,7 @@
 import { positionAt, type Span } from "../../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
 import { quorumFields } from "../../verdict/inferred-quorums.ts";
-import type { JsonResult } from "../../verdict/json.ts";
+import { type JsonResult, parameterValue } from "../../verdict/json.ts";
 import { warningsJson } from "./remarks.ts";
 import { sizesJson } from "./sizes.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
@@ -107,8 +107,3 @@ export const parametersJson = (fitted: Conformance["fitted"]): JsonResult["param
   Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, parameterValue(shown)]));
 
 export const formatLocation = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
-
-function parameterValue(shown: string): string | number | boolean {
-  if (/^-?\d{1,15}$/.test(shown)) return Number(shown);
-  return shown === "True" ? true : shown === "False" ? false : shown;
-}
