@@ -1,7 +1,7 @@
 /** Durable writes, folder locks, the cache folder, installed packages and operating system errors. */
 
 export { CodeCache, cacheFolders } from "./code-cache.ts";
-export { type Destination, destinationOf, realPathOf } from "./destination.ts";
+export { destinationOf, realPathOf } from "./destination.ts";
 export { syncFolder, syncFolderAndParents, withFile, writeWhole } from "./durable-files.ts";
 export { holderText, type LockHolder, lockSearchFolder, tryLock } from "./folder-lock.ts";
 export { makeFolder, makePrivateFolder, privateFileMode } from "./make-folder.ts";

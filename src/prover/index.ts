@@ -4,7 +4,6 @@ export * from "./driver/index.ts";
 export {
   actionName,
   type ClaimResult,
-  type InductionCounterexample,
   isProgress,
   type ProgressExample,
   type ProgressGap,

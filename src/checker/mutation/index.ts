@@ -1,3 +1,3 @@
 /** Mutation of models: whether a check that passes would have noticed a bug (decision 0120). */
 export { type Mutant, type Mutation, mutate, type TrialScheduler } from "./mutate.ts";
-export { type MutationSubject, subjectOf, type Trial, type TrialOutcome, TrialRunner } from "./trials.ts";
+export { subjectOf, type Trial, type TrialOutcome, TrialRunner } from "./trials.ts";

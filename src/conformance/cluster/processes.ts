@@ -235,12 +235,6 @@ export class Cluster {
     return undefined;
   }
 
-  /** Resolves when the node's process exits. */
-  waitForExit(node: string): Promise<void> {
-    const child = this.#members.get(node)?.process;
-    return child ? new Promise((resolve) => child.once("close", () => resolve())) : Promise.resolve();
-  }
-
   /** Stops all nodes gracefully. */
   async stop(): Promise<void> {
     await Promise.all([...this.#members.keys()].map((node) => this.stopNode(node)));

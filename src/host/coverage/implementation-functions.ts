@@ -13,6 +13,7 @@ import {
   type Internals,
   isRequire,
   platformVariable,
+  valueIn,
   variablesOf,
 } from "../../instrumentation/interception/index.ts";
 import { factsOf, isNative, type Reference } from "../../instrumentation/javascript/index.ts";
@@ -58,7 +59,7 @@ export function walkImplementation(
 
   /** Adds one member of an object, such as a module. A method may call the others through `this`. */
   function addMember(owner: object, name: string): void {
-    const value = memberOf(owner, name);
+    const value = valueIn(owner, name);
     add(value);
     if (typeof value === "function" && follow(value as AnyFunction)) add(owner);
   }
@@ -86,22 +87,14 @@ function usesOf(fn: AnyFunction, scopes: Internals["scopes"]): readonly Use[] {
   return (factsOf(fn).usesThis ? ["this", ...names] : names).map((name) => ({ name, member: undefined }));
 }
 
-/** A compiled module may export through getters, so they are called. */
-function memberOf(owner: object, name: string): unknown {
-  try {
-    return Reflect.get(owner, name);
-  } catch {
-    return undefined;
-  }
-}
-
 /** The values of an object's properties and entries, its accessors, and its prototype. */
 function partsOf(value: object, skipped: readonly string[]): readonly unknown[] {
   if (ArrayBuffer.isView(value)) return [];
   const isModule = Object.hasOwn(value, "__esModule");
   const properties = Reflect.ownKeys(value).flatMap((key) => {
     if (skipped.includes(key as string)) return [];
-    if (isModule) return [memberOf(value, key as string)];
+    // A compiled module may export through getters, so they are called.
+    if (isModule) return [valueIn(value, key as string)];
     const { value: data, get, set } = Reflect.getOwnPropertyDescriptor(value, key)!;
     return [data, get, set];
   });

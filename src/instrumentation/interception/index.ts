@@ -47,7 +47,7 @@ export {
   withoutNodeWarning,
   writesToSocket,
 } from "./io-functions.ts";
-export { hidesState, isModule, isRequire } from "./object-kinds.ts";
+export { hidesState, isModule, isRequire, valueIn } from "./object-kinds.ts";
 export { PropertyPatches } from "./property-patches.ts";
 export {
   type Capture,

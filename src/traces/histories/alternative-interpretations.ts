@@ -81,7 +81,6 @@ export function findAlternatives(
   );
 }
 
-/** An interpretation that allows fewer orders than the primary one. Its violation is only a warning. */
 /** An ambiguity that allows the history to be read with different choices. */
 interface Ambiguity {
   readonly choices: Choices;

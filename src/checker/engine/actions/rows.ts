@@ -35,7 +35,7 @@ export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scop
   const { routine } = scope;
   const { shapes } = routine.unit;
   const [next, total] = [routine.local(), routine.local()];
-  let made: { values: readonly Value[]; cells: number; memory: Address; maxRows: number } | undefined;
+  let made: { values: readonly Value[]; cells: number; memory: Address } | undefined;
   const collecting = eachAssignment(binders, where, scope, () => {
     const values = binders.map(({ local: name }) => {
       const value = scope.names.get(name.id);
@@ -50,7 +50,7 @@ export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scop
     );
     const maxRows = Math.min(room, possible);
     const memory = routine.temporary(Math.max(1, cells * maxRows));
-    made = { values, cells, memory, maxRows };
+    made = { values, cells, memory };
     let offset = memory.offset;
     const write = values.map((value) => {
       const code = convertInto(routine, { base: local.get(next), offset }, value, value.type);

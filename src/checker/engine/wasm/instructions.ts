@@ -97,12 +97,10 @@ export const i32 = {
   or: binary(0x72),
   xor: binary(0x73),
   shl: binary(0x74),
-  shrS: binary(0x75),
   shrU: binary(0x76),
   wrap: unary(0xa7), // from i64
   atomicLoad: (address: Code, offset = 0): Code => [address, atomic(0x10, 2, offset)],
   atomicStore: (address: Code, value: Code, offset = 0): Code => [address, value, atomic(0x17, 2, offset)],
-  atomicAdd: (address: Code, value: Code, offset = 0): Code => [address, value, atomic(0x1e, 2, offset)],
   atomicCompareExchange: (address: Code, expected: Code, replacement: Code, offset = 0): Code => [
     address,
     expected,

@@ -12,9 +12,9 @@ import {
   type Span,
 } from "../../../base/source/index.ts";
 import { type Expression, nodesIn, type Statement } from "../../syntax/tree.ts";
-import { literalOf, localOf } from "../model/builders.ts";
+import { literalOf, localOf, self as selfOf } from "../model/builders.ts";
 import type { Expr, Variable } from "../model/model.ts";
-import { bool, never, type ProcessKind, type Type, type VariantType } from "../model/types.ts";
+import { bool, never, type Type, type VariantType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { findLocal, localNames, readGhost, reportRestrictedRead, type Scope } from "../names/scope.ts";
@@ -142,12 +142,6 @@ function numberedMember({ names }: Scope, prefix: string, span: Span): Guidance 
     fix: replace(span, name),
   };
 }
-
-const selfOf = (kind: ProcessKind, span: Span): Expr => ({
-  kind: "self",
-  type: { kind: "process", kinds: [kind] },
-  span,
-});
 
 function selfExpression(context: Context, scope: Scope, span: Span): Expr {
   if (scope.self) return selfOf(scope.self, span);

@@ -158,7 +158,6 @@ export class Names implements ConstantNames {
   readonly imports: Imports;
   /** Resolved types. An entry is `busy` while it is being resolved, to detect cycles. */
   readonly types = new Map<string, Type | "busy">();
-  readonly typeSpans = new Map<string, Span>();
   /** Resolves a type that the unit itself declares. Set by `declare.ts`. */
   resolveOwn: (name: Name) => Type | undefined = () => undefined;
   typeNames: () => Iterable<string> = () => [];

@@ -8,7 +8,7 @@ export const maxKeptMoves = 20_000;
 
 export class GuessedRun {
   /** Whether the run is too long for the test of the least sizes. */
-  isTooLong = false;
+  #isTooLong = false;
   readonly #test: GuessTest;
   readonly #start: WitnessStart;
   readonly #moves: WitnessMove[] = [];
@@ -22,15 +22,15 @@ export class GuessedRun {
 
   follow(move: WitnessMove): void {
     this.#trial = this.#test.follow(this.#trial, move);
-    if (this.#test.counted.length === 0 || this.isTooLong) return;
-    this.isTooLong = this.#moves.push(move) > maxKeptMoves;
-    if (this.isTooLong) this.#moves.length = 0;
+    if (this.#test.counted.length === 0 || this.#isTooLong) return;
+    this.#isTooLong = this.#moves.push(move) > maxKeptMoves;
+    if (this.#isTooLong) this.#moves.length = 0;
   }
 
   /** `last` is the state at the end of the run. */
   finish(last: State): GuessWarning | undefined {
     return (
-      this.#trial.warning ?? (this.isTooLong ? undefined : this.#test.leastWarning(this.#start, this.#moves, last))
+      this.#trial.warning ?? (this.#isTooLong ? undefined : this.#test.leastWarning(this.#start, this.#moves, last))
     );
   }
 }
