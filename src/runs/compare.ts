@@ -11,7 +11,7 @@ import {
   searchesResult,
   withCodeWarnings,
 } from "../output/report/conformance/index.ts";
-import type { Warning } from "../output/report/index.ts";
+import { type Omission, omissions, type Warning } from "../output/report/index.ts";
 import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
 import { type Definition, settingsOf } from "./definition.ts";
@@ -56,6 +56,8 @@ export async function runCompare(
   if (options.replay && names.length > 1)
     return { problem: "`replay` is a trace of one search; name only that one in `search`" };
 
+  const others = names.length === 0 && !options.replay ? Object.keys(settingsOf(definition).searches ?? {}) : [];
+  const unrun: readonly Omission[] = [others.length > 0 && ["the named searches", "this run has settings of its own"]];
   const judge = new MessageJudge(definition, options, syntax);
   const results: ComparisonResult[] = [];
   const warnings: Warning[] = [];
@@ -65,7 +67,9 @@ export async function runCompare(
     names,
     maxMemory: memoryFor(options, environment),
     onResult(found, question) {
-      const compared = judgeSearch({ ...found, result: { ...describe?.(question), ...found.result } }, judge);
+      const { code, file } = found.result;
+      const checks = [...found.result.checks, ...omissions({ suite: `lockstep ${code}`, file }, unrun)];
+      const compared = judgeSearch({ ...found, result: { ...describe?.(question), ...found.result, checks } }, judge);
       results.push(compared.result);
       warnings.push(...compared.all);
       onResult?.(compared, question);

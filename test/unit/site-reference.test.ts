@@ -21,7 +21,7 @@ it("has a section for every rule and term", () => {
 it.each([
   ["the command's name", "rules", "states audited", /```text\nlockstep FILE --audit off/],
   ["aliases", "rules", "steps cut", /Other names: `cut`/],
-  ["advice on a warning", "rules", "misleading-precedence", /lockstep-ignore misleading-precedence/],
+  ["advice on a warning", "rules", "never-enabled", /lockstep-ignore never-enabled/],
   ["doc comments", "library-options", "CheckOptions", /maxTime\?: number ``<br>Time limit/],
   ["inherited fields", "library-options", "ConformOptions", /^\* `` set\?/m],
   ["nested fields", "result-fields", "CheckResult", /^ {2}\* `` peakBytes: number/m],

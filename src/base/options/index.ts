@@ -1,5 +1,6 @@
 /** The option table, from which the library, the command line and MCP take names, validation, help and advice. */
 export { maxDataRange, parseWait } from "./cluster-options.ts";
+export { warningNames } from "./code-options.ts";
 export {
   againLine,
   againValues,

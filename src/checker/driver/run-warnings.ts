@@ -4,8 +4,8 @@
  *
  * With one writer, the action that resolves a conflict is never enabled. That is not reported if a configuration with two
  * writers takes the action, whether or not the run has selected it. It must really take it: one whose parameters disable
- * the action has no warning either, but shows nothing. Neither does `deep`, which hardly any run checks, or one that
- * expects a violation.
+ * the action has no warning either, but shows nothing. Neither does `deep`, which hardly any run checks. One that
+ * expects a violation can use an action, a message or a fault, but not the premise of a property.
  */
 import {
   asNote,
@@ -36,17 +36,17 @@ import { keysOfUsedParts, type SearchLimits, searchForUses } from "./unused-part
 
 type Check = Job | Family;
 /** A job of a check or of a proof. */
-type Configured = Pick<Job, "model"> & { readonly configuration: Pick<Configuration, "settings"> };
+type Configured = Pick<Job, "model" | "settings">;
 type Program = ReturnType<Job["program"]>;
 type Warned = Pick<JobResult, "job" | "verdict" | "warnings" | "unfinished">;
 
 const modelNameOf = (check: Check): string => (isJob(check) ? check.model.name : check.modelName);
 
 /** Whether another configuration may use the part. None uses a setting of this one, or of the command line. */
-function mayBeUsedElsewhere(warning: Diagnostic, { model, configuration }: Configured): boolean {
+function mayBeUsedElsewhere(warning: Diagnostic, { model, settings }: Configured): boolean {
   const { rule, span } = warning;
   if (!span || span.source.path === commandLinePath || !isAboutUnusedPart(warning)) return false;
-  const isSetHere = (kind: string) => configuration.settings.some((one) => settingName(one).startsWith(`${kind}.`));
+  const isSetHere = (kind: string) => settings.some((one) => settingName(one).startsWith(`${kind}.`));
   return rule !== "no-effect" || !model.faults.some((fault) => encloses(fault.span, span) && isSetHere(fault.kind));
 }
 
@@ -102,7 +102,7 @@ export class RunWarnings {
     if (parts.length > 0 && couldPass) {
       const others = configurationsOfAll(job.program().models.get(job.model.name)!).filter(
         (one) =>
-          one.name !== job.configuration.name && !expectsFailure(one) && !this.#isCompleted(job.model.name, one.name),
+          one.name !== job.configuration.name && (expectsFailure(one) || !this.#isCompleted(job.model.name, one.name)),
       );
       watch.enter("unused parts");
       const limit = await searchForUses(job, others, parts, used, limits, watch).finally(() => watch.clear());

@@ -61,7 +61,7 @@ export function scenarioFor(
   const outcome = finding.kind === "deadlock" ? "deadlocks" : `violates ${property}`;
   // The steps of a lasso do not show its violation, and so would not excuse others.
   const checks = finding.kind === "liveness" ? ` checks ${property}` : "";
-  const check = `check ${name} ${settingsText(job.settings)}${checks} expect ${outcome}\n`;
+  const check = `// Once the bug is fixed, remove this configuration, and update or remove its scenario.\ncheck ${name} ${settingsText(job.settings)}${checks} expect ${outcome}\n`;
   return {
     heading: `${name} in ${name}`,
     declarations: (needsDefault ? "check default {} expect holds\n" : "") + check,

@@ -4,7 +4,7 @@
  * only the properties that the parts belong to.
  */
 import { type Diagnostic, isAboutUnusedPart, type Span, spanKey } from "../../base/source/index.ts";
-import { type Configuration, coverageMarksOf, type Model } from "../../language/ir/index.ts";
+import { type Configuration, coverageMarksOf, expectsFailure, type Model } from "../../language/ir/index.ts";
 import { type Verdict, vacuityOf } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
@@ -101,7 +101,9 @@ function narrowedTo(parts: readonly string[], job: Job): Job | undefined {
     return parts.filter((key) => usable.includes(key)).length;
   };
   const withoutProperties = usableWith([]);
-  const wanted = propertyNames(job.model).filter((name) => usableWith([name]) > withoutProperties);
+  const wanted = (expectsFailure(job.configuration) ? [] : propertyNames(job.model)).filter(
+    (name) => usableWith([name]) > withoutProperties,
+  );
   if (withoutProperties + wanted.length === 0) return undefined;
   return { ...job, model: restrict(job.model, wanted), wanted, isAsWritten: false };
 }

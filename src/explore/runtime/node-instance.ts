@@ -252,9 +252,16 @@ export class NodeInstance {
     // What the step has deferred, such as printing, must not be taken for the next step's work.
     drainMicrotasks();
     if (!recorded) this.#code.afterStep?.();
-    const { readsClock, draws } = activity;
+    const { readsClock, draws, hasOwnDraw } = activity;
     const usesRandom = draws > 0 || this.#stream.position > position;
-    return { effects, readsClock: readsClock || showReadsClock, draws, usesRandom, openings: waits.openings() };
+    return {
+      effects,
+      readsClock: readsClock || showReadsClock,
+      draws,
+      hasOwnDraw,
+      usesRandom,
+      openings: waits.openings(),
+    };
   }
 
   #validate(input: NodeInput): void {

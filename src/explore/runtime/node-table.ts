@@ -147,9 +147,17 @@ export class NodeTable {
     const state = this.#states[id]!;
     const after = this.#extend(state.history, this.#inputs[input]!, now, this.#orders);
     if (this.#isSampled(after)) this.#keep(after, this.#replay(after));
-    const { effects, readsClock, draws, usesRandom, openings } = after.last!;
+    const { effects, readsClock, draws, hasOwnDraw, usesRandom, openings } = after.last!;
     const untested: (() => void)[] = [];
-    const transition = { state: this.#stateOf(after, untested), effects, readsClock, draws, usesRandom, openings };
+    const transition = {
+      state: this.#stateOf(after, untested),
+      effects,
+      readsClock,
+      draws,
+      hasOwnDraw,
+      usesRandom,
+      openings,
+    };
     const byTime = state.next.get(input);
     if (byTime instanceof Map) byTime.set(now, transition);
     else state.next.set(input, readsClock ? new Map([[now, transition]]) : transition);

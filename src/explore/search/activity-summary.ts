@@ -27,6 +27,8 @@ const overlapAssumptions = {
 } as const;
 
 /** Random runs use one system after the other, and only this summary of them is kept. */
+const fixedRandom = "one sequence of Math.random";
+
 export class ActivitySummary {
   nodeStates = 0;
   readonly #settings: Settings;
@@ -38,6 +40,7 @@ export class ActivitySummary {
   readonly #idle = new Set<string>();
   readonly #spinning = new Set<string>();
   readonly #drawing = new Set<string>();
+  #hasOwnDraw = false;
   readonly #suspectErrors = new Map<string, unknown>();
   readonly #caughtAssertions = new Map<string, unknown>();
   /** For each function that has run, whether it has never read anything. */
@@ -83,13 +86,14 @@ export class ActivitySummary {
     for (const [kind, isMade] of Object.entries(system.facts.made)) if (isMade) this.#made.add(kind);
     for (const [method, error] of system.facts.suspectErrors) this.#suspectErrors.set(method, error);
     for (const [owner, error] of system.facts.caughtAssertions) this.#caughtAssertions.set(owner, error);
-    for (const { name, table, hasDrawn, hasReadClock, hasSpun } of system.nodes) {
+    for (const { name, table, hasDrawn, hasOwnDraw, hasReadClock, hasSpun } of system.nodes) {
       this.nodeStates += table.statistics.states;
       this.#hasReadClock ||= hasReadClock;
       if (table.statistics.mergedStates > 0) this.#merged.add(name);
       if (table.statistics.mergedOrders > 0) this.#reordered.add(name);
       if (hasSpun) this.#spinning.add(name);
       if (hasDrawn) this.#drawing.add(name);
+      this.#hasOwnDraw ||= hasOwnDraw;
     }
     for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
     for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
@@ -331,6 +335,11 @@ export class ActivitySummary {
     for (const miss of verdict === "inconclusive" ? [] : [this.#absence(), this.#invalidUrl()])
       if (miss) remarks.push(asNote(`${miss.reason}; ${miss.advice}`));
     if (verdict !== "holds" || mode === "random" || mode === "replay") return remarks;
+    if (this.#hasOwnDraw && !this.#settings.random && !this.#settings.accept.includes(fixedRandom)) {
+      const message =
+        "your code calls Math.random, whose other results were not tried; list some, as in `random: [0, 0.999]`";
+      remarks.push(acceptable(fixedRandom, message, this.#settings));
+    }
     for (const [fault, why] of [
       ["crash", "no node has work in progress"],
       ["fail", "no node makes a call"],

@@ -128,6 +128,7 @@ export class NodeColumn {
   readonly values: readonly ColumnValue[];
   /** Whether a step has called `Math.random`, used any random source, or read the clock. */
   hasDrawn = false;
+  hasOwnDraw = false;
   hasUsedRandom = false;
   hasReadClock = false;
   /** Whether the node has been slowed down for yielding in a loop. */
@@ -284,6 +285,7 @@ export class NodeColumn {
     const transition = this.table.computeSync(local, this.table.inputId(input), now);
     this.hasReadClock ||= transition.readsClock;
     this.hasDrawn ||= transition.draws > 0;
+    this.hasOwnDraw ||= transition.hasOwnDraw === true;
     this.hasUsedRandom ||= transition.usesRandom;
     return transition;
   }

@@ -117,8 +117,10 @@ describe("time", () => {
 describe("random values", () => {
   const nodes = { app: ({ log }) => log.add(Math.random() < 0.001 ? "rare" : "usual") };
 
-  it("follow one sequence, which the result mentions", async () => {
-    const { assumptions } = await explore({ ...log, nodes, always: (world) => entries(world) !== "rare" });
+  it("follow one sequence, which must be accepted", async () => {
+    const options = { ...log, nodes, always: (world) => entries(world) !== "rare" };
+    await expect(explore(options)).rejects.toThrow('accept: ["one sequence of Math.random"]');
+    const { assumptions } = await explore({ ...options, accept: ["one sequence of Math.random"] });
     expect(assumptions).toEqual([expect.stringContaining("Math.random returns one fixed sequence in app")]);
   });
 

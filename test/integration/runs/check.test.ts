@@ -76,8 +76,8 @@ const cases = [
     text: counter(
       "invariant Quiet: not rung\ncheck default { } expect holds\ncheck loud { Max = 3 } expect violates Quiet",
     ),
-    exit: 15,
-    messages: ["warning never-enabled"],
+    exit: 0,
+    messages: [],
   },
   {
     name: "a limit in the search for a use",

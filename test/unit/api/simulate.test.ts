@@ -16,7 +16,7 @@ const careless: Protocol = {
 
 describe("simulate", () => {
   it("returns statistics", async () => {
-    const { runs, steps, operations } = await simulate(lock, { seeds: 3 });
+    const { runs, steps, operations } = await simulate(lock, { seeds: 3, validate: "none" });
     expect(runs).toBe(3);
     expect(steps).toBeGreaterThan(operations);
     expect(operations).toBeGreaterThan(0);

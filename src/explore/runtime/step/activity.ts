@@ -1,7 +1,7 @@
 /** The user code that is running: one step of a node, or one synchronous call. Without one, every global is the real one. */
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import { atSite, NodeError, type NodeErrorReason, Restart } from "../errors/node-error.ts";
-import { callerSite } from "../errors/source-lines.ts";
+import { callerFile, callerSite, isUserFile } from "../errors/source-lines.ts";
 import type { NodeConnections } from "./connections.ts";
 import type { Network } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
@@ -93,6 +93,9 @@ export function attempt<Value>(run: () => Value): Attempt<Value> {
   }
 }
 
+/** Reading the stack is slow, so only this many calls of `Math.random` in a step are traced to their caller. */
+const maxTracedDraws = 1000;
+
 export class Activity {
   /** The subject of error messages, such as `node shop`. */
   readonly who: string;
@@ -104,6 +107,8 @@ export class Activity {
   /** The values of the first calls of `Math.random`. */
   chosenRandom: readonly number[] | undefined;
   draws = 0;
+  /** Whether a file of the user has called `Math.random` itself. A package that does so, as for an id, does not count. */
+  hasOwnDraw = false;
   /** Set in a step of a node. */
   shortWaits: ShortWaits | undefined;
   /** A replay prints nothing. */
@@ -151,6 +156,7 @@ export class Activity {
 
   random(): number {
     const at = this.draws++;
+    if (at < maxTracedDraws) this.hasOwnDraw ||= isUserFile(outsideActivity(callerFile));
     return this.chosenRandom?.[at] ?? this.stream.fraction();
   }
 

@@ -115,6 +115,8 @@ export interface StepResult {
   readonly readsClock: boolean;
   /** The number of calls of `Math.random`. */
   readonly draws: number;
+  /** Whether the user's own code made one of them. */
+  readonly hasOwnDraw?: boolean;
   /** Whether the step has used any random source. */
   readonly usesRandom: boolean;
   /** One item for each short wait, which is undefined for the slow one. */

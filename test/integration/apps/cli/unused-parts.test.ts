@@ -37,7 +37,6 @@ it.each([
 });
 
 it.each([
-  ["expects a violation", "invariant Low: n < 2\ncheck bug { Max = 2 } expect violates Low"],
   ["disables the action", "check off { Max = 2, On = False } expect holds"],
   ["is named `deep`", "check deep { Max = 2 } expect holds"],
   ["belongs to another model", "model Other from Counter\ncheck default { Max = 2 } expect holds"],
@@ -53,6 +52,14 @@ it.each([
 ])("a configuration that %s does not excuse its premise", async (_name, property, other) => {
   const text = `${counter}${property}\n${standard}check two ${other} expect holds`;
   for (const flags of ["--all", ""]) expect(await warningsOf(text, flags)).toEqual(["default empty-implication"]);
+});
+
+it("a configuration that expects a violation uses an action, but not a premise", async () => {
+  const text = `${counter}${standard}invariant Low: n < 2\ncheck bug { Max = 2 } expect violates Low\n`;
+  for (const flags of ["--all", ""]) {
+    expect(await warningsOf(text, flags)).toEqual([]);
+    expect(await warningsOf(`${text}invariant Top: n = 2 => Max = n`, flags)).toEqual(["default empty-implication"]);
+  }
 });
 
 const late = `${counter}state m: 0..20000 = 0

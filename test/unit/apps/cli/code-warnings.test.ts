@@ -38,7 +38,7 @@ it.each([
   ["simulate", "simulated", "properties: () => ({})"],
 ])("%s warns about reading a clock, even with --quiet", async (command, field, more) => {
   const { exit, text } = await run(command, "Date.now()", more, "--quiet");
-  expect([exit, text]).toEqual([0, expect.stringMatching(/warning: .*Date\.now/)]);
+  expect([exit, text]).toEqual([15, expect.stringMatching(/warning: .*Date\.now/)]);
   const { warnings } = JSON.parse((await run(command, "Date.now()", more, "--json")).text)[field];
   expect(warnings).toMatchObject([{ call: "Date.now", file: expect.stringContaining("lamp-") }]);
 });

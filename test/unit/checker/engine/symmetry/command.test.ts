@@ -77,15 +77,9 @@ describe("--symmetry", () => {
     expect(steps(full.output)).toHaveLength(2);
   });
 
-  it.each([
-    [["--engine", "interpreter"], "the interpreter explores all states"],
-    [["--profile"], "profiling and coverage measure all states"],
-  ])("is not used with %j", async (args, reason) => {
-    const { output } = await run("--json", "--symmetry", "auto", ...args);
-    expect(JSON.parse(output.slice(output.indexOf("{")))).toMatchObject({
-      results: [{ symmetry: { types: [], refused: [{ reason }] } }],
-      warnings: [{ rule: "ignored-option" }],
-    });
+  it.each([["--engine", "interpreter"], ["--profile"]])("is refused with %s", async (...args) => {
+    const { code, output } = await run("--json", "--symmetry", "auto", ...args);
+    expect([code, output]).toEqual([151, expect.stringContaining("`--symmetry` has no effect with")]);
   });
 
   it("is abandoned if a result depends on the order of members", async () => {
