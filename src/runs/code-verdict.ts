@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import { type OptionSyntax, shellQuote } from "../base/options/index.ts";
-import { type Diagnostic, type RuleId, severityOf, warningsForConformance } from "../base/source/index.ts";
+import { commandLinePath, type Diagnostic, severityOf, warningsForConformance } from "../base/source/index.ts";
 import type { ProtocolWarning } from "../conformance/compare/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { bundledOriginalOf } from "../host/model-path.ts";
@@ -39,8 +39,9 @@ export interface JudgedMessages extends Pick<Messages, "ofCode" | "ofModel"> {
 
 type Message = Diagnostic & { readonly call?: string };
 
-/** The warnings about the choice of the model. The others about a model are accepted by a comment in its text. */
-const selectionRules: readonly RuleId[] = ["first-model", "overridden-setting"];
+/** Whether a warning is about the choice of the model or its settings. The others are accepted by a comment in its text. */
+const isOfSelection = ({ rule, span }: Diagnostic): boolean =>
+  rule === "first-model" || rule === "overridden-setting" || !span || span.source.path === commandLinePath;
 
 export class MessageJudge {
   readonly strict: boolean;
@@ -63,14 +64,14 @@ export class MessageJudge {
     const code = [...guessWarnings(guesses), ...found.ofCode]
       .map((one) => (one.rule === "widened-type" ? { ...one, accept: grow } : one))
       .map((one) => this.#withKind(one));
-    const isOfSelection = ({ rule }: Diagnostic): boolean => selectionRules.includes(rule);
-    const selection = found.ofModel.filter(isOfSelection).map((one) => this.#withKind(one));
+    const relevant = warningsForConformance(found.ofModel);
+    const selection = relevant.filter(isOfSelection).map((one) => this.#withKind(one));
     const isOpen = (one: Message): boolean => one.severity === "warning" && one.accept === undefined;
     // An object has only one `accept`, so the line lists all that the definition needs.
     const line = this.#acceptLine([...code, ...selection].filter(isOpen).map(nameOf));
     const withLine = <One extends Message>(one: One): One => (isOpen(one) ? { ...one, accept: line } : one);
     const ofCode = code.map(withLine);
-    const ofText = warningsForConformance(found.ofModel.filter((one) => !isOfSelection(one)));
+    const ofText = relevant.filter((one) => !isOfSelection(one));
     const ofModel = [...ofText, ...selection.map(withLine)];
     const warnings = [...ofModel, ...collectedCodeWarnings(ofCode, suite)];
     return { ofCode, ofModel, warnings, failing: judgeWarnings([], warnings, this).failing };
@@ -124,7 +125,7 @@ function guessWarnings(guesses: readonly GrowthGuess[]): readonly ProtocolWarnin
 /** The properties with which a user runs a bundled protocol at other sizes, or against another model. */
 const adaptable: readonly string[] = [
   ...["model", "config", "set", "runs", "grow", "searches", "within", "maxStates", "maxMatchStates"],
-  ...["partial", "unchecked", "strict", "accept"],
+  ...["partial", "partialDesign", "unchecked", "strict", "accept"],
 ];
 
 /**

@@ -19,8 +19,8 @@ import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison }
 import { type LoadedProtocol, settingsOf } from "./definition.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
-import { hasAdaptedDesign, suitedGrow, validateSequences } from "./inherited-settings.ts";
-import { jobForCode, jobsOf, type ModelChoice, overriddenSettings, sourceOf } from "./jobs.ts";
+import { suitedGrow, suitedPartialDesign, validateSequences } from "./inherited-settings.ts";
+import { jobForCode, jobsOf, type ModelChoice, sourceOf, warningsOfJob } from "./jobs.ts";
 import { maskedComparison, maskFor } from "./masking.ts";
 import { prepareSystemComparison } from "./system-comparison.ts";
 
@@ -52,7 +52,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const kinds = definition.kind === "system" ? [] : Object.keys(definition.protocol.processes);
   const job = jobForCode(selected.value.jobs, kinds);
   const { model } = job;
-  const warnings = [...model.warnings, ...configurationWarnings(job, request)];
+  const warnings = warningsOfSearch(job, request);
   if (definition.kind === "system") {
     const problem = validateUnchecked(job, settings);
     if (problem !== undefined) return { problem };
@@ -73,19 +73,17 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
     async run() {
       const compared = await compare({ ...request, definition: { ...definition, protocol } }, job, selection, warnings);
       if (!("result" in compared) || compared.result.kind !== "holds") return compared;
-      const isAdapted = hasAdaptedDesign(protocol, path, selection, files);
-      return { ...compared, result: await withDesignCheck(compared.result, job, protocol, runner, isAdapted) };
+      const design = { ...protocol, partialDesign: suitedPartialDesign(protocol, path, selection, files) };
+      return { ...compared, result: await withDesignCheck(compared.result, job, design, runner) };
     },
   };
 }
 
-/** Applies `overriddenSettings` if the caller or a named search selects another configuration than the definition's. */
-function configurationWarnings(job: Job, { definition, search, choice }: ComparisonRequest): readonly Diagnostic[] {
+function warningsOfSearch(job: Job, { definition, search, choice }: ComparisonRequest): readonly Diagnostic[] {
   const settings = settingsOf(definition);
   const named = search && settings.searches?.[search.name];
   const config = choice?.config ?? named?.config;
-  if (config === undefined || config === configOf(settings)) return [];
-  return overriddenSettings(job, { ...choice, set: named?.set });
+  return warningsOfJob(job, { ...choice, set: named?.set }, config !== undefined && config !== configOf(settings));
 }
 
 async function compare(

@@ -45,27 +45,24 @@ export function validateUnchecked({ model }: Job, protocol: SharedSettings): str
   return `\`unchecked\`: ${model.name} has no property ${unknown}; it has ${names.join(", ") || "none"}`;
 }
 
-/** `isAdapted` says that `partialDesign` comes from a bundled protocol, and was meant for another design. */
 export async function withDesignCheck(
   result: ComparisonResult,
   job: Job,
   { maxStates = 0, unchecked = [], partialDesign = false }: Omit<Protocol, "processes">,
   runner: CheckerSupervisor,
-  isAdapted: boolean,
 ): Promise<ComparisonResult> {
   const { statistics } = result;
   const isNarrowedByUser = result.asked.isReplay || (!result.system && result.asked.isPartial);
   const { model, ...names } = selectProperties(job, unchecked);
   const isPartial = partialDesign && (isNarrowedByUser || (!result.system && result.statistics.isNarrowed));
-  const scope: DesignResult = { ...names, mayBeUnfinished: isPartial && !isAdapted };
+  const scope: DesignResult = { ...names, mayBeUnfinished: isPartial };
   if (scope.properties.length === 0 && !scope.hasAssertions) return comparisonResult({ ...result, design: scope });
 
   const machine = createMachine(model);
   const search = {
     maxStates: Math.max(
-      isPartial ? minStates.partial : minStates.whole,
+      isPartial ? minStates.partial : Math.max(minStates.whole, maxStates),
       statesPerProductState * statistics.pairs,
-      scope.mayBeUnfinished ? 0 : maxStates,
     ),
     mayBeTiny: statistics.pairs <= maxTinyProduct && !model.actions.flatMap(choicesOf).some(isLarge),
     isIgnored: isCutStep,
@@ -83,7 +80,7 @@ export async function withDesignCheck(
         : { title: found[0] },
     limit: limit === undefined && (finding || findings.length === 0) ? undefined : reached,
   };
-  const warnings = designWarnings(result, design, isNarrowedByUser || isPartial ? "note" : "warning");
+  const warnings = designWarnings(result, design, isNarrowedByUser ? "note" : "warning");
   return comparisonResult(withCodeWarnings({ ...result, design }, [...(statistics.warnings ?? []), ...warnings]));
 }
 

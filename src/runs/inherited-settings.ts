@@ -26,13 +26,13 @@ export function suitedGrow(protocol: Protocol, path: string, files: Files): Prot
     : protocol.grow;
 }
 
-/** Whether a definition is or spreads a bundled protocol, but is used with a model or settings that no search of it has. */
-export function hasAdaptedDesign(protocol: Protocol, path: string, choice: ModelChoice, files: Files): boolean {
+/** The `partialDesign` of a definition. That of a bundled protocol applies only to the model and settings of its searches. */
+export function suitedPartialDesign(protocol: Protocol, path: string, choice: ModelChoice, files: Files): boolean {
+  if (protocol.partialDesign !== undefined) return protocol.partialDesign;
   const original = bundledOriginalOf(protocol);
-  if (!original) return false;
-  if (choice.settings?.length || choice.faults?.length) return true;
-  if (!isBundledModel(original, path, files)) return true;
-  return ![{}, ...Object.values(original.searches ?? {})]
+  if (!original?.partialDesign || !isBundledModel(original, path, files)) return false;
+  if (choice.settings?.length || choice.faults?.length) return false;
+  return [{}, ...Object.values(original.searches ?? {})]
     .map((search) => withSearch(original, search))
     .some((one) => configOf(one) === choice.config && isDeepStrictEqual({ ...one.set }, { ...choice.set }));
 }

@@ -1,6 +1,6 @@
 /** Selects and loads the configurations of a model that function options or command-line flags ask for. */
 
-import { type Diagnostic, reportableDiagnostics, spanText } from "../base/source/index.ts";
+import { asNote, commandLinePath, type Diagnostic, reportableDiagnostics, spanText } from "../base/source/index.ts";
 import { type Job, parseSettings, selectJobs, settingTexts } from "../checker/driver/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import { settingName } from "../language/ir/index.ts";
@@ -77,12 +77,26 @@ export function jobForCode([job, ...others]: readonly [Job, ...Job[]], kinds: re
 }
 
 /**
- * Warns of each value of the job's configuration that a definition's `set` overrides. The settings in `deliberate` were
- * given for this run, and get no warning.
+ * Returns the warnings about the model against which code is checked, and about its settings. `given` has the settings
+ * of this run. The others come from the definition, and `isOtherConfig` says that they were written for another
+ * configuration. If this one turns off the fault that such a setting adjusts, that is only a note.
  */
-export function overriddenSettings({ configuration, settings }: Job, deliberate: ModelChoice): readonly Diagnostic[] {
-  const flags = parseSettings(deliberate.settings ?? [], deliberate.faults ?? []).value ?? [];
-  const exempt = [...Object.keys(deliberate.set ?? {}), ...flags.map(settingName)];
+export function warningsOfJob(job: Job, given: ModelChoice, isOtherConfig: boolean): readonly Diagnostic[] {
+  const flags = (parseSettings(given.settings ?? [], given.faults ?? []).value ?? []).map(settingName);
+  const deliberate = [...Object.keys(given.set ?? {}), ...flags];
+  const warnings = job.model.warnings.map((warning): Diagnostic => {
+    const { span, ...unplaced } = warning;
+    const setting =
+      span?.source.path === commandLinePath && job.settings.find((one) => one.span.source === span.source);
+    if (!setting || flags.includes(settingName(setting))) return warning;
+    const own = { ...unplaced, message: `in the definition, ${warning.message}` };
+    return isOtherConfig && !deliberate.includes(settingName(setting)) ? asNote(own) : own;
+  });
+  return isOtherConfig ? [...warnings, ...overriddenSettings(job, deliberate)] : warnings;
+}
+
+/** Warns of each value of the job's configuration that a setting overrides, unless that is among the `exempt` ones. */
+function overriddenSettings({ configuration, settings }: Job, exempt: readonly string[]): readonly Diagnostic[] {
   return configuration.settings.flatMap((setting): readonly Diagnostic[] => {
     const { value, span } = setting;
     const name = settingName(setting);

@@ -26,7 +26,7 @@ import { boundingParameters, growProblem } from "../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { LoadedProtocol } from "./definition.ts";
 import { suitedGrow, validateSequences } from "./inherited-settings.ts";
-import { jobForCode, jobsOf, overriddenSettings, sourceOf } from "./jobs.ts";
+import { jobForCode, jobsOf, sourceOf, warningsOfJob } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
 import { validationSettings } from "./validation-settings.ts";
@@ -117,8 +117,8 @@ export function protocolModels(
     if ("diagnostics" in found) return found;
     const job = jobForCode(found.jobs, Object.keys(protocol.processes));
     // The purpose of `runs` is to replace the small values of a configuration.
-    const overridden = config === configOf(protocol) ? [] : overriddenSettings(job, { ...wanted, set: protocol.runs });
-    const model = { ...job.model, warnings: [...job.model.warnings, ...overridden] };
+    const warnings = warningsOfJob(job, { ...wanted, set: protocol.runs }, config !== configOf(protocol));
+    const model = { ...job.model, warnings };
     jobs.set(model, job);
     return model;
   };

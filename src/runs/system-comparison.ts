@@ -103,7 +103,7 @@ async function compare(
   if (result.kind === "holds")
     result =
       method.kind === "tours"
-        ? await withDesignCheck(result, job, settings, runner, false)
+        ? await withDesignCheck(result, job, settings, runner)
         : comparisonResult({ ...result, design: { ...scope, mayBeUnfinished: false, isSampled: true } });
   const { isComplete } = statistics;
   return { result, isComplete, replaySteps: outcome.savedCalls };

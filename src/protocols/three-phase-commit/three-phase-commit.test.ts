@@ -14,5 +14,5 @@ it("commits on one side of a partition and aborts on the other", async () => {
 
 it("still conforms to its model under a partition, so the flaw is in the protocol", async () => {
   const { goal: _, ...safety } = partitioned;
-  await lockstep({ ...safety, set: { Sites: 2 }, unchecked: "all" });
+  await lockstep({ ...safety, set: { Sites: 2 }, searches: undefined, unchecked: "all" });
 });

@@ -123,8 +123,8 @@ export async function expectAgreement(command: Command, given: Case): Promise<vo
 
 /** Pastes the `accept` line of a case's warnings into its definition, which must then pass. Returns the line. */
 export async function expectAcceptance(command: Command, given: Case): Promise<string> {
-  const { output } = await observe([command, fileOf(given), ...(given.flags ?? [])], hostOf());
-  const [, line = ""] = /to accept it, add: (.*)/.exec(output) ?? [];
+  const { output, errors } = await observe([command, fileOf(given), ...(given.flags ?? [])], hostOf());
+  const [, line = ""] = /(?:to accept it, add:|^ {2}accept) +(.*)/m.exec(output + errors) ?? [];
   await expectAgreement(command, { ...given, definition: `${given.definition}, ${line}`, exit: 0, says: "" });
   return line;
 }

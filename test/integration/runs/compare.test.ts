@@ -34,6 +34,14 @@ const guess: Case = {
   says: "on the guess that Max may grow",
 };
 
+const idleSetting: Case = {
+  title: "a setting of a fault that the configuration turns off",
+  model: `${counter}fault crash { total: 1 }\ncheck default { crash.total = 0 } expect holds\ncheck calm { crash.total = 0 } expect holds\n`,
+  definition: `${processes()}, set: { "crash.restart": false }`,
+  exit: 15,
+  says: "in the definition, `crash.restart` has no effect",
+};
+
 const cases: readonly Case[] = [
   { title: "correct processes", definition: processes(), exit: 0 },
   { title: "a correct system", definition: system(), exit: 0 },
@@ -58,6 +66,13 @@ const cases: readonly Case[] = [
   { title: "a property in `unchecked`", model: broken, definition: `${processes()}, unchecked: ["Small"]`, exit: 0 },
   sideEffects,
   guess,
+  idleSetting,
+  {
+    ...idleSetting,
+    title: "a setting that a search inherits, and whose fault it turns off",
+    definition: `${idleSetting.definition}, searches: { calm: { config: "calm" } }`,
+    exit: 0,
+  },
   {
     ...sideEffects,
     title: "a warning in named searches",
@@ -100,6 +115,7 @@ test.each(cases)("$title", (one) => expectAgreement("compare", one));
 test.each([
   [sideEffects, 'accept: ["side-effect Date.now", "side-effect Math.random"],'],
   [guess, 'grow: ["Max"],'],
+  [idleSetting, 'accept: ["no-effect"],'],
   [{ title: "a name", definition: `${processes()}, values: { Id: String }`, exit: 15 }, 'accept: ["ignored-name Id"],'],
 ] as const)("the line that accepts warning %# works", async (one, line) => {
   expect(await expectAcceptance("compare", one)).toBe(line);

@@ -5,6 +5,7 @@ import path from "node:path";
 import { lockstep, simulate } from "lockstep";
 import { afterAll, expect, it, vi } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { asBundled } from "../../../../src/host/bundled-protocol.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
@@ -176,14 +177,11 @@ it.each([{}, { partial: true }, { replay: [] }])("finds a deep violation in a wi
   await expect(lockstep(wide(), {}, options)).rejects.toThrow("Vacancy violated");
 });
 
-it("notes an unfinished search if `partialDesign` is inherited, and the model is not the bundled one", {
-  tags: "slow",
-}, async () => {
-  const original = { ...wide(), partialDesign: true };
-  expect((await lockstep(original)).notChecked).toMatchObject([{ name: "Vacancy" }, { name: "some states" }]);
-  const adapted = { ...original, ...wide(), [Symbol.for("lockstep.bundledProtocol")]: original };
-  expect((await lockstep(adapted)).warnings).toMatchObject([{ rule: "unchecked-design", severity: "note" }]);
-  await expect(lockstep({ ...adapted, maxStates: 100_000 })).rejects.toThrow("Vacancy violated");
+it("applies the `partialDesign` of a bundled protocol to another model only if the user repeats it", async () => {
+  const adapted = { ...asBundled({ ...wide(), model: "models/raft.spec", partialDesign: true }), ...wide() };
+  await expect(lockstep(adapted)).rejects.toThrow("Vacancy violated");
+  const { notChecked } = await lockstep({ ...adapted, partialDesign: true });
+  expect(notChecked).toMatchObject([{ name: "Vacancy" }, { name: "some states" }]);
 });
 
 it("gives the same verdict on a slow machine", async () => {
