@@ -6,10 +6,21 @@ const grow = (...names: readonly string[]): string => names.map((name) => `--gro
 const raft = grow("MaxTerm", "MaxLog", "Values", "MaxElections", "InFlight");
 const models = "../node_modules/lockstep/models";
 
-/** By fixture and recorded line: the `flags` with which it gives the recorded result, or else today's exit code. */
-export const upgrades: Readonly<Record<string, { readonly flags?: string; readonly exit?: number }>> = {
+interface Upgrade {
+  /** The flags with which the command gives the recorded result. */
+  readonly flags?: string;
+  /** Today's exit code, if no flags restore the recorded one. */
+  readonly exit?: number;
+  /** A recorded JSON field that this result lacks today, together with all that is in it. */
+  readonly absent?: string;
+}
+
+/** By fixture and recorded line. */
+export const upgrades: Readonly<Record<string, Upgrade>> = {
   [`0f38c42/logs: conform ${models}/raft.spec raft.jsonl`]: { flags: raft },
-  [`7ab3765/logs: conform ${models}/raft.spec raft-duplication.jsonl`]: { flags: raft },
+  [`7ab3765/logs: conform ${models}/raft.spec raft-duplication.jsonl`]: {
+    flags: `${raft} --fault duplication.total=1`,
+  },
   [`9312cc89/logs: conform ${models}/raft.spec raft.jsonl --strict`]: { flags: raft },
   [`9312cc89/logs: conform ${models}/multi-paxos-service.spec multi-paxos.jsonl --strict`]: {
     flags: grow("Slots", "Rounds", "Commands", "News"),
@@ -27,6 +38,8 @@ export const upgrades: Readonly<Record<string, { readonly flags?: string; readon
   // `logs.test.ts` checks this log with `loggedFaults: false`.
   "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 15 },
   "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --json": { exit: 15 },
+  // The use of a declared `lag` is no warning. It is in `reordered`.
+  "a2a68938/commands: conform order.spec a.jsonl b.jsonl --map order.map.ts --json": { absent: ".results[].warnings" },
   "a2a68938/definitions: compare warm.mjs --workers 1 --json": { flags: "--accept widened-type" },
   "a2a68938/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": {
     flags: "--accept widened-type",
