@@ -85,6 +85,8 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
       isAtLimit: isEvaluatorLimit(error),
     });
   let candidates = paths.start(initial.states);
+  /** The first line that a bound lets match only some of its steps. The others might have failed a later line. */
+  let partlyCut: RunTarget | undefined;
   for (const step of run.steps) {
     if (step.kind === "expect" && step.isFilter) {
       const states = paths.reached;
@@ -139,7 +141,9 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
       for (const item of found) next.push({ from: state, step: item });
     }
     if (next.length === 0 && cutIn) return fail(cutProblem(run, step.target), cutIn);
+    if (cutIn) partlyCut ??= step.target;
     if (step.kind === "disabled") continue;
+    if (next.length === 0 && partlyCut) return fail(cutProblem(run, partlyCut, true), candidates[0]);
     if (next.length === 0) return fail(disabledStepError(paths, run, step.target, candidates), candidates[0]);
     candidates = paths.extend(next);
     if (candidates.length > maxCandidates) {
@@ -151,16 +155,19 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
       });
     }
   }
+  if (partlyCut) return fail(cutProblem(run, partlyCut, true), candidates[0]);
   const violations = checks && violationsOf(paths, checks);
   const shown = violations?.[0]?.finding?.trace;
   const trace = shown ? paths.completed(shown) : candidates[0] && paths.traceTo(candidates[0]);
   return { run, trace, violations };
 }
 
-const cutProblem = (run: Run, target: RunTarget): Problem => ({
+const cutProblem = (run: Run, target: RunTarget, isPartial = false): Problem => ({
   span: target.span,
-  message: `run ${run.name}: a bound cuts ${text(target)} here, so the system may still take this step`,
-  hint: `a bound limits only the search: raise it, as in \`run ${run.name} with { … }\`, or write a guard if the system must not take the step`,
+  message: isPartial
+    ? `run ${run.name}: a bound cuts some of the steps that ${text(target)} matches, so those were not followed`
+    : `run ${run.name}: a bound cuts ${text(target)} here, so the system may still take this step`,
+  hint: `a bound limits only the search: raise it, as in \`run ${run.name} with { … }\`, or ${isPartial ? "name the step's arguments and picks" : "write a guard if the system must not take the step"}`,
   isCut: true,
 });
 

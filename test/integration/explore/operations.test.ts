@@ -144,7 +144,8 @@ describe("generated values", () => {
   };
 
   it("are found by repeating a serial run, and listed", async () => {
-    const { operations } = await explore({ stores: { db: new Table() }, nodes: {}, operations: { post } });
+    const accept = ["one sequence of Math.random"];
+    const { operations } = await explore({ stores: { db: new Table() }, nodes: {}, operations: { post }, accept });
     expect(operations.ignored).toContainEqual({ path: "db.rows.at", reason: "time" });
   });
 

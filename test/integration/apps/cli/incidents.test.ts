@@ -228,6 +228,14 @@ run r { a.ping(1); a.ping(2); deliver Ping; deliver Ping { n: 2 } }`;
     expect(output).toContain("step 2 sent this message, but the network was full and dropped it (Room = 1)");
   });
 
+  it.each([
+    ["jump; expect x < 3", 3],
+    ["jump(2); expect x < 3", 0],
+  ])("is inconclusive if a bound cuts some of the steps of a line: %s", async (lines, exit) => {
+    const files = counter(`action jump(n in 1..4) bound n < 3 { x := n }\nrun r { ${lines} }`);
+    expect((await run("--scenario r", files)).exit).toBe(exit);
+  });
+
   it("is inconclusive if only a bound is in the way", async () => {
     const { exit, output } = await run(
       "--scenario r",
