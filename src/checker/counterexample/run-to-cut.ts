@@ -25,7 +25,7 @@ export function explainRunToCut(run: Trace, machine: Machine): Pick<Diagnostic, 
   const them = namesOf(cut).length > 1 ? "them" : "it";
   const lines = [...new Set(conditions.flatMap((condition) => narrowedLine(condition, cut) ?? []))];
   const example = lines.length > 0 ? `, as in ${lines.join(" and ")}` : "";
-  const remedy = `If progress must not rely on ${them}, leave ${them} out of the fairness${example}. Otherwise replace the ${limit} with a guard, and claim progress only below that limit`;
+  const remedy = `If progress must not rely on ${names}, leave ${them} out of the fairness${example}. Otherwise replace the ${limit} with a guard, and claim progress only below that limit`;
   return { found, isFoundList: true, hint: `the run may go on like this forever. ${remedy}` };
 }
 
