@@ -21,7 +21,7 @@ const residentMebibytes = (pid) => /VmRSS:\s*(\d+)/.exec(read(pid, "status"))[1]
 /** Makes each child print its exit code and the time of its main thread. */
 const probe = `if (process.send) process.on("exit", () =>
   console.error("exit", process.exitCode, process.getBuiltinModule("fs").readFileSync("/proc/self/schedstat", "latin1")))`;
-const watcher = spawn(process.execPath, [program, model, "--strict", "--workers", "1", "--watch"], {
+const watcher = spawn(process.execPath, [program, model, "--workers", "1", "--watch"], {
   env: { ...process.env, NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(probe)}` },
   stdio: ["ignore", "ignore", "pipe"],
 });

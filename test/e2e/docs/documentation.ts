@@ -18,6 +18,6 @@ export function documentation(): readonly string[] {
   return ["README.md", ...pages.sort()];
 }
 
-/** Whether new users copy from the page, so that its checks must be strict. */
+/** Whether new users copy from the page, so that its checks must have no warning. */
 export const isStartingPoint = (page: string): boolean =>
   /^(?:README\.md|docs\/tutorials\/|docs\/tools\/ci\.md|examples\/|skills\/)/.test(page);

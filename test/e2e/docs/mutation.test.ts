@@ -9,7 +9,7 @@ import { readPage } from "./page.ts";
 import { createSession } from "./session.ts";
 
 const orderSurvivors = [
-  // No order is then cancelled, so a strict check fails with `empty-implication`.
+  // No order is then cancelled, so the check fails with `empty-implication`.
   "cancel without `status := Cancelled`",
 ];
 

@@ -41,7 +41,7 @@ it.each(["--no-install lockstep --all models --json --strict", "--no-install loc
 
 it("refuses to run if npm has taken `--strict` for itself", () => {
   const project = projectWith(`exec node "${resolve("dist/cli.js")}" "$@"`);
-  const model = "model Unused state x: 0..1 = 0 action flip { x := 1 - x } action never when x > 1 { x := 0 }";
+  const model = "model Stale state x: 0..1 = 0\n// lockstep-ignore never-enabled: stale\naction flip { x := 1 - x }";
   writeFileSync(join(project.cwd, "a.spec"), model);
   const exitOf = (line: string) => spawnSync("npx", ["--no", "lockstep", ...line.split(" ")], project).status;
   expect(["a.spec", "a.spec --strict", "--strict a.spec"].map(exitOf)).toEqual([0, 15, 151]);

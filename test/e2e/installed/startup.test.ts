@@ -77,7 +77,6 @@ it("imports modules on demand only for what it leaves to the whole program", () 
   const imported = [...withoutSubcommands.matchAll(/\bimport\("(.*?)"\)/g)].map(([, path]) => basename(path!, ".ts"));
   // These imports would fail. Before you add one, make sure that no option listed in `fast-start.ts` reaches it.
   expect([...new Set(imported)].sort()).toEqual([
-    "disk",
     "disk-folder",
     "dot",
     "mutate",
