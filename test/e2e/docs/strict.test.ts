@@ -19,12 +19,12 @@ it("no first page and no example is strict", () => {
 
 it.each(["first", "protocol first", "system first", "service"])("`new %s` is not strict", async (words) => {
   const host = createFakeHost(new Map([["package.json", "{}"]]));
-  let printed = "";
-  const output = { ...host.output, write: (text: string) => void (printed += text) };
+  const printed: string[] = [];
+  const output = { ...host.output, write: (text: string) => void printed.push(text) };
   const read: typeof disk.read = (path) => (host.files.has(path) ? host.read(path) : disk.read(path));
   expect(await main(["new", ...words.split(" ")], { ...host, output, read, packageFolder: "." })).toBe(0);
   expect(host.files.size).toBeGreaterThan(1);
-  expect([printed, ...host.files.values()].filter((text) => strict.test(text))).toEqual([]);
+  expect([...printed, ...host.files.values()].filter((text) => strict.test(text))).toEqual([]);
 });
 
 it("`new NAME` prints a command that passes", async () => {
