@@ -1,5 +1,6 @@
 /** The plan of `conform`: loads a model and a mapping, checks logs against them, and judges the result. */
 
+import { optionErrors } from "../base/options/index.ts";
 import { type Diagnostic, warningsForConformance } from "../base/source/index.ts";
 import { Cancelled, type Environment, Supervisor } from "../base/support/index.ts";
 import { parseSettings } from "../checker/driver/index.ts";
@@ -216,7 +217,7 @@ async function checkLogs(
 function usageError(
   { mapping }: MappedModel,
   paths: readonly string[],
-  { advise, work }: LogRequest,
+  request: LogRequest,
 ): Pick<Diagnostic, "message" | "hint"> | undefined {
   if (paths.length === 0) return { message: "no log was given" };
   if (paths.indexOf("-") !== paths.lastIndexOf("-")) return { message: "the standard input can be read only once" };
@@ -225,7 +226,5 @@ function usageError(
       message: "several logs can be checked together only with a mapping that has `read`",
       hint: "combine logs in Lockstep's own format with `check merge`",
     };
-  if (mapping.read && (advise || work !== undefined))
-    return { message: `${advise ? "--advise" : "--work"} does not apply to a mapping that has \`read\`` };
-  return undefined;
+  return mapping.read && optionErrors("conform", request, { input: "with a mapping that has `read`" })[0];
 }

@@ -244,7 +244,7 @@ describe("a queued check does not pass", () => {
 
   it("for theories alone", async () => {
     const { exit, errors } = await observe(["spec"], hostWith(), new FakeQueue());
-    expect(errors).toContain("`--queue` applies to models");
+    expect(errors).toContain("`--queue` has no effect on theories");
     expect(exit).toBe(151);
   });
 });
