@@ -160,7 +160,7 @@ function isAbout({ rule, span }: Diagnostic, { property, part }: Candidate): boo
 }
 
 function warningOf({ property: { name, span }, part }: Candidate): WeakProperty {
-  const common = { rule: "weak-property", property: name } as const;
+  const common = { rule: "weak-property", property: name, gist: `${name} is weak` } as const;
   if (!part) {
     const hint = "correct the formula, or widen a type or raise a parameter so that a violation fits";
     return { ...common, kind: "cannot-fail", span, message: `${name} cannot be false with these parameters`, hint };

@@ -333,6 +333,8 @@ class CheckPlan {
       const own = checksOfMutation(mutation);
       const added = this.#collect(mutation.job, warningsOfMutation(mutation));
       this.#checks.push(...own);
+      const first = checks.find((check) => this.#holding.has(check))!;
+      this.#checked.set(first, [...this.#checked.get(first)!, ...own]);
       hasMutated = true;
       await this.#observer.mutation?.(mutation, judgeWarnings(own, added, this.#settings));
       if (mutation.limit === "interrupted") break;

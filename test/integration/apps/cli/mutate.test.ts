@@ -41,6 +41,14 @@ terminal when True
 const twoSizes = `${seats}check default { } expect holds, states 2\ncheck two { Guests = 2 } expect holds\n`;
 const crowding = "sit without `seated = {}`";
 
+it("a weak property is the last word on a model whose search has passed", async () => {
+  const { exit, output } = await runLine("m.spec --mutate --all --engine interpreter", {
+    "m.spec": `${twoSizes}invariant Few: len(seated) <= 2`,
+  });
+  expect(exit).toBe(15);
+  expect(output).toMatch(/\n\? Seats is not fully tested: Few is weak\n\n2 configurations checked, 1 did not pass\n/);
+});
+
 describe("edits", () => {
   it("lead to a missing property, and fail only a strict check", async () => {
     const { exit, edit } = await run(parcel);
