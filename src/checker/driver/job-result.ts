@@ -18,7 +18,7 @@ export interface JobResult extends SearchWithWalks, Pick<Vacuity, "usedParts"> {
   readonly coverage?: Coverage;
   /** Warnings, such as those about properties that hold vacuously. They include the accepted ones. */
   readonly warnings: readonly Diagnostic[];
-  /** The invariants that no state can violate with these parameters, if the search passed and any are known. */
+  /** Of the invariants that hold, those that no state can violate with these parameters, if any are known. */
   readonly cannotFail?: readonly string[];
   /** Present if the request asks to check the file's `expect` clause, and there is one. */
   readonly expectation?: Expectation;

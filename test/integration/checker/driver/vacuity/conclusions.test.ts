@@ -143,6 +143,13 @@ describe("an invariant that cannot be false", () => {
     expect(Object.values(files).join()).toContain(note);
   });
 
+  it("is named beside the violation of another property", async () => {
+    const { output } = await check(model(small, "invariant Zero: x = 0"), " --continue --json");
+    const { results, checks } = JSON.parse(output);
+    expect(results[0]).toMatchObject({ verdict: "violated", cannotFail: ["Few"] });
+    expect(checks.map(({ name }) => name)).not.toContain("invariant Few");
+  });
+
   it("is named for a family only if it cannot be false in any member", async () => {
     const text = model(small, "invariant Low: x < 3 - Max mod 2", "check sizes for Max in 1..2 { } expect holds");
     expect((await check(text, " --config sizes")).output).toContain(note);
