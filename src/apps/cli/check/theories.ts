@@ -48,6 +48,10 @@ export async function checkTheories(
   const folders = modelFolders(paths, request, context);
   if (folders.length === 0) return undefined;
   const reports = { ...request, json: request.json || request.format === "json" };
+  const ignored = [...optionErrors("check", request.given, { input: "on the axiom table" })];
+  if (request.json && request.format && request.format !== "json")
+    ignored.push(replacedError(`--format ${request.format}`, "--json"));
+  if (ignored.length > 0) return concludeWithErrors(reports, context, ignored);
   const { value: table, diagnostics } = await traceTheories(paths, folders, library, request, context, watch);
   if (!table) return concludeWithErrors(reports, context, diagnostics);
   const { rows, limit } = table;
@@ -56,14 +60,10 @@ export async function checkTheories(
     ? [{ suite: "models", name: "the rest of the table", file: "", ...undecidedByStop({ limit }) }]
     : [];
   const hasModels = rows.some(({ axioms }) => axioms.some(({ claims }) => claims.length > 0));
-  const input =
-    hasModels || limit || diagnostics.length + table.warnings.length > 0
-      ? "on the axiom table"
-      : "on theories without models";
-  const ignored = [...optionErrors("check", request.given, { input })];
-  if (request.json && request.format && request.format !== "json")
-    ignored.push(replacedError(`--format ${request.format}`, "--json"));
-  if (ignored.length > 0) return concludeWithErrors(reports, context, ignored);
+  if (!hasModels && !limit && diagnostics.length + table.warnings.length === 0) {
+    const unused = optionErrors("check", request.given, { input: "on theories without models" });
+    if (unused.length > 0) return concludeWithErrors(reports, context, unused);
+  }
   if (!reports.json) printTable(rows, request, context);
   // A model repeats the warnings of its theories.
   const ofTheories = uniqueDiagnostics(theories.flatMap(({ warnings }) => warnings));
