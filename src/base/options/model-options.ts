@@ -241,14 +241,14 @@ export const prove = {
       ...shared.config,
       type: types.names,
       library: types.text,
-      help: "use this `proof` or `check` declaration instead of the default one",
+      help: "use this `proof` or `check`",
     },
     set: { ...shared.set, help: "fix a parameter at this value" },
     fault: { ...shared.fault, help: "override a fault budget, e.g. crash.total=any" },
     only: {
       ...check.only,
       flag: "--only <claim>",
-      help: "prove only this property, lemma or loop invariant, `deadlock` or `noModelError`",
+      help: "prove only this property, lemma, loop invariant, `deadlock` or `noModelError`",
     },
     strict: shared.strict,
     action: {

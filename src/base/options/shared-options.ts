@@ -41,7 +41,7 @@ export const grow: OptionSpec = {
 export const strict: OptionSpec = {
   flag: "--strict",
   library: types.boolean,
-  help: "also fail on advice, such as a stale `lockstep-ignore` comment (exit 15)",
+  help: "also fail on advice (exit 15)",
   group: "What to check",
 };
 
