@@ -18,10 +18,14 @@ type Receivers = Partial<Record<CommandName, readonly string[]>>;
 
 const ofComparePlan = ["runs/compare.ts", "runs/searches.ts", "runs/code-verdict.ts", "checker/driver/"];
 const ofSimulatePlan = ["runs/simulate.ts", "runs/simulation.ts", "runs/protocol-runs.ts", "runs/code-verdict.ts"];
+const ofCheckPlan = ["base/support/supervisor.ts", "runs/check/", "checker/driver/"];
+const ofProvePlan = ["base/support/supervisor.ts", "runs/prove.ts", "prover/driver/"];
+/** Reads `strict`: these plans pass their options to `judgeWarnings`. */
+const judge = "output/report/checks/warnings.ts";
 
 const ofFlags: Receivers = {
-  check: ["base/support/supervisor.ts", "apps/cli/arguments.ts", "checker/driver/"],
-  prove: ["base/support/supervisor.ts", "apps/cli/commands/prove.ts", "prover/driver/"],
+  check: ["apps/cli/arguments.ts", ...ofCheckPlan],
+  prove: ["apps/cli/commands/prove.ts", ...ofProvePlan],
   view: ["apps/cli/commands/view.ts"],
   fmt: ["apps/cli/commands/fmt.ts"],
   eval: ["apps/cli/commands/eval.ts", "base/support/supervisor.ts"],
@@ -31,8 +35,8 @@ const ofFlags: Receivers = {
   code: ["apps/cli/commands/code.ts"],
   cluster: ["apps/cli/cluster/cluster.ts"],
   node: ["apps/cli/cluster/node.ts"],
-  conform: ["apps/cli/commands/conform.ts"],
-  history: ["apps/cli/commands/history.ts", "traces/histories/"],
+  conform: ["apps/cli/commands/conform.ts", "runs/log-check.ts"],
+  history: ["apps/cli/commands/history.ts", "traces/histories/", "base/support/supervisor.ts"],
   merge: ["apps/cli/cluster/merge.ts"],
   new: ["apps/cli/commands/new.ts"],
   types: ["apps/cli/commands/types.ts"],
@@ -40,16 +44,16 @@ const ofFlags: Receivers = {
 };
 
 const ofLibraryOptions: Receivers = {
-  check: ["base/support/supervisor.ts", "api/check.ts", "checker/driver/"],
-  prove: ["base/support/supervisor.ts", "api/prove.ts", "prover/driver/"],
-  load: ["api/load.ts"],
-  explore: ["api/explore.ts", "explore/", "checker/driver/request.ts"],
+  check: ["api/check.ts", ...ofCheckPlan, judge],
+  prove: ["api/prove.ts", "host/model-path.ts", ...ofProvePlan, judge],
+  load: ["api/load.ts", "runs/jobs.ts"],
+  explore: ["api/explore.ts", "runs/exploration.ts", "explore/", "checker/driver/request.ts"],
   server: ["api/database-stores.ts"],
   postgres: ["api/database-stores.ts"],
   compare: ["api/lockstep.ts", ...ofComparePlan, "conformance/compare/"],
   simulate: ["api/simulate.ts", ...ofSimulatePlan],
   asyncProcess: ["api/async-process.ts"],
-  conform: ["api/conform.ts"],
+  conform: ["api/conform.ts", "runs/log-check.ts", judge],
 };
 
 /** The flags that need no read by name. */

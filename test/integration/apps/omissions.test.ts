@@ -94,7 +94,7 @@ it("omissions with one reason share a line, and each has its own item", async ()
   expect(await printed(args)).toContain(`not checked: ${names.slice(0, 8).join(", ")} and 2 more: not in the`);
   expect(await printed([...args, "--verbose"])).toContain(`not checked: ${names.join(", ")}: not in the`);
   const { notChecked } = JSON.parse((await observe([...args, "--json"], hostOf())).output);
-  expect(notChecked.map(({ name }) => name)).toEqual(names);
+  expect(notChecked.map(({ name }) => name)).toEqual(["invariant Defined", ...names]);
 });
 
 it("a family lists an omission once, however many members have it", async () => {

@@ -1,24 +1,24 @@
+/** Crosses each source of a warning or of advice with each entry point. A warning always fails, and advice only if strict. */
 import { describe, expect, it } from "vitest";
 import { conform } from "../../../src/index.ts";
 import { slowIf } from "../../tiers.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { observe } from "./cli/jobs/fake-queue.ts";
-import { argsOf, entryPoints, hostOf, kinds, projectOf, runLibrary, useProjects } from "./entry-points.ts";
+import { argsOf, entryPoints, hostOf, kinds, projectOf, runLibrary, useProjects, without } from "./entry-points.ts";
 
 useProjects();
 
 const ineffective = "type Id = symmetric i[1..2] ordered";
 
-/** `reaches` lists the kinds of check that have the warning, and `passes` those that pass with it, unless it is advice in a strict run. */
+/** `reaches` lists the kinds of check that have the message. */
 const sources = [
-  { name: "nothing", rule: undefined, passes: kinds },
+  { name: "nothing", rule: undefined },
   { name: "the text", rule: "no-effect", model: ineffective, reaches: kinds.filter((kind) => kind !== "history") },
   {
     name: "an accepted warning",
     rule: "no-effect",
     model: `${ineffective} // lockstep-ignore no-effect: it is meant`,
     reaches: kinds.filter((kind) => kind !== "history"),
-    passes: kinds,
     isAccepted: true,
   },
   {
@@ -32,7 +32,7 @@ const sources = [
     rule: "unused-ignore",
     model: "// lockstep-ignore held-up: it was",
     reaches: ["check"],
-    passes: kinds,
+    isAdvice: true,
   },
   {
     name: "a family",
@@ -61,12 +61,12 @@ const sources = [
     text: "left-pad",
     system: 'standIns: { "left-pad": "noop" }',
     reaches: ["explore"],
-    passes: kinds,
+    isAdvice: true,
   },
 ];
 
-describe.each(sources)("a warning from $name", (source) => {
-  const { rule, text = rule, reaches = kinds, passes = [], isAccepted = false } = source;
+describe.each(sources)("a message from $name", (source) => {
+  const { rule, text = rule, reaches = kinds, isAdvice = false, isAccepted = false } = source;
   for (const { name, run, kinds: supported, modes = [false, true] } of entryPoints) {
     if (source.config && run === runLibrary) continue;
     for (const kind of supported.filter((one) => reaches.includes(one)))
@@ -77,7 +77,7 @@ describe.each(sources)("a warning from $name", (source) => {
           for (const strict of modes) {
             const found = await run(kind, projectOf(source), strict);
             expect(found, `strict: ${strict}`).toMatchObject({
-              passes: passes.includes(kind) && !(strict && (rule === "unused-ignore" || rule === "explore-warning")),
+              passes: !rule || isAccepted || (isAdvice && !strict),
               isAccepted,
             });
             if (!rule || isAccepted) expect(found.warnings).toEqual([]);
@@ -88,11 +88,14 @@ describe.each(sources)("a warning from $name", (source) => {
   }
 });
 
-it("`explore` fails on a warning about its model", async () => {
-  const project = projectOf({ model: ineffective });
-  const { exit, errors } = await observe([...argsOf("explore", project), "--quiet"], hostOf());
-  expect([exit, errors]).toEqual([15, expect.stringContaining("no-effect")]);
-});
+for (const kind of without("history"))
+  it(`\`${kind} --quiet\` prints a warning, and JUnit has it as a failure`, slowIf(kind === "prove"), async () => {
+    const args = [...argsOf(kind, projectOf({ model: ineffective })), "--quiet", "--junit", "out.xml"];
+    const { exit, output, errors, saved } = await observe(args, hostOf());
+    expect([exit, output]).toEqual([15, expect.stringMatching(/\? not passed: 1 warning to fix or accept\n$/)]);
+    expect(output + errors).toContain("warning[no-effect]");
+    expect(saved["out.xml"]).toContain('failures="1"');
+  });
 
 it("`conform()` does not accept an unpaid shipment because of a misleading invariant", async () => {
   const text = `model Order
@@ -125,13 +128,13 @@ satisfies Live with { finished = main.given }`;
       ["models/pool.spec", model],
     ]),
   );
-  const { exit, errors } = await observe(["spec/live.spec", "--all", "--strict"], host);
+  const { exit, errors } = await observe(["spec/live.spec", "--all"], host);
   expect([exit, errors]).toEqual([15, expect.stringContaining("silence-not-checked")]);
 });
 
 it("two warnings with one message have different names in JUnit, and different fingerprints in SARIF", async () => {
   const model = "state n: 0..3 = 0\ninvariant A: n = 2 => lamp.lit\ninvariant B: n = 3 => lamp.lit";
-  const args = [...argsOf("check", projectOf({ model }), true), "--junit", "out.xml", "--sarif", "out.sarif"];
+  const args = [...argsOf("check", projectOf({ model })), "--junit", "out.xml", "--sarif", "out.sarif"];
   const { saved } = await observe(args, hostOf());
   const names = [...saved["out.xml"].matchAll(/name="warning this condition.*?\((invariant \w)/g)].map(
     ([, name]) => name,

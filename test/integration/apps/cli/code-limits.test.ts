@@ -26,6 +26,7 @@ const model = write(
   "dial.spec",
   "model Dial\nprocess Knob as knob {\n  durable n: 0..5 = 0\n  action turn when n < 5 { n += 1 }\n}\nterminal when True\n",
 );
+/** The I/O is that of `interruptAndSpin`, which the hook may call. */
 const definition = (name: string, last: number, more = ""): string =>
   write(
     `${name}.mjs`,
@@ -38,7 +39,7 @@ const knob = {
     if (type === "turn" && n < ${last}) return { state: { n: n + 1 }, store: { n: n + 1 } };
   },
 };
-export default { model: "dial.spec", processes: { Knob: knob }, ${more} };
+export default { model: "dial.spec", processes: { Knob: knob }, accept: ["side-effect I/O"], ${more} };
 `,
   );
 const goal = `goal: { missing: () => void hook("goal") }`;

@@ -11,7 +11,7 @@ terminal when True
 
 async function run(...args: readonly string[]) {
   const host = createFakeHost(new Map([["grid.spec", model]]));
-  const code = await main(["grid.spec", "--verbose", ...args], host);
+  const code = await main(["grid.spec", ...(args.includes("--json") ? [] : ["--verbose"]), ...args], host);
   const text = (stream: "output" | "errors") =>
     host.written
       .filter((item) => item.stream === stream)

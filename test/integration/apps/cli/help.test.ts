@@ -69,7 +69,6 @@ it.each([
   ["a.spec --symetry off", "did you mean `--symmetry`?"],
   ["fmt a.spec --help-al", "did you mean `--help-all`?"],
   ["a.spec --never-a-flag", "see `check --help-all`"],
-  ["explore a.mjs --seeds 1 --delays 1", "see `check explore --help-all`"],
   ["prove a.spec --gap 1", "it is an option of `check conform`, not of `check prove`; see `check prove --help-all`"],
   ["explore", "see `check explore --help`"],
   ["fmt a.spec --never-a-flag", "see `check fmt --help`"],

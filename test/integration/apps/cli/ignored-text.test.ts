@@ -28,7 +28,7 @@ describe("a timer's initial value", () => {
     ["= Some(1)", 12, "1 step"],
     ["in 1..K", 12, "1 step"],
     ["in {None, Some(2)}", 12, "2 steps"],
-    ["= 0", 12, "expired, not stopped"],
+    ["= 0", 150, "expired, not stopped"],
     ["= 3", 75, ""],
     ["in 2..3", 75, ""],
     ["= True", 150, "wrong type"],
@@ -64,7 +64,7 @@ describe("a theory", () => {
 
   it.each(["= 0", "in {0}", "initially v = 0", "fault restart", "check c { } expect holds", "constraint v < 2"])(
     "warns of `%s`",
-    (text) => check(model(text), 15, "no effect in a theory", "--strict"),
+    (text) => check(model(text), 15, "no effect in a theory"),
   );
 
   it.each([
@@ -77,8 +77,8 @@ describe("a theory", () => {
     ["with { w = v }", 'with { v = x } except Low because "too strict"', 0, "too strict"],
     ['with { w = v } except Low because "too strict"', "with { v = x }", 0, "too strict"],
     ["with { w = v }", 'with { v = x } satisfies Base with { w = x } except Low because "known"', 0, "known"],
-    ["with { w = v }", "for (j in 1..0) with { v = x }", 0, "this set is empty"],
-    ["with { w = v }", "with { v = x } invariant Low: x < 4", 0, "already has a property"],
+    ["with { w = v }", "for (j in 1..0) with { v = x }", 15, "this set is empty"],
+    ["with { w = v }", "with { v = x } invariant Low: x < 4", 150, "already has a property"],
   ])("passes on `satisfies Base %s` to `satisfies T %s`", (inner, outer, code, output) =>
     check(model(`satisfies Base ${inner}`, outer), code, output),
   );
@@ -90,7 +90,7 @@ describe("a theory", () => {
     await check(text, 13, "Fills", "--set", "Goal=0");
   });
 
-  it("cannot satisfy itself", () => check(model("satisfies T with { v = v }"), 0, "satisfy itself"));
+  it("cannot satisfy itself", () => check(model("satisfies T with { v = v }"), 15, "satisfy itself"));
 
   it("can use a structured parameter in an axiom", () => check(model("param S = {1, 2} axiom In: v in S"), 12));
 
@@ -98,8 +98,8 @@ describe("a theory", () => {
     check(model("process P as p { durable y: 0..3 = 0 } axiom A: p.y > 0"), 150));
 
   it.each([
-    ["axiom A: v < 3 or v = 3", 0, "which is not about steps"],
-    ["axiom A: eventually v = 3", 0, "which is not about steps"],
+    ["axiom A: v < 3 or v = 3", 150, "which is not about steps"],
+    ["axiom A: eventually v = 3", 150, "which is not about steps"],
     ["step axiom A: v > 1", 12, ""],
   ])("reads a mapped `old` in `%s`", (axiom, code, output) =>
     check(model(axiom, "only { A } with { v = old(x) }"), code, output),
@@ -129,9 +129,9 @@ describe("a scenario", () => {
 
   it("gets a warning only if the default check leaves it out", async () => {
     const text = `${model} run r { crash p2 } check small { N = 1 } expect holds`;
-    await check(text, 15, "`r` never runs", "--strict");
+    await check(text, 15, "`r` never runs");
     expect((await run(text, "--scenario", "r")).text).toContain("`r` never runs");
-    await check(`${text} check default { } expect holds`, 0, "", "--strict", "--all");
+    await check(`${text} check default { } expect holds`, 0, "", "--all");
   });
 });
 
@@ -146,9 +146,7 @@ describe("a variant", () => {
     "type Level = 0..9",
     "define max(a: Int, b: Int) = a",
     "process P { durable Top: 0..1 = 1 }",
-  ])("warns that `%s` changes inherited text", (text) =>
-    check(`${base} ${text}`, 15, "changes what M inherits", "--strict"),
-  );
+  ])("refuses `%s`, which changes inherited text", (text) => check(`${base} ${text}`, 150, "changes what M inherits"));
 
   it.each([
     "define Limit = 2",
@@ -157,7 +155,7 @@ describe("a variant", () => {
     "define max = 1",
     "process P { define Limit = 5 }",
     "define Limit = 3 replace invariant Small: x <= Limit",
-  ])("accepts `%s`", (text) => check(`${base} ${text}`, 0, "", "--strict"));
+  ])("accepts `%s`", (text) => check(`${base} ${text}`, 0));
 });
 
 describe("a structured parameter of an abstract model", () => {
@@ -174,7 +172,7 @@ describe("a structured parameter of an abstract model", () => {
     ["upTo(2)", "", 0, ""],
     ["{1}", ", S = S union {2}", 0, ""],
     ["{2}", ", S = {1}", 12, ""],
-    ["{True}", "", 0, "the abstract model A has `S`"],
+    ["{True}", "", 150, "the abstract model A has `S`"],
     ["{2}", ", S = {True}", 150, "wrong type"],
     ["{2}", ", S = {v}", 150, "cannot depend on the state"],
     ["{2}", ", v = 0", 150, "mapped twice"],
@@ -214,18 +212,20 @@ describe("text without an effect", () => {
     ],
     ["define r = { a: 0 } with { a: 1, a: 2 }", "a later one replaces it"],
     ["define q = [0] with { [1]: 1, [1]: 2 }", "a later one replaces it"],
-    ["define kinds = count(n mod 2 for n in 0..x)", "ignores this value"],
     ["type V = symmetric v[1..2] ordered", "`symmetric` has no effect"],
+  ])("`%s` gets a warning", (text, warning) => check(`${model} ${text}`, 15, warning));
+
+  it.each([
+    ["define kinds = count(n mod 2 for n in 0..x)", "ignores this value"],
     ["process P as p { task t { step a { goto a; x := 3 } } }", "never runs"],
-  ])("`%s` gets a warning", (text, warning) => check(`${model} ${text}`, 15, warning, "--strict"));
+  ])("`%s` is an error, since it seems to mean something else", (text, error) => check(`${model} ${text}`, 150, error));
 
   it("includes a family over an unused parameter", () =>
-    check(`${model} check f for Spare in 1..2 { } expect holds`, 15, "m.spec:2:", "--strict", "--all"));
+    check(`${model} check f for Spare in 1..2 { } expect holds`, 15, "m.spec:2:", "--all"));
 
-  it("includes `--set` of an unused parameter", () =>
-    check(model, 15, "does not use it", "--strict", "--set", "Spare=2"));
+  it("includes `--set` of an unused parameter", () => check(model, 151, "does not use it", "--set", "Spare=2"));
 
   it.each(["Spare = 2, N = Spare", "Half = 1", "Top = 4"])("does not include `%s`", (settings) =>
-    check(`${model} check default { ${settings} } expect holds`, 0, "", "--strict"),
+    check(`${model} check default { ${settings} } expect holds`, 0),
   );
 });

@@ -24,7 +24,7 @@ terminal when True
 
 describe("properties", () => {
   it("counts neither claims nor properties that were not selected", async () => {
-    const text = `${counter}invariant Other: x ≥ 0\nreachable One: x = 1\npossible Rises: ◇ x = 1`;
+    const text = `${counter.replace("x: 0..Max", "x: 0..3")}invariant Other: x ≠ 3\nreachable One: x = 1\npossible Rises: ◇ x = 1`;
     expect(await outputOf(text)).toContain(
       "2 properties: Small, Other\n  also     no deadlock · 2 reachability claims met",
     );
@@ -59,7 +59,7 @@ it("lists the parameters that set a size or were changed, wherever they are decl
     param Nodes = 2
     param Length = 1
     process Node as n[1..Nodes] { durable log: Seq<Bool, Length> = [] }
-    terminal when True`;
+    terminal when P7 > 0`;
   expect((await outputOf(text, "--set", "P7=1")).replace(/\s+/g, " ")).toContain(
     "M holds for P0=0, P1=1, P2=2, P7=1, Nodes=2, Length=1 and 5 more parameters",
   );

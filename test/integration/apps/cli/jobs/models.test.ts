@@ -238,7 +238,8 @@ describe("a queued check does not pass", () => {
 
   it.each(["--dot", "--watch", "--scenario twice", "--replay t.json"])("with %s", async (option) => {
     const { exit, errors } = await observe(["own/counter.spec", ...option.split(" ")], hostWith(), new FakeQueue());
-    expect(errors).toContain(`\`${option.split(" ")[0]}\` runs only on this machine`);
+    expect(errors).toContain(`\`--queue\` cannot be combined with \`${option.split(" ")[0]}\``);
+    expect(errors).toContain("it runs only on this machine");
     expect(exit).toBe(151);
   });
 

@@ -174,7 +174,7 @@ describe("diagnostics", () => {
     expect(diagnosticsOf(variant, "model B invariant I: x")).toEqual(['error unknown-name "base"']);
     expect(diagnosticsOf(variant, "model B invariant")).toEqual(['error syntax "base"']);
     expect(diagnosticsOf(`${variant} replace param N = 1`, "model B param N = 1")).toEqual([
-      "warning unchanged replace param N = 1",
+      "advice unchanged replace param N = 1",
     ]);
   });
 
