@@ -9,11 +9,6 @@ import { specs } from "./expectations.ts";
 const paths = specs("models/backend");
 
 describe.each(paths)("%s", (path) => {
-  it("passes `--all --strict`", { tags: "slow" }, async () => {
-    const { code, text } = await createSession().run([path, "--all", "--strict", "-w", "1"]);
-    expect(code, text).toBe(0);
-  });
-
   it("has no weak property, and explains each surviving edit", { tags: "slow" }, async () => {
     const { code, text, output } = await createSession().run([path, "--mutate", "--strict", "--json", "-w", "1"]);
     expect(code, text).toBe(0);

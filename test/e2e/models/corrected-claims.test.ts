@@ -47,7 +47,7 @@ const corrections: readonly Correction[] = [
       ["if initiator then Candidate else Lost", "Lost"],
       ["insert index(self) into messages[next]", "status := Candidate"],
     ],
-    weakening: [["⇝ ∃", "→ ◇ ∃"]],
+    weakening: [["(∃ n ∈ Node: n.status = Candidate) ⇝", "initially(∃ n ∈ Node: n.status = Candidate) → ◇"]],
   },
 ];
 

@@ -1,6 +1,6 @@
 /**
- * Checks the models' own expectations: each configuration has its expected verdict, the scenarios pass, and each theory
- * is satisfied by one model and violated by another. The `deep` configurations are in the extended tier.
+ * Checks the models' own expectations: each configuration has its expected verdict and no warning, the scenarios pass,
+ * and each theory is satisfied by one model and violated by another. The `deep` configurations are in the extended tier.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,18 +11,25 @@ import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
 import { runLine } from "../../integration/apps/cli/option-effects.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
-import { expectVerdict, models, specs } from "./expectations.ts";
+import { models, specs } from "./expectations.ts";
 import { configurationsOf, machineOf, modelOf, nameOf, root, unitOf } from "./model.ts";
 
-describe.each(models)("%s", (path) => {
-  const machine = machineOf(path, { config: "default" });
-  it.each(machine.model.runs.map(({ name }) => name))("passes the scenario %s", async (name) => {
-    const { exit, output } = await runLine(`${path} --scenario ${name}`, {});
-    expect(exit, output).toBe(0);
-  });
+const scenarios = models.flatMap((path) => modelOf(path, { config: "default" }).runs.map(({ name }) => [path, name]));
 
-  for (const own of configurationsOf(path).filter(({ name }) => name !== "deep"))
-    it(`${own.name}: has the expected verdict`, { tags: "slow" }, () => expectVerdict(path, own));
+it.each(scenarios)("%s passes the scenario %s", async (path, name) => {
+  const { exit, output } = await runLine(`${path} --scenario ${name}`, {});
+  expect(exit, output).toBe(0);
+});
+
+describe.each([...models, ...specs("models/known-bugs"), ...specs("models/proofs")])("%s", (path) => {
+  it("meets every expectation, without a warning or advice", { tags: "slow" }, async () => {
+    expect(configurationsOf(path).filter(({ outcomes }) => outcomes.length === 0)).toEqual([]);
+    const { exit, output } = await runLine(`${path} --all --strict --json -w 1`, {});
+    const checks: readonly { verdict: string }[] = JSON.parse(output).checks;
+    expect({ exit, failed: checks.filter(({ verdict }) => verdict !== "holds") }).toEqual({ exit: 0, failed: [] });
+    // These variants exist to check progress without such a cut, so they may not even accept one.
+    if (path.startsWith("models/guarded/")) expect(output).not.toContain('"heldUp"');
+  });
 });
 
 describe("models/raft.spec default", () => {

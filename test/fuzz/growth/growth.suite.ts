@@ -68,7 +68,6 @@ const explored = oneByOne(async (model, run) => {
     as: ({ db }) => db.get("counters")!,
     model,
     grow,
-    strict: true,
   });
   return verdict === "holds";
 });

@@ -24,7 +24,7 @@ const nodeModel = (claim: string): string =>
 const source = (text: string) => ({ file: "m.spec", text: `model M\n${text}` });
 
 it("check evaluates them", async () => {
-  expect((await check(source(nodeModel(holding)), { strict: true })).verdict).toBe("holds");
+  expect((await check(source(nodeModel(holding)))).verdict).toBe("holds");
   expect((await check(source(nodeModel(failing)))).verdict).toBe("assertion");
 });
 
@@ -52,9 +52,9 @@ describe("conform", () => {
     },
   );
 
-  const conformed = (text: string, actions: string, flags: string[] = []) => {
+  const conformed = (text: string, actions: string) => {
     const lines = actions.split(" ").map((action) => ({ node: "node", action }));
-    return runConform(`model M\n${text}`, logOf("M", ["node"], lines), flags);
+    return runConform(`model M\n${text}`, logOf("M", ["node"], lines));
   };
 
   it.each(["", "initially best = 0"])("evaluates them along the path that explains a log, with `%s`", async (more) => {
@@ -64,7 +64,7 @@ describe("conform", () => {
   });
 
   it("says that an assertion saw only one initial value of a ghost", async () => {
-    const { code, text } = await conformed(nodeModel(holding).replace("Max = 0", "Max in 0..1"), "clear", ["--strict"]);
+    const { code, text } = await conformed(nodeModel(holding).replace("Max = 0", "Max in 0..1"), "clear");
     expect(text.replace(/\s+/g, " ")).toContain("an assertion was evaluated with only one initial value");
     expect(code).toBe(15);
   });
@@ -143,7 +143,7 @@ describe("the bound of a step", () => {
 
   it("does not limit a log", async () => {
     const log = logOf("M", ["w"], Array(4).fill({ node: "w", action: "take" }));
-    expect((await runConform(`model M ${model}`, log, ["--grow", "Max", "--strict"])).code).toBe(0);
+    expect((await runConform(`model M ${model}`, log, ["--grow", "Max"])).code).toBe(0);
   });
 
   it("holds in a proof", async () => {

@@ -50,8 +50,6 @@ constraint N ≤ 80`;
 
 /** `«a|b»` is `a` in the wrong model, and `b` in the right one. The claim is `Claim`, or else `noModelError`. */
 const cases: Readonly<Record<string, string>> = {
-  "`old` in the mapping for a state axiom": tank("axiom Claim: level «≤ 80|≥ 0»", "old(x)"),
-  "`old` that hides a model error in a state axiom": tank("axiom Claim: level = level", "1 div (old(x) «-|+» 80)"),
   "`old` in the mapping for a step axiom": tank("step axiom Claim: level «≤ 0|≥ 0»", "x - old(x)"),
   "a mapping that leaves its type": tank("axiom Claim: level ≥ 0", "«x|min(x, 80)»").replace("Int", "0..80"),
   "a `var` that starts with a declared type": keys("var keys = Key"),

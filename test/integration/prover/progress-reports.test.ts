@@ -124,7 +124,7 @@ proof default { } proves On, deadlock
     const { exit, files } = await run(model, "prove a.spec --save");
     expect([exit, files.get("a-proof.spec")]).toEqual([0, expect.stringContaining(distance)]);
     expect(await run(files, "fmt --check a-proof.spec")).toMatchObject({ exit: 0 });
-    for (const command of ["a-proof.spec", "prove a-proof.spec --no-search --strict"])
+    for (const command of ["a-proof.spec", "prove a-proof.spec --no-search"])
       expect(await run(files, command)).toMatchObject({ exit: 0, text: expect.stringMatching(/Live.*no deadlock/) });
   });
 });

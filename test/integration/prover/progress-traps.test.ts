@@ -440,12 +440,15 @@ state asked: Bool = True
 action withdraw when light { asked := False }
 property Live: asked ∧ «◇ |»□ ¬light ⇝ □ ◇ asked`,
   );
-  trap("a premise about a later position says nothing of earlier ones", counting("x = 0 ∧ ◇ x = N → □ ◇ x = «0|N»"));
+  trap(
+    "a premise about a later position says nothing of earlier ones",
+    counting("initially(x = 0) ∧ ◇ x = N → □ ◇ x = «0|N»"),
+  );
   trap("`∃` needs one witness for all moments", blinking("∃ v ∈ Bool: «◇ □|□ ◇» light = v"));
   trap("a witness may leave its domain", counting("□ ∀ v ∈ {x}: ◇ □ (x = v«| ∨ x = N»)"));
-  trap("the domain of `∃` is that of its own position", counting("«|◇ »∃ v ∈ {x}: ◇ v = N ∧ ◇ x = N"));
+  trap("the domain of `∃` is that of its own position", counting("«|◇ »∃ v ∈ {x}: ◇ (v = N ∧ x = N)"));
   trap("`let` keeps its value", counting("let first = x in ◇ □ (x = first«| ∨ x = N»)"));
-  trap("`if` tests its own position", counting("if x = N then ◇ x = N else □ ◇ x «<|=» N"));
+  trap("`if` tests its own position", counting("if initially(x = N) then ◇ x = N else □ ◇ x «<|=» N"));
   trap("an equivalence implies its right side", blinking("(□ ◇ light) <=> («◇ □|□ ◇» ¬light)"));
   trap("an equivalence implies its left side", blinking("(«◇ □|□ ◇» ¬light) <=> (□ ◇ light)"));
   trap("a definition evaluates a condition again", `${counting("stays(x = «0|N»)")}\ndefine stays(p: Bool) = p ⇝ □ p`);
@@ -459,7 +462,7 @@ define settles(value: Bool) = ∀ v ∈ {value}: ◇ □ light = v`,
     `state held: Set<Bool> = {True}
 procedure clear() { remove «True|False» from held }
 action go { clear() }
-property Live: True ∈ held → □ ◇ True ∈ held`,
+property Live: initially(True ∈ held) → □ ◇ True ∈ held`,
   );
 
   const phases = `state phase: Idle | Asking | Waiting | Served = Asking

@@ -205,13 +205,11 @@ describe("the members of the default size", () => {
       invariant Claim: «len(chosen) ≥ 2|2 * len(chosen) > N» → isQuorum(chosen)`,
     values: { N: 4 },
   });
-  trap("a quorum of integers whose range is inferred", {
+  trap("a quorum of computed integers", {
     model: `param N = 3
       state x: 0..N = 0
       action up when x < N { x += 1 }
-      invariant Claim: x = N ∧ N ≥ 1 → isQuorum(«{ i + 1 for i in 1..N where i ≤ 2 }|1..x, 1..N»)`,
-    status: "unsupported",
-    exit: 3,
+      invariant Claim: x = N ∧ N ≥ 1 → isQuorum(«{ i + 1 for i in 1..N where i ≤ 2 }|1..x», 1..N)`,
   });
   trap("a quorum among some of the members", {
     model: `param N = 2

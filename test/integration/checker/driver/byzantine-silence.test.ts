@@ -128,7 +128,7 @@ it("says how `sent` is read", () => {
 
 it("warns of `sent` across a partition that the action only stores", () => {
   const text = voting("action look when sent(Ok) { flag := partitioned() }", "fault partition");
-  expect(modelIn(text).warnings).toMatchObject([{ rule: "no-effect" }]);
+  expect(modelIn(text).warnings).toMatchObject([{ rule: "sent-and-fault" }]);
 });
 
 it("lets a scenario name a forging step", () => {

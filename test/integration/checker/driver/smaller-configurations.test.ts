@@ -119,12 +119,14 @@ it.each([
 
 it("sets an imported parameter with `--set`", async () => {
   const session = createSession();
-  const model = counter("state level: Level = 0  invariant Low: Limit > 1 or n < 1");
-  session.files.set("counter.spec", `theory Sizes  param Limit = 3  type Level = 0..Limit\n${model}`);
+  const model = counter("state level: Level = 0  state depth: Depth = 0  invariant Low: Sizes.Top > 1 or n < 1");
+  // Two theories have a `Top`, so the setting needs the theory's name.
+  const theories = "theory Sizes  param Top = 3  type Level = 0..Top\ntheory Other  param Top = 2  type Depth = 0..Top";
+  session.files.set("counter.spec", `${theories}\n${model}`);
   const { output } = await session.run(
     "counter.spec -c default --simulate --guided --walks 512 --workers 1".split(" "),
   );
-  expect(output).toContain(" --set Sizes.Limit=1 ");
+  expect(output).toContain(" --set Sizes.Top=1 ");
 });
 
 it("gives the library the options for a smaller violation", { tags: "slow" }, async () => {

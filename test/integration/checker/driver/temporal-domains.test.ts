@@ -41,7 +41,7 @@ it.each([
   ["∀ i ∈ (1..N) ∖ {1}: ◇ lit[i + 1]", modelError],
   ["(∀ i ∈ inner: ◇ lit[i + 1]) ∧ ∀ i ∈ 1..N: ◇ lit[i + 1]", modelError],
   // The value 2 has left the domain when it violates the formula.
-  ["∀ i ∈ inner ∖ burning: □ ¬lit[i + 1]", notLive],
+  ["initially(∀ i ∈ inner ∖ burning: □ ¬lit[i + 1])", notLive],
 ])("`%s` exits with %i", async (formula, exit) => {
   const { code, text } = await check(chain(formula));
   expect(code, text).toBe(exit);

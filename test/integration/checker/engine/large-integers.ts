@@ -42,7 +42,7 @@ const expressions: readonly (readonly [string, string, string, string?])[] = [
   [both, "Bool", "u in w..5000000000 and w notin {4294967296, u} or u in 0..3"],
   [both, "-9..9", "match (if w > 7 then Some(w) else None) { Some(z): z mod 10, None: -1 }"],
   [both, all, "sum(z for z in {u, w, 0, 3000000000})"],
-  [both, all, "sum({u, w, 4000000000})"],
+  [both, all, "sum({u} union {w} union {4000000000})"],
   [both, all, "sum(u + z for z in 1..3)"],
   [both, "0..3", "count(z in {u, w, 5} where z > 2147483647)"],
   [both, all, "min({u, w}) + max({w, 3}) mod 7"],

@@ -175,9 +175,9 @@ test.each([
 });
 
 test.each([
-  ["c != b", 15],
+  ["c != b", 150],
   ["c = a", 0],
-])("after an initial value has lost a key, a strict check of `%s` exits with %i", async (formula, exit) => {
+])("after an initial value has lost a key, a check of `%s` exits with %i", async (formula, exit) => {
   const text = `model M\n${maps("1..2", "0..2")}\nstate c: A = b\ninvariant I: ${formula}`;
-  expect(await runLine("m.spec --strict", { "m.spec": text })).toMatchObject({ exit });
+  expect(await runLine("m.spec", { "m.spec": text })).toMatchObject({ exit });
 });

@@ -49,7 +49,7 @@ it.each(["block", "drop", "bound"])("the engines take the same steps with `overf
 });
 
 it("cuts nothing if each reply replaces its request", async () => {
-  expect(await run(model("unordered capacity 3"), "--strict")).toMatchObject({
+  expect(await run(model("unordered capacity 3"))).toMatchObject({
     code: holds,
     text: expect.not.stringContaining("cut"),
   });

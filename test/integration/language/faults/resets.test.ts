@@ -22,6 +22,6 @@ describe.each(["crash", "restart"])("fault %s", (fault) => {
   );
 
   it("accepts a set that is never empty", async () => {
-    expectOutcome(await run(model("used..2"), "--strict"), holds);
+    expectOutcome(await run(model("used..2")), holds);
   });
 });

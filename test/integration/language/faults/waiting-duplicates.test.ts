@@ -226,6 +226,6 @@ ${claim}`;
 
   it("keeps the warning for a bound of its own", async () => {
     const bounded = relay("", ends + mayStop).replace("on Ack {", "on Ack bound phase = 0 {");
-    expectOutcome(await run(bounded, "--strict"), 15, "held-up");
+    expectOutcome(await run(bounded), 15, "held-up");
   });
 });

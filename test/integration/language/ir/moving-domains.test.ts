@@ -13,7 +13,6 @@ async function outbox(formula: string) {
     fair weak relay
     property Published: □ ${formula}
     terminal when len(log) = 2`,
-    "--strict",
   );
   return { code, text: text.replace(/\s+/g, " ") };
 }

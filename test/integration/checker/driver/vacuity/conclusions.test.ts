@@ -25,7 +25,7 @@ const ofLate = "invariant P: forall i in late: i in seen";
 const ofPairs = "invariant P: forall a, b in Node: a != b => (a.busy or b.busy or x <= Max)";
 
 async function check(text: string, flags = "") {
-  const { exit, output } = await runLine(`m.spec --strict${flags}`, { "m.spec": text });
+  const { exit, output } = await runLine(`m.spec${flags}`, { "m.spec": text });
   return { exit, output };
 }
 
@@ -102,9 +102,10 @@ describe("an invariant that needs no conclusion", () => {
     expect(vacuityOf(createMachine(lowered), { ...verdict, marks: verdict.marks!.slice(0, -1) }).warnings).toEqual([]);
   });
 
-  it("fails a strict check, unless a comment accepts it or another configuration needs the conclusion", async () => {
+  it("fails the check, unless a comment accepts it or another configuration needs the conclusion", async () => {
     const text = model(ofLate, "check default { } expect holds", "check wide { Max = 2 } expect holds");
-    expect((await check(text)).exit).toBe(15);
+    expect((await check(model(ofLate))).exit).toBe(15);
+    expect((await check(text)).exit).toBe(0);
     expect((await check(text, " --all")).exit).toBe(0);
     expect((await check(model("// lockstep-ignore empty-implication: for larger sizes", ofLate))).exit).toBe(0);
   });

@@ -24,8 +24,8 @@ describe.each([
     expect(await warningsIn(model(formula, rules))).toEqual(warning);
   });
 
-  it("passes a strict mutation", { tags: "slow" }, async () => {
-    const { exit, output } = await runLine("m.spec --strict --mutate --json", { "m.spec": model(formula) });
+  it("passes `--mutate`", { tags: "slow" }, async () => {
+    const { exit, output } = await runLine("m.spec --mutate --json", { "m.spec": model(formula) });
     expect([exit, JSON.parse(output).mutations]).toMatchObject([0, [{ weakProperties: [], undecidedProperties: [] }]]);
   });
 });

@@ -43,8 +43,12 @@ const mutants: readonly {
     name: "enabledness is computed after pruning by a constraint",
     rule: "a constraint does not affect which actions are enabled",
     changes: [
-      ["fairness-checker.ts", "strictly |= bits;", "if (graph.target(step) !== 0) strictly |= bits;"],
-      ["region.ts", "else if (target === 0) isCut = true;", "else if (target === 0) continue;"],
+      [
+        "fairness-checker.ts",
+        "if (graph.changes(state, step))",
+        "if (graph.target(step) !== 0 && graph.changes(state, step))",
+      ],
+      ["region.ts", "else if (acceptsStuttering) return", "else if (target !== 0 && acceptsStuttering) return"],
     ],
   },
   {
@@ -56,7 +60,7 @@ const mutants: readonly {
     name: "a stuttering step satisfies fairness",
     rule: "a stuttering step does not satisfy fairness",
     changes: [
-      ["fairness-checker.ts", "if (!graph.changes(state, step)) continue;", ""],
+      ["fairness-checker.ts", "if (graph.changes(state, step)) enabled", "enabled"],
       ["fairness-checker.ts", " && graph.changes(state, step)", ""],
       ["region.ts", 'if (acceptance !== "unknown") return;', ""],
     ],
@@ -72,9 +76,14 @@ const mutants: readonly {
     changes: [["symmetry.ts", 'node.kind === "sequenceOf" &&', "false &&"]],
   },
   {
-    name: "the fair core is computed with cut steps counted as enabled",
-    rule: "a property that holds only because of a bound is reported, even if it has many cases",
-    changes: [["fair-core.ts", "target !== outside && ", ""]],
+    name: "the fair core lacks the states in which a behaviour stops",
+    rule: "a behaviour that stops violates a property with many cases",
+    changes: [["fair-core.ts", "    core.add(state);\n  }\n}", "  }\n}"]],
+  },
+  {
+    name: "a cut is reported for only one of the symmetric members",
+    rule: "a dependence on a bound is reported for every symmetric member",
+    changes: [["open-cuts.ts", "image?.[at] ?? at", "at"]],
   },
 ];
 

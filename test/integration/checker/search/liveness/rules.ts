@@ -228,6 +228,19 @@ terminal when True
     expected: "Reaches: holds, held up by p1: P and p2: P and p3: P",
   },
   {
+    rule: "a behaviour that stops violates a property with many cases",
+    text: `
+model Many
+process P as p[1..3] ordered { durable x: 0..5 = 0
+  action count when x < 2 { x := x + 1 }
+  action leap when x = 0 { x := 5 } }
+fair weak P
+property Reaches: ∀ q ∈ P: ◇ q.x = 5
+terminal when True
+`,
+    expected: "Reaches: violated 4+0",
+  },
+  {
     rule: "a dependence on a bound is reported for every symmetric member",
     text: `
 model Alike
