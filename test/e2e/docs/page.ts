@@ -15,7 +15,7 @@ export interface SpecBlock {
   readonly file?: string;
   /** Whether `text` goes at the end of a file that a command of the page has written. */
   readonly extendsOutput?: boolean;
-  /** `violates:Agreement`, `error:range`, `rejected:unordered`, `deadlocks`, `holds`. */
+  /** `violates:Agreement`, `error:range`, `rejected:unordered`, `deadlocks`, `warning`, `holds`. */
   readonly expect?: string;
   readonly config?: string;
   readonly states?: number;
