@@ -259,9 +259,9 @@ export const semanticRules = {
       "Every `proof`, and every `check` other than `deep`, leaves the property out, so even `--all` passes if it is false. Add it to a `checks` or `proves` list, or add a check without a list. A check with `expect violates` claims only that violation.\n\n    check rest { } checks Forgotten expect holds",
   },
   "fixed-bound": {
-    title: "A proof stops at a bound that is the same at every size",
+    title: "A proof stops at a bound that no size is known to lift",
     explanation:
-      "A proof says nothing about the steps that a `bound` or `constraint` cuts, or about runs that need more `fresh` values than a type has. If the limit is a parameter, every run is within one of its values. If it is a number, a bug just beyond it goes unnoticed. Make it a parameter. To prove one value only, set that parameter in the `proof`. If the real system has the limit, write it as a guard.\n\n    action deposit bound deposits < 2 { deposits += 1 }        // covers two deposits\n    action deposit bound deposits < Max { deposits += 1 }      // covers any number",
+      "A proof says nothing about the steps that a `bound` or `constraint` cuts, or about runs that need more `fresh` values than a type has. If the limit is a parameter, every run is within one of its values. If it is a number, a bug just beyond it goes unnoticed. The same goes for `min(Max, 2)`, for a parameter that its type or an `assume` limits from above, and for any bound that large parameters are not shown to lift. Make the limit a parameter of its own. To prove one value only, set that parameter in the `proof`. If the real system has the limit, write it as a guard.\n\n    action deposit bound deposits < 2 { deposits += 1 }        // covers two deposits\n    action deposit bound deposits < Max { deposits += 1 }      // covers any number",
   },
   "bounded-progress": {
     title: "A proof of progress stops a fair action at a bound",

@@ -1,25 +1,25 @@
 /**
  * Finds the bounds that limit what a proof says. `bound x < Max` limits no safety claim if `Max` is arbitrary, because
- * every finite run is within some value of it. `bound x < 2` does. For a claim of progress, so does any bound: an endless
- * run may exceed them all. A network's capacity is no such bound, since a proof never relies on it.
+ * every finite run is within some value of it. `bound x < 2` and `bound x < min(Max, 2)` do. For a claim of progress, so
+ * does any bound: an endless run may exceed them all. A network's capacity is no such bound, since a proof never relies
+ * on it.
  */
 import { type Diagnostic, spanText, wordsOfText } from "../../base/source/index.ts";
-import { distinct } from "../../base/support/index.ts";
+import { cached, distinct } from "../../base/support/index.ts";
 import { oneLine } from "../../checker/counterexample/index.ts";
 import {
   type Action,
   allCodeIn,
-  type Code,
-  calledBodyOf,
-  childrenOf,
   conjunctsOf,
   type Expr,
   type Model,
-  parametersIn,
+  mentions,
   type Sizes,
   sizeSpansIn,
 } from "../../language/ir/index.ts";
 import { actionName } from "../induction/index.ts";
+import { type Levels, staysTrue } from "./growth.ts";
+import { becomesTrueInRuns } from "./growth-in-runs.ts";
 
 /** Whether fixed parameters alone give a condition this value, as `Once = False` makes `¬Once ∨ asked = {}` true. */
 function isAlways(value: boolean, condition: Expr, sizes: Sizes): boolean {
@@ -38,25 +38,63 @@ const cutsOf = (action: Action, sizes: Sizes): readonly Expr[] => [
   ...allCodeIn(action).flatMap((code) => (code.kind === "require" && code.cuts ? code.condition : [])),
 ];
 
-/** Whether `code` reads an arbitrary parameter. The `Node` of `count(n in Node where n.busy) < 2` is not its limit. */
-function varies(code: Code, sizes: Sizes): boolean {
-  if (code.kind === "literal") return sizes.ofLiteral(code) !== undefined;
-  if (code.kind === "domain") return parametersIn(sizes.boundsOf(code.of)?.high ?? 0).length > 0;
-  const isChoice = code.kind === "quantifier" && code.quantifier === "exists";
-  const domains: readonly Code[] = "binders" in code && !isChoice ? code.binders.map(({ domain }) => domain) : [];
-  return [...childrenOf(code), ...calledBodyOf(code)].some((part) => !domains.includes(part) && varies(part, sizes));
+/** One conjunct of a bound: `len(n.log) ≤ 2` in `∀ n ∈ Node: n.term ≤ Max ∧ len(n.log) ≤ 2`. */
+interface Part {
+  readonly shown: Expr;
+  /** The bound without its other conjuncts. */
+  readonly condition: Expr;
+  /** The arguments that it reads of the definitions that it is in. */
+  readonly given: readonly Expr[];
 }
 
-/** The parts of a bound that no arbitrary parameter moves: `len(n.log) ≤ 2` in `∀ n ∈ Node: n.term ≤ Max ∧ len(n.log) ≤ 2`. */
-function fixedPartsOf(bound: Expr, sizes: Sizes): readonly Expr[] {
-  const inside = (...parts: readonly Expr[]) => parts.flatMap((part) => fixedPartsOf(part, sizes));
-  if (isAlways(true, bound, sizes)) return [];
-  if (bound.kind === "logic" && bound.operator === "and") return inside(...bound.operands);
-  if (bound.kind === "logic" && bound.operator === "implies" && !varies(bound.operands[0]!, sizes))
-    return inside(bound.operands[1]!);
-  if (bound.kind === "quantifier" && bound.quantifier === "forall") return inside(bound.body);
-  if (bound.kind === "apply" && !bound.arguments.some((one) => varies(one, sizes))) return inside(bound.define.body);
-  return varies(bound, sizes) ? [] : [bound];
+function partsOfBound(bound: Expr): readonly Part[] {
+  const inside = (inner: Expr, around: (condition: Expr) => Expr) =>
+    partsOfBound(inner).map((part) => ({ ...part, condition: around(part.condition) }));
+  if (bound.kind === "logic" && bound.operator === "and") return bound.operands.flatMap(partsOfBound);
+  if (bound.kind === "logic" && bound.operator === "implies")
+    return inside(bound.operands[1]!, (then) => ({ ...bound, operands: [bound.operands[0]!, then] }));
+  if (bound.kind === "quantifier" && bound.quantifier === "forall")
+    return inside(bound.body, (body) => ({ ...bound, body }));
+  if (bound.kind !== "apply") return [{ shown: bound, condition: bound, given: [] }];
+  const { define } = bound;
+  return partsOfBound(define.body).map(({ shown, condition, given }) => ({
+    shown,
+    condition: { ...bound, define: { ...define, body: condition } },
+    given: [...given, ...bound.arguments.filter((_, at) => mentions(condition, new Set([define.parameters[at]!.id])))],
+  }));
+}
+
+/** Limits the search for an order that lifts one more bound. */
+const maxOrders = 200;
+
+/**
+ * An order in which to raise parameters (see `growth.ts`) that lifts all these bounds and keeps the model's assumptions.
+ * From `start` on, it moves a parameter of the first condition that fails to the end.
+ */
+function liftingOrder(bounds: readonly Expr[], start: readonly string[], model: Model): readonly string[] | undefined {
+  const { assumptions, parameters } = model.sizes!;
+  const tests = [
+    ...assumptions.map((one) => (levelOf: Levels) => staysTrue(one.condition, levelOf)),
+    ...bounds.map((bound) => (levelOf: Levels) => becomesTrueInRuns(bound, model, levelOf)),
+  ];
+  const orders = new Map([[String(start), start]]);
+  for (const order of orders.values()) {
+    const read = new Set<string>();
+    const levelOf: Levels = (name) => {
+      read.add(name);
+      return order.indexOf(name) + 1;
+    };
+    const passes = tests.every((test) => {
+      read.clear();
+      return test(levelOf);
+    });
+    if (passes) return order;
+    for (const { name, kind } of parameters) {
+      const next = [...order.filter((other) => other !== name), name];
+      if (kind === "arbitrary" && read.has(name) && orders.size < maxOrders) orders.set(String(next), next);
+    }
+  }
+  return undefined;
 }
 
 /** The parameters that a condition reads, and that have one value in the proof. */
@@ -66,15 +104,30 @@ function fixedParametersIn(condition: Expr, { parameters }: Sizes) {
   return parameters.flatMap((one) => (one.kind === "fixed" && words.includes(one.name) ? one : []));
 }
 
-/** The bounds that are the same at every size. One whose integer parameter the user has fixed is not among them. */
-export function fixedBoundsOf({ actions, constraints, sizes }: Model): readonly Expr[] {
-  const isChosen = (bound: Expr) =>
-    fixedParametersIn(bound, sizes!).some(({ shown, reason }) => !reason && /^-?\d+$/.test(shown));
-  const parts = [...actions.flatMap((action) => cutsOf(action, sizes!)), ...constraints].flatMap((bound) =>
-    fixedPartsOf(bound, sizes!),
-  );
-  return distinct(parts, ({ span }) => `${span.source.path} ${span.start}`).filter((bound) => !isChosen(bound));
-}
+const fixedBounds = new WeakMap<Model, readonly Expr[]>();
+
+/**
+ * The bounds that large values of the arbitrary parameters are not shown to lift, together with the others. One whose
+ * integer parameter the user has fixed is not among them.
+ */
+export const fixedBoundsOf = (model: Model): readonly Expr[] =>
+  cached(fixedBounds, model, () => {
+    const sizes = model.sizes!;
+    const isChosen = (expr: Expr) =>
+      fixedParametersIn(expr, sizes).some(({ shown, reason }) => !reason && /^-?\d+$/.test(shown));
+    const bounds = [...model.actions.flatMap((action) => cutsOf(action, sizes)), ...model.constraints];
+    const lifted: Expr[] = [];
+    const fixed: Expr[] = [];
+    let order: readonly string[] = [];
+    for (const { shown, condition, given } of bounds.flatMap(partsOfBound)) {
+      if ([shown, ...given].some(isChosen)) continue;
+      const next = liftingOrder([condition, ...lifted], order, model);
+      if (next) lifted.push(condition);
+      else fixed.push(shown);
+      order = next ?? order;
+    }
+    return distinct(fixed, ({ span }) => `${span.source.path} ${span.start}`);
+  });
 
 /** If a temporal property is claimed: the actions that a bound may stop, and the constraints, which may stop any. */
 export function boundsOnProgress({ actions, constraints, progress, sizes }: Model) {
@@ -99,11 +152,11 @@ function fixedBoundWarning(bound: Expr, sizes: Sizes): Diagnostic {
   return {
     rule: "fixed-bound",
     span: bound.span,
-    message: `no size goes beyond the bound \`${oneLine(spanText(bound.span))}\``,
+    message: `no size is known to go beyond the bound \`${oneLine(spanText(bound.span))}\``,
     gist: `it stops at the fixed bound \`${oneLine(spanText(bound.span))}\``,
     hint: forced
       ? `\`${forced.name}\` is not arbitrary, because ${forced.reason}; give the bound a parameter of its own, or set \`${forced.name}\` in the \`proof\``
-      : "make its limit a `param`, so that the proof covers every value; if the real system has this limit, write it as a guard",
+      : "make its limit a `param` of its own that has no upper limit, so that the proof covers every value; if the real system has this limit, write it as a guard",
   };
 }
 

@@ -19,7 +19,13 @@ import {
   withUnusedPartsAsNotes,
   withUnusedPartsSettled,
 } from "../../checker/driver/index.ts";
-import { configurations, defaultConfiguration, expectsFailure, settingName } from "../../language/ir/index.ts";
+import {
+  type Configuration,
+  configurations,
+  defaultConfiguration,
+  expectsFailure,
+  settingName,
+} from "../../language/ir/index.ts";
 import type { Setting } from "../../language/syntax/tree.ts";
 import { type Claim, isAuxiliary } from "./claims.ts";
 import type { ProofJob } from "./job.ts";
@@ -48,8 +54,7 @@ export async function runDefaultCheck(proof: ProofJob, parent: CheckerSupervisor
   if (proof.actions || proof.isEmpty || proof.refused.length > 0) return { diagnostics: [] };
   const { unit, origin, warnings } = proof;
   const { options, program } = origin;
-  const all = configurations(unit);
-  const configuration = all.find(({ span }) => span === proof.configuration.span) ?? defaultConfiguration(all);
+  const configuration = configurationOf(proof);
   const config = configuration.name;
   const claims = [...new Set([...proof.requested, ...proof.provable.filter(isAuxiliary)])];
   // The file need not expect a claim to hold with the settings of a check that does not list it.
@@ -107,6 +112,15 @@ export async function runDefaultCheck(proof: ProofJob, parent: CheckerSupervisor
   } finally {
     watch.clear();
   }
+}
+
+/** The check that the user has named, or the `default` one, or else the first that expects no failure. */
+function configurationOf({ unit, configuration, origin }: ProofJob): Configuration {
+  const all = configurations(unit);
+  const named = origin.options.config === undefined ? undefined : all.find(({ span }) => span === configuration.span);
+  const standard = defaultConfiguration(all);
+  if (named || standard.name === "default") return named ?? standard;
+  return all.find((one) => !one.family && !expectsFailure(one)) ?? standard;
 }
 
 /** `--fault crash.total=any` is for the induction. In a check, crashes that never end would stop all progress. */

@@ -1,5 +1,6 @@
 /** Defines a job: one proof of one model, which can be extended with lemmas. */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import type { RequestedNames } from "../../checker/driver/index.ts";
 import type { Action, Configuration, Library, Model, Program, ProofConfiguration } from "../../language/ir/index.ts";
 import type { Expression, Setting, Unit } from "../../language/syntax/tree.ts";
 import type { Claims } from "./claims.ts";
@@ -54,7 +55,7 @@ export interface Origin {
   readonly library: Library;
   readonly program: Program;
   /** What the user has asked for, beyond the file. */
-  readonly options: { readonly only: readonly string[]; readonly settings: readonly Setting[] };
+  readonly options: Pick<RequestedNames, "config" | "only" | "settings">;
   /** Lowers a variant with the job's own settings, and selects these claims. */
   likeJob(file: VariantFile, only: readonly string[]): Phase<ProofJob>;
   /** Lowers a variant as `prove` does without options. */

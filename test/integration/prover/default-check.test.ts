@@ -1,7 +1,10 @@
 /** Tests the check that `prove` includes, and the bounds that limit what a proof says. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
+import { spanText } from "../../../src/base/source/index.ts";
+import { fixedBoundsOf } from "../../../src/prover/index.ts";
 import { createFakeHost, type FakeSettings } from "../../unit/apps/cli/fake-host.ts";
+import { proofJob } from "./support.ts";
 
 async function run(files: Map<string, string>, args: readonly string[], settings?: FakeSettings) {
   const host = createFakeHost(files, { columns: 200, ...settings });
@@ -49,6 +52,14 @@ describe("the included check", () => {
     const again = /again {2}check (.*)/.exec(text)![1]!;
     expect([exit, again, files.size]).toEqual([11, "a.spec --config small --set Max=3", 1]);
     expect((await run(files, again.split(" "))).text.split("again")[0]).toBe(text.split("again")[0]);
+  });
+
+  it("is the first that expects no failure, if none is called `default`", async () => {
+    const checks = "check bug { Max = 1 } expect deadlocks\ncheck fixed { } expect holds";
+    for (const proof of ["", "proof default { }"])
+      expect(await prove(counter(`${checks}\n${proof}`, ""))).toEqual(
+        ending(11, /again {2}check a.spec --config fixed/),
+      );
   });
 
   it("has its trace in JSON", async () => {
@@ -130,7 +141,7 @@ const bank = (limit: string, rest = "") => `model Bank
 param Clients = 2
 param Max = 2
 process Client as c[1..Clients] {
-  durable deposits: 0..Max + 9 = 0
+  shared deposits: 0..Max + 9 = 0
   action deposit when deposits < Max + 9 ${limit} { deposits += 1 }
 }
 invariant Few: forall c in Client: c.deposits <= Max + 9
@@ -147,15 +158,18 @@ invariant Small: size <= N
 terminal when True`;
 
 describe("a bound", () => {
-  it("that is a number fails the proof, which does not cover all sizes even if that is accepted", async () => {
-    const { exit, text } = await prove(bank("bound deposits < 2"));
-    expect({ exit, text }).toEqual(
-      ending(15, /^\? Bank is not established: it stops at the fixed bound `deposits < 2`/m),
-    );
-    const accept = /\/\/ lockstep-ignore .*/.exec(text)![0];
-    const accepted = await prove(bank("bound deposits < 2").replace("  action", `${accept}\n  action`));
-    expect(accepted).toEqual(ending(0, /^✓ Bank is proved only within a fixed bound/));
-  });
+  it.each(["2", "min(Max, 2)"])(
+    "of %s fails the proof, which is not for all sizes if that is accepted",
+    async (limit) => {
+      const model = bank(`bound deposits < ${limit}`);
+      const { exit, text } = await prove(model);
+      expect(exit).toBe(15);
+      expect(text).toContain(`? Bank is not established: it stops at the fixed bound \`deposits < ${limit}\``);
+      const accept = /\/\/ lockstep-ignore .*/.exec(text)![0];
+      const accepted = await prove(model.replace("  action", `${accept}\n  action`));
+      expect(accepted).toEqual(ending(0, /^✓ Bank is proved only within a fixed bound/));
+    },
+  );
 
   it.each([
     ["deposits < 2", bank("bound deposits < Max and deposits < 2")],
@@ -175,6 +189,53 @@ describe("a bound", () => {
     const { text } = await prove(model, "--json");
     const { exit, results } = JSON.parse(text.slice(text.search(/^\{$/m)));
     expect([exit, results[0].scope.fixedBounds]).toEqual(fixed ? [15, [fixed]] : [0, undefined]);
+  });
+
+  const fixedIn = (bound: string, rest = "") =>
+    fixedBoundsOf(proofJob(bank(`bound ${bound}`, `param Other = 1\n${rest}`)).model).map(({ span }) => spanText(span));
+
+  it.each([
+    ["not (deposits >= Max or deposits >= 2)"],
+    ["within(Max)", "define within(m: Int) = forall c in Client: c.deposits < m and c.deposits < 2", "c.deposits < 2"],
+    ["deposits < Limit", "param Limit: 1..2 = 2"],
+    ["deposits < Max", "assume Max <= 5"],
+    ["deposits < Max", "assume Max <= Other + 1 and Other < 5"],
+    ["deposits < Max", "assume Max + Other < 9 and Other > 0"],
+    ["Clients > 0 => deposits < 2", "", "deposits < 2"],
+    ["deposits < Max mod 3"],
+    ["deposits < (if Max > 5 then 2 else Max)"],
+    ["deposits < 5 - Max"],
+    ["deposits + Max < Max + 2"],
+    ["deposits < Max * 0 + 2"],
+    ["deposits != 2 + Max - Max"],
+    ["deposits in 1..Max"],
+    ["forall i in 1..Max: deposits < i + 2", "", "deposits < i + 2"],
+    ["deposits < Max - Other and deposits < Other - Max + 3", "", "deposits < Other - Max + 3"],
+    ["deposits < limit", "state limit: 0..Max + 2 = Max\naction cut { let two = 2; limit := two }"],
+    ["any < 2", "state any: -Max..Max in -Max..Max"],
+    ["late < Max + 2", "state late: 0..Max + 9 = 0\naction jump { late := Max }"],
+  ])("is not lifted in %s (%#)", (bound, rest = "", part = bound) => {
+    expect(fixedIn(bound, rest)).toEqual([part]);
+  });
+
+  it.each([
+    ["deposits < limit", "state limit: 0..Max = Max"],
+    ["left > 0", "state left: 0..Max = Max\naction spend when left > 0 { left -= 1 }"],
+    ["deposits < min(Max, Other)"],
+    ["deposits < max(Max, 2)"],
+    ["deposits < Max * Other"],
+    ["deposits < Max div 2"],
+    ["deposits < Max - Other and deposits < Other"],
+    ["deposits < Max or deposits < 2"],
+    ["deposits in 0..Max"],
+    ["not (exists c in Client: c.deposits >= Max)"],
+    ["count(c in Client where c.deposits > 0) < Max"],
+    ["deposits < Max", "assume Max <= 2 * Other"],
+    ["deposits < Max", "state near: Max..Max + 1 = Max\nstate far: Max..2 * Max = Max"],
+    ["deposits < (if Large then Max else 2)", "param Large = True"],
+    ["fits(deposits, Other)", "define fits(n: Int, m: Int) = n < m and n < Max\nproof default { Other = 1 }"],
+  ])("is lifted in %s (%#)", (bound, rest = "") => {
+    expect(fixedIn(bound, rest)).toEqual([]);
   });
 
   const gate = (limit: string, rest: string) => `model Gate
