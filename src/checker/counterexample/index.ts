@@ -10,7 +10,13 @@ export { asRun } from "./as-run.ts";
 export { holdsOn, type Reaching } from "./behaviours/behaviour.ts";
 export { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 export { isTimelockBeyondBounds } from "./behaviours/hidden-timelock.ts";
-export { type Numbering, traceOfLasso, traceOfPath, validateTemporalTrace } from "./behaviours/lasso.ts";
+export {
+  type LabelledStep,
+  type Numbering,
+  traceOfLasso,
+  traceOfPath,
+  validateTemporalTrace,
+} from "./behaviours/lasso.ts";
 export { reachingBySearch } from "./behaviours/reaching.ts";
 export { timelockFailure, timelockIn } from "./behaviours/timelock.ts";
 export { lastState, stateAt, stateBeforeLast, type Trace } from "./behaviours/trace.ts";

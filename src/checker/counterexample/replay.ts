@@ -8,6 +8,7 @@ import type { Json } from "../../base/log/index.ts";
 import { distinct } from "../../base/support/index.ts";
 import {
   allowingDuplicates,
+  allowingDuplicatesAndReplies,
   canEnumerate,
   defaultSampleAbove,
   integer,
@@ -60,7 +61,9 @@ const maxReachabilityStates = 100_000;
 
 /** Returns the variant of the model that has the samples and the number of duplicates that the document's trace needs. */
 export function modelToReplay(model: Model, document: ItfDocument): Model {
-  return withSavedSamples(allowingDuplicates(model, duplicatesIn(document, model)), document);
+  const { kind, property } = document["#meta"] as Partial<TraceOrigin>;
+  const allowing = kind === "error" && property === "overflow" ? allowingDuplicates : allowingDuplicatesAndReplies;
+  return withSavedSamples(allowing(model, duplicatesIn(document, model)), document);
 }
 
 function duplicatesIn({ states }: ItfDocument, { actions }: Model): number {

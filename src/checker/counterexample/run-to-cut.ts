@@ -33,13 +33,15 @@ const namesOf = (actions: readonly Action[]): readonly string[] => [...new Set(a
 
 /** The steps from `state` that a bound cuts, and those that a constraint cuts. */
 function cutLabels(state: State, machine: Machine): Readonly<Record<"cuts" | "leaving", readonly Label[]>> {
-  const { inside, key } = asSearchable(machine);
+  const { inside } = asSearchable(machine);
   const isInside = (one: State): boolean => {
     const result = inside(one);
     return "value" in result && result.value;
   };
   const { cuts, steps } = machine.expand(state);
-  const leaving = steps.filter(({ target }) => !(isInside(state) && isInside(target)) && key(target) !== key(state));
+  const leaving = steps.filter(
+    ({ target }) => !(isInside(state) && isInside(target)) && !machine.isStuttering(state, target),
+  );
   return { cuts, leaving: leaving.map(({ label }) => label) };
 }
 

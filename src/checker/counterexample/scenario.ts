@@ -5,7 +5,13 @@
  */
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
-import { allowingDuplicates, type Run, type RunStep, type RunTarget, readsOld } from "../../language/ir/index.ts";
+import {
+  allowingDuplicatesAndReplies,
+  type Run,
+  type RunStep,
+  type RunTarget,
+  readsOld,
+} from "../../language/ir/index.ts";
 import {
   createMachine,
   exceedsCapacity,
@@ -57,8 +63,11 @@ export function runScenario(machine: Machine, run: Run, checks?: ScenarioChecks)
       step.kind !== "disabled" &&
       step.target.actions.some(({ kind }) => kind === "duplication"),
   );
-  const model = allowingDuplicates(machine.model, duplicates.length);
-  return follow(model === machine.model ? machine : createMachine(model), run, checks);
+  const model = allowingDuplicatesAndReplies(machine.model, duplicates.length);
+  if (model === machine.model) return follow(machine, run, checks);
+  // An overflow that a search can find must not vanish in the further room.
+  const asSearched = follow(machine, run, checks);
+  return asSearched.isAtCapacity ? asSearched : follow(createMachine(model), run, checks);
 }
 
 function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined): RunResult {

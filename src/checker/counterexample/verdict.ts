@@ -30,8 +30,9 @@ export interface Statistics {
     readonly steps: number;
   }[];
   /**
-   * The networks whose `overflow drop` or `block` has affected a send. `cut` does not count such sends. Absent after a
-   * violation of safety or random walks, and if the search has resumed a checkpoint that does not record them.
+   * The networks whose `overflow drop` or `block` has affected a send, or whose capacity has refused a duplicate. `cut` counts
+   * neither. Absent after a violation of safety or random walks, and if the search has resumed a checkpoint that does
+   * not record them.
    */
   readonly fullNetworks?: readonly ReachedCapacity[];
   /**
@@ -47,13 +48,14 @@ export interface Statistics {
   readonly peakMemory?: number;
 }
 
-/** A network that dropped or blocked a send. */
+/** A network that dropped or blocked a send, or refused a duplicate. */
 export interface ReachedCapacity {
   /** The parameter that sets the capacity, with its value, such as `InFlight = 2`, or else the network's text and line. */
   readonly bound: string;
   /** The names of the parameters that set the capacity. */
   readonly parameters: readonly string[];
-  readonly overflow: "drop" | "block";
+  /** `error` stands for a network without an `overflow` clause, whose capacity refused a duplicate. */
+  readonly overflow: "drop" | "block" | "error";
   /** The position among the model's networks, from 1. */
   readonly network: number;
 }

@@ -4,8 +4,8 @@
  * an alarm for bugs in the engine, and not a proof that there are none (decision 0097).
  */
 import { isOutOfMemoryError, type SlicedWork, type Supervisor } from "../../base/support/index.ts";
-import type { Verdict } from "../counterexample/index.ts";
-import type { Label, Machine } from "../interpreter/index.ts";
+import type { LabelledStep, Verdict } from "../counterexample/index.ts";
+import type { Machine, State } from "../interpreter/index.ts";
 import type { PackedState } from "../search/index.ts";
 import type { AuditedSearch } from "./audit/audited-search.ts";
 import { Budget } from "./audit/budget.ts";
@@ -62,7 +62,7 @@ export class Auditor {
     if (!this.#sample || !this.counts) return;
     const { sampled, engine } = this.#sample;
     const states = sampled.map((one) => () => engine.decode(one.words));
-    const labelOf = (label: Label) => stepLabelOf(machine, label);
+    const labelOf = (from: State, step: LabelledStep) => stepLabelOf(machine, from, step);
     const audited = { ...built, atoms: atomsOf(machine.model), labelOf, wordCount: engine.assembly.wordCount };
     const graphStates = await this.#run(machine, built.graph.steps.length, watch, (budget) =>
       new GraphAudit(machine, audited, budget).run(states, this.#minStates),

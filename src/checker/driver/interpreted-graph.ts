@@ -40,8 +40,8 @@ export async function interpretedGraph(
         const { steps, cuts, failures } = machine.expand(state);
         const isUnknown = failures.length > 0 && (size.isPartial || !inside(state));
         return {
-          steps: steps.map(({ target, label }) => ({ target, label: labelOf(label) })),
-          cuts: [...cuts.map((label) => labelOf(label)), ...(isUnknown ? [all.length - 1] : [])],
+          steps: steps.map((step) => ({ target: step.target, label: labelOf(state, step) })),
+          cuts: [...cuts.map((label) => labelOf(state, { label })), ...(isUnknown ? [all.length - 1] : [])],
         };
       },
       key: (state) => machine.key(state),

@@ -6,16 +6,18 @@
 import { assert } from "../../base/support/index.ts";
 import {
   asAided,
+  asStuttering,
   faultOf,
   labelKey,
   type Model,
+  mayChangeOnlyMarks,
   namedIfUnfair,
   type StepClasses,
   type StepLabel,
   type TrackedMembers,
 } from "../../language/ir/index.ts";
-import type { Numbering } from "../counterexample/index.ts";
-import type { Label, Machine, State } from "../interpreter/index.ts";
+import type { LabelledStep, Numbering } from "../counterexample/index.ts";
+import type { Machine, State } from "../interpreter/index.ts";
 import type { BuiltGraph, Permutation } from "../search/index.ts";
 
 /** How members are named in a graph of orbits. */
@@ -36,7 +38,12 @@ function imagesUnder({ followed, names }: Naming, of: "events" | "fairness", ren
  * Returns the fairness conditions and events that a step counts as, after applying the renaming `images` if given. It
  * matches the patterns directly, independently of the table that generated code uses.
  */
-export function stepLabelOf(machine: Machine, label: Label, images?: StepLabel): StepLabel {
+export function stepLabelOf(
+  machine: Machine,
+  from: State,
+  { label, target }: LabelledStep,
+  images?: StepLabel,
+): StepLabel {
   const { fairness, events } = machine.model.behaviours;
   const positions = (patterns: Model["behaviours"]["events"], of: "fair" | "events") =>
     [...patterns.keys()]
@@ -49,14 +56,19 @@ export function stepLabelOf(machine: Machine, label: Label, images?: StepLabel):
     events: positions(events, "events"),
     fault: faultOf(label.action, label.forged),
   };
-  return namedIfUnfair(label.isAided ? asAided(matched) : matched, label.action, machine.model);
+  const named = namedIfUnfair(label.isAided ? asAided(matched) : matched, label.action, machine.model);
+  const stutters = target && mayChangeOnlyMarks(machine.model, label.action) && machine.isStuttering(from, target);
+  return stutters ? asStuttering(named) : named;
 }
 
 /** Returns a function that gives the number of `stepLabelOf`. */
-export function labelling(machine: Machine, { labels }: StepClasses): (label: Label, images?: StepLabel) => number {
+export function labelling(
+  machine: Machine,
+  { labels }: StepClasses,
+): (from: State, step: LabelledStep, images?: StepLabel) => number {
   const numbers = new Map(labels.map((label, at) => [labelKey(label), at]));
-  return (label, images) => {
-    const number = numbers.get(labelKey(stepLabelOf(machine, label, images)));
+  return (from, step, images) => {
+    const number = numbers.get(labelKey(stepLabelOf(machine, from, step, images)));
     assert(number !== undefined, "every label must have a number");
     return number;
   };
@@ -72,7 +84,7 @@ export function numberingOf(
     const images = { fair: imagesUnder(naming, "fairness", renaming), events: imagesUnder(naming, "events", renaming) };
     return {
       numberOf: (state) => numberOf(state, renaming),
-      labelOf: (label) => labelOf(label, images),
+      labelOf: (from, step) => labelOf(from, step, images),
       orbitOf: numberOf,
       after(annotation) {
         const next = orbits.annotations.renaming(annotation);

@@ -29,7 +29,7 @@ import { sameCells } from "./code/values.ts";
 import { featuresOf } from "./code/versions.ts";
 import { DeadDataRemoval } from "./dead-data.ts";
 import { evaluateForm } from "./expressions/forms.ts";
-import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
+import { atomsFunction, type LabelTables, relabelIfStuttering, setLabel } from "./labels.ts";
 import type { Layout } from "./layout/layout.ts";
 import { hasTooManyForgeries } from "./limits.ts";
 import { ReceiverIndex } from "./network/receivers.ts";
@@ -286,6 +286,7 @@ function actionFunction(
             moves,
             seen(instance),
             label(instance, working),
+            runtime.labels ? relabelIfStuttering(action, working, runtime.labels) : [],
             runtime.actor === undefined ? [] : i32.store(i32.const(runtime.actor), inner.self ?? i32.const(-1)),
             emit?.(local.get(tail), local.get(parent), wordsOf(plan, cells)) ?? call(runtime.emit, number),
           ],

@@ -7,6 +7,7 @@ import { holds } from "./code/evaluate.ts";
 import { type Compilation, Routine, type Scope } from "./code/routine.ts";
 import type { Layout } from "./layout/layout.ts";
 import { imageWriter } from "./refinement.ts";
+import { stutters } from "./stuttering.ts";
 import { type Code, global, i32, local, ret } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
@@ -60,6 +61,20 @@ export function setLabel(
     parts,
     global.set(label, i32.load(i32.shl(local.get(index), i32.const(2)), base)),
   ];
+}
+
+/** Generates code that applies `asStuttering` to the label global, if the completed step in `scope` stutters. */
+export function relabelIfStuttering(
+  action: Action,
+  { routine, state, past }: Scope,
+  { classes, label }: StepLabels,
+): Code {
+  const { stuttering } = classes.actions[routine.unit.model.actions.indexOf(action)]!;
+  if (stuttering.size === 0) return [];
+  const replacements = [...stuttering].map(([from, to]) =>
+    when(i32.eq(global.get(label), i32.const(from)), global.set(label, i32.const(to))),
+  );
+  return when(stutters(routine, state, past), replacements);
 }
 
 /**

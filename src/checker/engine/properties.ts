@@ -9,6 +9,7 @@ import type { Layout } from "./layout/layout.ts";
 import { PropertyGroup } from "./memo/groups.ts";
 import { memoize, notPassed, type PropertyFunction, passed, type StateRef, statesOfStep } from "./memo/properties.ts";
 import { refinementFunction } from "./refinement.ts";
+import { stutters } from "./stuttering.ts";
 import { type Code, call, global, i32, i64, local, select, type ValueType } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
@@ -155,10 +156,9 @@ function stateProperty(unit: Compilation, states: States, [position, property]: 
  * stuttering step satisfies it.
  */
 function stepProperty(unit: Compilation, states: States, [position, property]: Numbered): PropertyFunction {
-  const { runtime, plan } = unit;
+  const { runtime } = unit;
   const { routine, scope } = stepRoutine(unit, states, `property ${position} ${property.name}`, ["i32"]);
-  const cellsAt = (base: Code) => ({ base, offset: 0 });
-  const isStuttering = sameCells(routine, cellsAt(states.next), cellsAt(states.past), plan.cellCount);
+  const isStuttering = stutters(routine, states.next, states.past);
   // Do not cache the result for a stuttering step. A real step might match it in all the cells that the formula reads.
   const ifChanged = (callback: number): Code => [
     when(i32.eqz(isStuttering), call(callback, i32.const(position))),

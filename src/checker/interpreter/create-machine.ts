@@ -15,7 +15,7 @@ import { Refinement } from "./refinement.ts";
 import { applyChanges, changesOf } from "./states/changes.ts";
 import { attempt } from "./states/failure.ts";
 import { parcelsFromEnvelopes } from "./states/network.ts";
-import { keyOf, StoredState } from "./states/state.ts";
+import { isStuttering, keyOf, StoredState } from "./states/state.ts";
 import type { State } from "./states/steps.ts";
 import { Universe } from "./states/universe.ts";
 import { findTypeMismatch } from "./values/domains.ts";
@@ -71,7 +71,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
   const stepHolds = (formula: Expr, state: State, old: State): Evaluation => {
     const result = evaluateIn(formula, state, old);
     if ("value" in result && result.value) return result;
-    return keyOf(universe, stored(state)) === keyOf(universe, stored(old)) ? { value: true } : result;
+    return isStuttering(universe, stored(old), stored(state)) ? { value: true } : result;
   };
 
   // A check starts several searches, and each needs the initial states. An observer must see them computed.
@@ -90,6 +90,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     changes: (before, steps) => changesOf(universe, stored(before), steps),
     changed: (state, changes) => applyChanges(universe, stored(state), changes),
     key: (state) => keyOf(universe, stored(state)),
+    isStuttering: (before, after) => isStuttering(universe, stored(before), stored(after)),
     // Slots are ordered by variable, then by member, so flattening gives the right order.
     stateWith: (values, envelopes) =>
       new StoredState(

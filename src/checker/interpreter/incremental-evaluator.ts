@@ -12,7 +12,7 @@ import { bytesPerUnit, type CacheSettings, Graph } from "./incremental/graph.ts"
 import { Meter, WorkExceeded } from "./incremental/meter.ts";
 import type { Evaluation } from "./machine.ts";
 import { attempt } from "./states/failure.ts";
-import { keyOf, StoredState } from "./states/state.ts";
+import { isStuttering, StoredState } from "./states/state.ts";
 import type { State } from "./states/steps.ts";
 import { Universe } from "./states/universe.ts";
 
@@ -109,8 +109,7 @@ export class IncrementalEvaluator {
       }
       if (!isStep || !before || ("value" in result && result.value)) return result;
       // A step that changes nothing satisfies every step invariant.
-      const { universe } = this.#interpreter;
-      return keyOf(universe, state) === keyOf(universe, before) ? { value: true } : result;
+      return isStuttering(this.#interpreter.universe, before, state) ? { value: true } : result;
     } catch (problem) {
       if (problem instanceof WorkExceeded) return undefined;
       throw problem;

@@ -67,6 +67,8 @@ export interface Machine {
   changed(state: State, changes: Changes): State;
   /** Returns a string that is equal for two states exactly if they are equal. */
   key(state: State): string;
+  /** Whether a step changes no variable and no message in flight. The states may differ in their marks of duplicates. */
+  isStuttering(before: State, after: State): boolean;
   /**
    * Builds a state. `values` is indexed by variable, then by member. `envelopes` is indexed by network, has one
    * item for each copy (see `storedEnvelopes`), and lists each FIFO channel in send order.

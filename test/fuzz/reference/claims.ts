@@ -16,7 +16,7 @@ import { truth } from "./expressions.ts";
 import type { Condition } from "./fairness.ts";
 import { behaviour, type Formula, formulaScope, type Subjects, type Written } from "./formulas.ts";
 import type { Twin } from "./model.ts";
-import { type Env, type Expr, envIn, keyOf, named, type State } from "./state.ts";
+import { type Env, type Expr, envIn, keyOf, named, type State, stutters } from "./state.ts";
 import { type GenContext, local, memberOf, piece, type Switch, scopeOf, withKnown } from "./world.ts";
 
 export type Found = "holds" | "violated" | "unreached" | "unknown";
@@ -93,7 +93,9 @@ export function someClaims(gen: GenContext, isAboutBehaviours: boolean): readonl
       ofAll(
         nodes.every(({ state, edges }) =>
           // Stuttering steps are always allowed.
-          edges.every(({ to }) => nodes[to]!.state === state || Boolean(formula.of(at(nodes[to]!.state, state)))),
+          edges.every(
+            ({ to }) => stutters(state, nodes[to]!.state) || Boolean(formula.of(at(nodes[to]!.state, state))),
+          ),
         ),
       ),
     );
@@ -239,13 +241,14 @@ function walk({ graph, fairness, steps }: Judged, { atoms, events }: Subjects): 
       for (const step of steps(node))
         if (step.kind === "to" && keyOf(step.to) === own) staying.push({ ...pause, events: eventsOf(step.label) });
         // The effect of a step that fails outside the constraints is unknown, so any condition may be enabled.
-        else enabled |= step.kind === "failed" ? -1 : fair(step.label);
+        else if (step.kind === "failed") enabled = -1;
+        else if (step.kind !== "to" || !stutters(node.state, step.to)) enabled |= fair(step.label);
       return { truth: truths, steps: staying, enabled, enabledInside: 0, isInside: false };
     }
     const onward = node.edges.map(({ label, to }) => ({
       to,
       events: eventsOf(label),
-      fair: to === number ? 0 : fair(label),
+      fair: stutters(node.state, graph.nodes[to]!.state) ? 0 : fair(label),
     }));
     const inside = onward.reduce((bits, step) => bits | step.fair, 0);
     return {

@@ -26,6 +26,12 @@ export interface State {
 
 export const keyOf = (state: State): string => JSON.stringify(state);
 
+const visibleKeyOf = ({ at: { "!used duplication": _count, ...at }, networks }: State): string =>
+  keyOf({ at, networks: networks.map((inFlight) => inFlight.map(({ isCopy: _, ...envelope }) => envelope)) });
+
+/** Whether a step changes at most which messages are duplicates, and how many duplicates have been made. */
+export const stutters = (before: State, after: State): boolean => visibleKeyOf(before) === visibleKeyOf(after);
+
 /** Observations collected during execution. */
 export interface Notes {
   /** A loop over unordered members has iterations that do not commute. */

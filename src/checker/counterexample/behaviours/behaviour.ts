@@ -139,8 +139,7 @@ interface LoopChoice {
 export function loopChoices(trace: Trace, machine: Machine): readonly LoopChoice[] {
   const positions = positionsOf(trace).slice(loopStart(trace));
   return positions.map(({ state, step }) => {
-    const key = machine.key(state);
-    const moves = ({ target }: Step) => machine.key(target) !== key;
+    const moves = ({ target }: Step) => !machine.isStuttering(state, target);
     const { steps, cuts } = machine.expand(state);
     const [enabled, stuttering]: [Label[], Label[]] = [[...cuts], []];
     for (const one of steps) (moves(one) ? enabled : stuttering).push(one.label);

@@ -12,10 +12,16 @@ import { fairnessOn, holdsOn, type Reaching } from "./behaviour.ts";
 import { valueOfPrefix } from "./finite-prefix.ts";
 import type { Trace } from "./trace.ts";
 
+/** A step of the interpreter. One that a bound cuts has no target. */
+export interface LabelledStep {
+  readonly label: Label;
+  readonly target?: State;
+}
+
 /** Maps states and step labels to their numbers in a graph. */
 export interface Numbering {
   readonly numberOf: (state: State) => number | undefined;
-  readonly labelOf: (label: Label) => number;
+  readonly labelOf: (from: State, step: LabelledStep) => number;
   /** In a graph of orbits, each step may rename members. Returns the numbering after a step with this annotation. */
   readonly after?: (annotation: number) => Numbering;
   /** In a graph of orbits: the number of the state's representative, under any naming of its members. */
@@ -36,7 +42,7 @@ export function traceOfLasso(lasso: Lasso, machine: Machine, numbering: Numberin
     const there = here.after?.(annotation) ?? here;
     const step = machine
       .expand(state)
-      .steps.find((item) => here.labelOf(item.label) === label && there.numberOf(item.target) === target);
+      .steps.find((item) => here.labelOf(state, item) === label && there.numberOf(item.target) === target);
     if (!step)
       throw new InternalError(`the graph and the interpreter disagree about step ${steps.length + 1} of a lasso`);
     steps.push(step);

@@ -3,10 +3,11 @@
  * interpreter computes: the value of each atom, the target and the label of each step, and the fairness conditions of
  * each refined model. It reads the graph itself, so it does not matter which module or how many workers built that.
  */
+
 import { spanText } from "../../../base/source/index.ts";
 import type { SlicedWork } from "../../../base/support/index.ts";
 import { type Expr, labelKey, type Property, type StepLabel } from "../../../language/ir/index.ts";
-import { AbstractMachine, conditionsOf, oneLine } from "../../counterexample/index.ts";
+import { AbstractMachine, conditionsOf, type LabelledStep, oneLine } from "../../counterexample/index.ts";
 import { asSearchable, type Label, type Machine, type State } from "../../interpreter/index.ts";
 import {
   type AbstractBehaviour,
@@ -26,7 +27,7 @@ const shares = { states: 0.4, atoms: 0.1 };
 /** A graph that the engine has built, with what the interpreter needs to compute its entries. */
 interface AuditedGraph extends BuiltGraph<State> {
   readonly atoms: readonly Expr[];
-  readonly labelOf: (label: Label) => StepLabel;
+  readonly labelOf: (from: State, step: LabelledStep) => StepLabel;
   readonly abstract: ReadonlyMap<Property, AbstractBehaviour>;
   readonly representativeOf?: (state: State) => State;
   readonly wordCount: number;
@@ -111,7 +112,7 @@ export class GraphAudit {
     this.#compareAtoms(vertex);
     const { steps, cuts, failures } = machine.expand(state);
     for (const { failure } of failures) abandonAtLimit(failure);
-    const expected: readonly { label: Label; target?: State }[] = [...steps, ...cuts.map((label) => ({ label }))];
+    const expected: readonly LabelledStep[] = [...steps, ...cuts.map((label) => ({ label }))];
     const [start, end] = [graph.offsets[number]!, graph.offsets[number + 1]!];
     if (end - start !== expected.length)
       disagree(machine, state, {
@@ -136,7 +137,7 @@ export class GraphAudit {
   #matchingStep(state: State, label: Label, target: State | undefined, steps: readonly GraphStep[]): GraphStep {
     const { graph, numberOf } = this.#built;
     const number = target ? this.#numberOf(target) : outside;
-    const expected = this.#built.labelOf(label);
+    const expected = this.#built.labelOf(state, { label, target });
     // With symmetry reduction, the step's renaming must also turn the successor into its representative.
     const hasTarget = (step: GraphStep): boolean =>
       step.target === number &&

@@ -7,9 +7,9 @@ import { clearCells } from "../code/values.ts";
 import { contentType } from "../layout/plan.ts";
 import { takeFromSlot } from "../network/changes.ts";
 import { bitAt, channelAt, planOf } from "../network/envelopes.ts";
-import { duplicateSlot, loseFromSlot, usesExtraRoom } from "../network/message-faults.ts";
+import { duplicateSlot, loseFromSlot, whenBeyondCapacity } from "../network/message-faults.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
-import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
+import { block, jump, Label, when } from "../wasm/structure.ts";
 import { Choices, hasChoices } from "./choices.ts";
 import { markFullNetwork } from "./coverage-marks.ts";
 import type { Flow } from "./flow.ts";
@@ -89,10 +89,9 @@ function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): 
       if (action.kind === "loss") return loseFromSlot(scope, origin);
       if (!duplicates) return takeFromSlot(scope, origin.plan, origin.position);
       const { waitsForRoom } = action;
-      return [
-        waitsForRoom ? when(holds(waitsForRoom, scope), jumpIf(usesExtraRoom(scope), flow.blocked)) : [],
-        duplicateSlot(scope, origin, flow.blocked),
-      ];
+      const refuse = (id: number): Code => [scope.trial ? [] : markFullNetwork(routine.unit, id), jump(flow.blocked)];
+      const wait = waitsForRoom ? when(holds(waitsForRoom, scope), whenBeyondCapacity(scope, refuse)) : [];
+      return duplicateSlot(scope, origin, flow.blocked, wait);
     }
     case "bit": {
       const { at, bit } = bitAt(routine, scope, origin.plan, origin.index);

@@ -41,6 +41,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   takenMarks: version >= 7,
   /** A network without an `overflow` clause has room for the messages that duplicates cause. */
   extraRoom: version >= 7,
+  /** A step that changes only the marks or the count of duplicates stutters. */
+  hiddenDuplicates: version >= 7,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A step that would block is not cut, and a redelivery must change something. This is a correction too. */

@@ -29,10 +29,13 @@ export function loseFromSlot(scope: Scope, slot: Slot): Code {
   ];
 }
 
-/** Adds a duplicate behind the adjacent equal envelopes. Jumps to `blocked` if no more duplicates can wait. */
-export function duplicateSlot(scope: Scope, slot: Slot, blocked: Label): Code {
+/**
+ * Adds a duplicate behind the adjacent equal envelopes. Jumps to `blocked` if no more duplicates can wait, and otherwise
+ * first runs `furtherLimit`.
+ */
+export function duplicateSlot(scope: Scope, slot: Slot, blocked: Label, furtherLimit: Code): Code {
   const { plan, position } = slot;
-  const refusal = jumpUnlessDuplicateFits(scope, slot, blocked);
+  const refusal = [jumpUnlessDuplicateFits(scope, slot, blocked), furtherLimit];
   if (!plan.mark) return [refusal, repeatSlot(scope, plan, position, blocked)];
   const last = scope.routine.local();
   const mark = offsetBy(addressOf(scope, plan, local.get(last)), 4 * (plan.width + plan.mark.cell));
@@ -44,20 +47,16 @@ export function duplicateSlot(scope: Scope, slot: Slot, blocked: Label): Code {
   ];
 }
 
-/** Tests whether a network holds more than its declared capacity, apart from duplicates. */
-export function usesExtraRoom(scope: Scope): Code {
+/** Runs `found`, which must jump away, for the first network that holds more than its declared capacity, apart from duplicates. */
+export function whenBeyondCapacity(scope: Scope, found: (network: number) => Code): Code {
   const { routine, state } = scope;
-  const found = new Label("beyond the capacity");
-  const tests = routine.unit.plan.networks.map((plan) => {
+  return routine.unit.plan.networks.map((plan) => {
     if (plan.kind !== "slots" || !hasExtraRoom(plan.network)) return [];
+    const { id, capacity, each } = plan.network;
     const test = (first: Code): Code =>
-      when(i32.gtS(countSharing(scope, plan, first, routine.local()), i32.const(plan.network.capacity!)), [
-        i32.const(1),
-        jump(found),
-      ]);
-    return plan.network.each ? eachSlot(routine, state, plan, (at) => test(load(at))) : test(i32.const(0));
+      when(i32.gtS(countSharing(scope, plan, first, routine.local()), i32.const(capacity!)), found(id));
+    return each ? eachSlot(routine, state, plan, (at) => test(load(at))) : test(i32.const(0));
   });
-  return block(found, [tests, i32.const(0)], "i32");
 }
 
 function jumpUnlessDuplicateFits(scope: Scope, { plan, at }: Slot, blocked: Label): Code {

@@ -1,11 +1,12 @@
 /** Runs every branch through the body of an enabled instance, and reports how each one ends. */
 
+import type { Action } from "../../../language/ir/index.ts";
 import { holds, Scope } from "../expressions/scope.ts";
 import { forEachBranch } from "../states/choices.ts";
 import { ModelFailure } from "../states/failure.ts";
-import { duplicate, lose, networkOf, takeOut, usesExtraRoom } from "../states/network.ts";
+import { duplicate, duplicateFits, lose, networkBeyondCapacity, networkOf, takeOut } from "../states/network.ts";
 import { Branch, type Flow } from "../states/state.ts";
-import type { Failure } from "../states/steps.ts";
+import type { Envelope, Failure } from "../states/steps.ts";
 import { execute } from "./execute.ts";
 import { completeHandshake } from "./handshake.ts";
 import type { Instance } from "./instances.ts";
@@ -49,15 +50,10 @@ function runOnce({ action, envelope, position }: Instance, scope: Scope, branch:
   if (envelope && position !== undefined) {
     const network = networkOf(scope.universe.model, envelope.message);
     if (action.kind === "duplication") {
-      const { model } = scope.universe;
-      const condition = model.duplicatesAtAnyLoad ? undefined : action.waitsForRoom;
-      const waits = condition && usesExtraRoom(model, branch) && holds(condition, scope);
-      if (waits || !duplicate(network, branch, position)) {
-        const reason = waits
-          ? "a network is beyond its declared capacity"
-          : "no more duplicates can wait in the network";
-        branch.blocked = { reason, span: action.span };
-        return "blocked";
+      // Duplication has no effect in a set, or in a round, which has at most one message of a type per sender and receiver.
+      if (network.discipline !== "set" && network.discipline !== "synchronous") {
+        if (refusesDuplicate(action, envelope, scope, branch)) return "blocked";
+        duplicate(network, branch, position);
       }
     } else if (action.kind === "loss") lose(network, branch, position);
     else if (network.discipline !== "set") takeOut(network, branch, position);
@@ -68,4 +64,17 @@ function runOnce({ action, envelope, position }: Instance, scope: Scope, branch:
   }
   const flow = execute(action.body, scope, branch);
   return flow === "blocked" || flow === "cut" ? flow : completeHandshake(action, scope, branch);
+}
+
+/** Tests the limits on duplicates, and records in `branch` the one that is reached. */
+function refusesDuplicate({ waitsForRoom, span }: Action, envelope: Envelope, scope: Scope, branch: Branch): boolean {
+  const { model } = scope.universe;
+  if (!duplicateFits(networkOf(model, envelope.message), branch, envelope)) {
+    branch.blocked = { reason: "no more duplicates can wait in the network", span };
+    return true;
+  }
+  if (!waitsForRoom || model.duplicatesAtAnyLoad || !holds(waitsForRoom, scope)) return false;
+  branch.full = networkBeyondCapacity(model, branch);
+  if (branch.full) branch.blocked = { reason: "a network is beyond its declared capacity", span };
+  return branch.full !== undefined;
 }

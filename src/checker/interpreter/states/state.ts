@@ -5,7 +5,7 @@
  */
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
-import type { Expr, Message, Network, Variable } from "../../../language/ir/index.ts";
+import { countsDuplicates, type Expr, type Message, type Network, type Variable } from "../../../language/ir/index.ts";
 import { equal, type Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
 import type { Parcel, Picked, State, Step, StoredEnvelope } from "./steps.ts";
@@ -110,7 +110,7 @@ export function storedEnvelopes(state: State, network: number): readonly StoredE
   return copies;
 }
 
-export function haveSameValues({ slots, networks }: View, other: View): boolean {
+export function haveSameValues({ slots, networks }: View, other: Pick<View, "slots" | "networks">): boolean {
   const areSame = (parcels: readonly Parcel[], others: readonly Parcel[]): boolean =>
     parcels === others ||
     (parcels.length === others.length &&
@@ -119,6 +119,13 @@ export function haveSameValues({ slots, networks }: View, other: View): boolean 
     slots.every((value, at) => equal(value, other.slots[at]!)) &&
     networks.every((parcels, at) => areSame(parcels, other.networks[at]!))
   );
+}
+
+/** Whether a step between these states changes nothing, apart from the marks and the count of duplicates. */
+export function isStuttering(universe: Universe, before: StoredState, after: StoredState): boolean {
+  const counter = universe.model.variables.find(countsDuplicates);
+  const slots = counter ? after.slots.with(universe.slot(counter, undefined), before.get(counter)) : after.slots;
+  return haveSameValues(before, { slots, networks: after.networks });
 }
 
 /** Returns a string that is equal for two states exactly if they are equal. */

@@ -2,11 +2,12 @@
  * Assigns the coverage marks used to detect vacuity. A mark is something that must happen at least once in an
  * exhaustive search: each action is taken, a forged message is received, each `pick` has several choices, each
  * antecedent is true, and each invariant needs a conclusion. The search keeps one byte per mark, which is 0 until it is
- * covered; this file assigns the byte indices. Further marks record which networks have dropped or blocked a send.
+ * covered; this file assigns the byte indices. Further marks record which networks have refused a send or a duplicate.
  */
 import { type Span, spanKey } from "../../../base/source/index.ts";
 import { readsState } from "../model/mentions.ts";
-import type { Action, Binder, Expr, Model, Property, Stmt } from "../model/model.ts";
+import type { Action, Binder, Expr, Model, Network, Property, Stmt } from "../model/model.ts";
+import { duplicatesWaitForRoom, hasExtraRoom } from "../model/network-room.ts";
 import { blocksOf, boundBy, partsOf } from "../model/parts.ts";
 import { type Antecedent, antecedentsOf } from "./antecedents.ts";
 import { type ConclusionTest, conclusionTestOf } from "./conclusions.ts";
@@ -49,7 +50,10 @@ export interface CoverageMarks {
   readonly conclusions: readonly (ConditionMark & ConclusionTest)[];
   /** The marks of `implications` and `conclusions`. */
   readonly conditions: readonly ConditionMark[];
-  /** By network id: covered when a full network blocks a step, or drops a message of one. These have the highest numbers. */
+  /**
+   * By network id: covered when a full network blocks a step or drops a message of one, or when a duplicate is refused
+   * because the network is beyond its declared capacity. These have the highest numbers.
+   */
   readonly fullNetworks: ReadonlyMap<number, number>;
 }
 
@@ -114,14 +118,12 @@ function assignMarks(model: Model): CoverageMarks {
     return test ? { ...test, formulas: [test.formula], property, mark: take() } : [];
   });
   const conditions = [...implications, ...conclusions];
-  const fullNetworks = new Map(
-    model.networks
-      .filter(
-        ({ capacity, overflow, handshake }) =>
-          capacity !== undefined && !handshake && ["drop", "block"].includes(overflow),
-      )
-      .map(({ id }) => [id, take()]),
+  const limitsSends = ({ capacity, overflow, handshake }: Network): boolean =>
+    capacity !== undefined && !handshake && ["drop", "block"].includes(overflow);
+  const limiting = model.networks.filter(
+    (one) => limitsSends(one) || (hasExtraRoom(one) && duplicatesWaitForRoom(model)),
   );
+  const fullNetworks = new Map(limiting.map(({ id }) => [id, take()]));
   return { count, actions, forged, picks, implications, conclusions, conditions, fullNetworks };
 }
 

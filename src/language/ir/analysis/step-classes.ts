@@ -7,6 +7,7 @@ import { cuttingBoundsOf } from "../analysis/cutting-bounds.ts";
 import type { StepPattern } from "../model/behaviours.ts";
 import { canBeFair } from "../model/declarations.ts";
 import type { Action, Expr, Local, Model } from "../model/model.ts";
+import { mayChangeOnlyMarks } from "../model/network-room.ts";
 import { constantText } from "../model/type-values.ts";
 
 /** The indices of the fairness conditions and events that a step matches. */
@@ -41,6 +42,8 @@ interface ActionClasses {
   readonly forged: readonly number[];
   /** The corresponding table for aided steps (see `Action.unaided`). */
   readonly aided: readonly number[];
+  /** If a step can change only the marks of duplicates: the labels that `asStuttering` changes, and what they become. */
+  readonly stuttering: ReadonlyMap<number, number>;
 }
 
 export interface StepClasses {
@@ -105,7 +108,10 @@ export function stepClasses(model: Model): StepClasses {
     const aided = action.unaided
       ? tableOf(own).map((number) => numberOf(namedIfUnfair(asAided(labels[number]!), action, model)))
       : table;
-    return { bySelf, dimensions, table, forged, aided };
+    const used = mayChangeOnlyMarks(model, action) ? [...table, ...forged, ...aided] : [];
+    const fair = used.filter((number) => labels[number]!.fair.length > 0);
+    const stuttering = new Map(fair.map((number) => [number, numberOf(asStuttering(labels[number]!))]));
+    return { bySelf, dimensions, table, forged, aided, stuttering };
   });
   return { labels, actions: classes };
 }
@@ -113,6 +119,10 @@ export function stepClasses(model: Model): StepClasses {
 /** The label of an aided step that otherwise has this label. */
 export const asAided = (label: StepLabel): StepLabel =>
   label.fair.length > 0 ? { ...label, isAided: true, fault: label.fault ?? "forgery" } : label;
+
+/** A step that changes only marks leads to another state of the graph, so its label must hide it from fairness. */
+export const asStuttering = (label: StepLabel): StepLabel =>
+  label.fair.length > 0 ? { fair: [], events: label.events, fault: label.fault } : label;
 
 /** Adds the name by which a verdict can say that it rests on a bound of this step. */
 export function namedIfUnfair(label: StepLabel, { name, process }: Action, model: Model): StepLabel {

@@ -4,6 +4,7 @@ import type { ReachedCapacity, Verdict } from "../../../checker/counterexample/i
 import type { Job, JobResult } from "../../../checker/driver/index.ts";
 import {
   cuttingBoundsOf,
+  duplicatesWaitForRoom,
   type Fault,
   type Model,
   marksDuplicates,
@@ -57,9 +58,13 @@ export const environmentTexts = (model: Model): readonly string[] => [
   ...model.networks.flatMap((network) => capacityText(network, model) ?? []),
 ];
 
-function waitingDuplicatesText({ networks }: Model): readonly string[] {
-  const limited = networks.find(marksDuplicates);
-  return limited ? [`at most ${limited.maxDuplicates} waiting`] : [];
+/** The limits on duplication without a `total`. */
+function duplicateLimitTexts(model: Model): readonly string[] {
+  const few = Math.max(...model.networks.map(({ maxDuplicates }) => maxDuplicates));
+  return [
+    ...(model.networks.some(marksDuplicates) ? [`at most ${few} waiting`] : []),
+    ...(duplicatesWaitForRoom(model) ? [`after the first ${few} only within capacity`] : []),
+  ];
 }
 
 function faultText(fault: Fault, model: Model): string {
@@ -79,7 +84,7 @@ function faultText(fault: Fault, model: Model): string {
         ]
       : []),
     ...(isStaggered ? [`${count(atOnce)} at once`] : []),
-    ...(kind === "duplication" && total === undefined ? waitingDuplicatesText(model) : []),
+    ...(kind === "duplication" && total === undefined ? duplicateLimitTexts(model) : []),
     ...(isPermanent ? ["no restart"] : []),
     ...(kind === "partition" && model.behaviours.crossing ? ["no effect on `sent`"] : []),
     ...(dropsReplies ? [`drops ${dropsReplies.join(" and ")}`] : []),
@@ -103,7 +108,7 @@ function capacityText({ id, capacity, each, handshake }: Network, { networks }: 
   return `at most ${plural(capacity, "message")} in flight${where}`;
 }
 
-/** The bounds that are known to have cut steps, followed by the capacities that dropped or blocked a send. */
+/** The bounds that are known to have cut steps, followed by the capacities that refused a send or a duplicate. */
 export const namedBoundTexts = ({ cutBy = [], fullNetworks = [] }: Verdict["statistics"]): readonly string[] => [
   ...new Set([...cutBy, ...fullNetworks].map(({ bound }) => bound)),
 ];
@@ -116,5 +121,7 @@ export function cutBoundTexts(model: Model, statistics: Verdict["statistics"]): 
   return [candidates.join(" or "), ...named];
 }
 
+const overflowEffects = { drop: "dropped a send", block: "blocked a send", error: "refused a duplicate" };
+
 export const fullNetworkText = ({ bound, overflow }: ReachedCapacity): string =>
-  `${bound} (${overflow === "drop" ? "dropped" : "blocked"} a send)`;
+  `${bound} (${overflowEffects[overflow]})`;

@@ -220,8 +220,6 @@ export class KeyModel {
       const result = machine.property(property, state, isStep ? before : undefined);
       if ("value" in result && result.value) continue;
       if ("failure" in result) checkBoundsOfProperty(result.failure, this.genuineErrors);
-      // A step that changes nothing satisfies every step invariant.
-      if (isStep && machine.key(state) === machine.key(before!)) continue;
       return { property, state, ...("failure" in result && result) };
     }
     return undefined;

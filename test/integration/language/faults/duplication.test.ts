@@ -48,11 +48,10 @@ it.each(["block", "drop", "bound"])("the engines take the same steps with `overf
   expect(await agreedVerdict(loop)).toBe("holds");
 });
 
-it("cuts nothing if each reply replaces its request", async () => {
-  expect(await run(model("unordered capacity 3"))).toMatchObject({
-    code: holds,
-    text: expect.not.stringContaining("cut"),
-  });
+it("cuts no step if each reply replaces its request, and refuses a duplicate once the replies pile up", async () => {
+  const { code, text } = await run(model("unordered capacity 3"), "--verbose");
+  expect(code, text).toBe(holds);
+  expect(text).toMatch(/cut by +`network unordered capacity 3` \(line 4\) \(refused a duplicate\)\n/);
 });
 
 it.each([
