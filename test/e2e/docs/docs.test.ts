@@ -150,6 +150,7 @@ async function checkConsole(block: ConsoleBlock, path: string, session: Session,
 /** Masks durations and time percentages, which vary between runs, and the number of obligations of a proof. */
 const normalise = (text: string) =>
   text
+    .replace(/\d+ min (?=\d+\s+s\b)/g, "")
     .replace(/\d+(\.\d+)?(\s+)s\b/g, "0.0$2s")
     .replace(/[\d,]+ obligations/g, "0 obligations")
     .replace(/(?<=peak disk use )[\d.]+ \w+/g, "0 bytes")
