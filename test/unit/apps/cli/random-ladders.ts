@@ -7,7 +7,7 @@ import { main } from "../../../../src/apps/cli/main.ts";
 import { type Dice, rolled } from "../../../fuzz/soundness/dice.ts";
 import { createFakeHost } from "./fake-host.ts";
 
-const [missed, open, deadlock, unsafe, notLive, asserted, modelError] = [1, 3, 11, 12, 13, 14, 75];
+const [missed, open, deadlock, unsafe, notLive, asserted, warned, modelError] = [1, 3, 11, 12, 13, 14, 15, 75];
 
 /** Declarations in which `@` marks the condition, each with the exit code if the condition is false. */
 const contexts: readonly (readonly [string, number])[] = [
@@ -144,7 +144,8 @@ export async function checkLadder(seed: number, run: number, print = false) {
   const code = await main(`ladder.spec ${options}`.trim().split(" "), host);
   const transcript = `${text}\n$ check ladder.spec ${options}\n${host.written.map((line) => line.text).join("")}`;
   if (print) console.log(transcript);
-  if (codes.includes(code)) return undefined;
+  // A ladder has parts that never run, such as `on Note`. A warning about them can take the place only of a pass.
+  if (codes.includes(code === warned && transcript.includes(" warning[") ? 0 : code)) return undefined;
   return {
     differences: [`${text.split("\n").at(-1)}: exit ${codes.join(" or ")} by definition, ${code} found`],
     shrunk: async () => transcript,
