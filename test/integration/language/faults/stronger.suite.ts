@@ -49,7 +49,7 @@ function projection(weak: Machine, model: Model): (state: State) => string {
   };
 }
 
-function expectToFollow(weak: Machine, strong: Machine, text: string): void {
+function expectToFollow(weak: Machine, strong: Machine, text: string, mayVanish: (rule: string) => boolean): void {
   const [ofWeak, ofStrong] = [projection(weak, weak.model), projection(weak, strong.model)];
   let [options, candidates] = [weak.initialStates().states, strong.initialStates().states];
   for (let depth = 0; depth < 12 && options.length > 0; depth++) {
@@ -67,7 +67,7 @@ function expectToFollow(weak: Machine, strong: Machine, text: string): void {
         others.some(({ deadlocked }) => deadlocked),
         text,
       ).toBe(true);
-    if (next.failures.length > 0)
+    if (next.failures.some(({ failure }) => !mayVanish(failure.rule)))
       expect(
         others.some(({ failures }) => failures.length > 0),
         text,
@@ -84,6 +84,8 @@ export function strongerFaultTests(sample: Sample): void {
   const texts: string[] = [];
   it.each(Object.keys(settingsOfFaults) as FaultKind[])("a stronger %s keeps a violation", async (kind) => {
     const limits = limitsOf(kind);
+    // A network without an `overflow` clause gets more room for each duplicate.
+    const mayVanish = (rule: string): boolean => kind === "duplication" && rule === "overflow";
     for (let run = 0, compared = 0; compared < (sample.isExtended ? 40 : 2); run++) {
       texts[run] ??= modelOf(sample.seed(1), run);
       const text = texts[run]!;
@@ -95,9 +97,9 @@ export function strongerFaultTests(sample: Sample): void {
       if (strong.warnings.some(({ rule }) => rule === "silence-not-checked")) continue;
       compared++;
       const about = `${pair.join(" against ")}\n${text}`;
-      expectToFollow(createMachine(weak), createMachine(strong), about);
-      const { verdict } = await interpret(weak, { maxStates: 60 });
-      if (!violations.includes(verdict)) continue;
+      expectToFollow(createMachine(weak), createMachine(strong), about, mayVanish);
+      const { verdict, about: error } = await interpret(weak, { maxStates: 60 });
+      if (!violations.includes(verdict) || mayVanish(error.split(":")[0]!)) continue;
       expect(violations, about).toContain((await interpret(strong, { maxStates: 100_000 })).verdict);
     }
   });

@@ -138,7 +138,7 @@ state byId: Map<Id, 0..1> = { k: 0 for k in Id }`,
         : "invariant Ready: boss.isDone ∨ enabled(boss.go)",
       ...limits.map((limit) => `invariant Not${limit + 1}: x ≠ ${limit + 1}`),
       "step invariant Slow: x ≤ old(x) + 2",
-      `satisfies Level with { level = ${this.#one("x", "old(x)")} }`,
+      "satisfies Level with { level = x }",
     ].join("\n");
   }
 }

@@ -264,7 +264,7 @@ define reaches(p: Node, stage: Stage) = □ ◇ p.x = stage`;
       const formula =
         at === 0
           ? `${this.#one("◇", "□ ◇", "◇ □")} p.x = ${this.#stages[2]}`
-          : this.#formula(this.#dice.between(0, at - 1));
+          : `initially${this.#formula(this.#dice.between(0, at - 1))}`;
       const ranks = Array.from({ length: this.#dice.one([0, 0, 0, 1, 2]) }, () => this.#rank(isUniversal));
       return {
         property: `property Live${at}: ${isUniversal ? "∀" : "∃"} p ∈ Node: ${formula}`,
