@@ -5,7 +5,7 @@ export const vacuityRules = {
   "never-enabled": {
     title: "An action is never taken",
     explanation:
-      'The search visited every state, and took the action in none of them. Its guard is too strong, no state that satisfies it is reachable, or a bound cuts every step of it. The properties were therefore never tested against this action. If the action is meant to be impossible, claim that in one of these ways, and the search verifies it:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)\n    invariant NeverAborts: Managers = 1 => not enabled(Coordinator.abort)\n    on Vote when msg.round > round { assert False, "impossible" }',
+      'The search visited every state, and took the action in none of them. Its guard is too strong, no state that satisfies it is reachable, or a bound or a constraint cuts every step of it. The properties were therefore never tested against this action. If the action is meant to be impossible, claim that in one of these ways, and the search verifies it:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)\n    invariant NeverAborts: Managers = 1 => not enabled(Coordinator.abort)\n    on Vote when msg.round > round { assert False, "impossible" }',
   },
   "never-received": {
     title: "A message is never received",

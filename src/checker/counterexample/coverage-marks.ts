@@ -3,7 +3,7 @@
  * it, search the `searchable` that `recordMarks` returns instead of the machine.
  */
 
-import { coverageMarksOf, type Expr, type PickStmt } from "../../language/ir/index.ts";
+import { coverageMarksOf, type Expr, mustStayInside, type PickStmt } from "../../language/ir/index.ts";
 import type { Expansion, Machine, Observer, State } from "../interpreter/index.ts";
 import { asSearchable, fullNetworksIn } from "../interpreter/index.ts";
 
@@ -32,8 +32,11 @@ export function recordMarks(machine: Machine, evaluated: () => void = () => {}):
   };
   machine.watch(observer);
   const markActions = ({ steps }: Expansion): void => {
-    for (const { action, forged, handshake } of steps.map(({ label }) => label)) {
-      seen[marks.actions.get(action) ?? -1] = 1;
+    for (const step of steps) {
+      const { action, forged, handshake } = step.label;
+      const mark = marks.actions.get(action) ?? -1;
+      const isInside = () => model.constraints.every((formula) => isTrue(formula, step.target, undefined));
+      if (seen[mark] === 0 && (!mustStayInside(model, action) || isInside())) seen[mark] = 1;
       if (handshake) seen[marks.actions.get(handshake.handler) ?? -1] = 1;
       if (forged) seen[marks.forged] = 1;
     }

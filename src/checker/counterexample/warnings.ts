@@ -7,6 +7,7 @@
 import { type Diagnostic, type Span, spanKey } from "../../base/source/index.ts";
 import {
   type Action,
+  allCodeIn,
   conjunctsOf,
   coverageMarksOf,
   type Expr,
@@ -66,6 +67,9 @@ export function vacuityOf(machine: Machine, verdict: Verdict, withChoices = fals
   };
 }
 
+/** `bound Snapshots` leaves a feature out on purpose. `bound Terms > 1` compares numbers, so it says that the model is too small. */
+const isSwitch = (bound: Expr): boolean => !allCodeIn(bound).some((code) => "type" in code && code.type.kind === "int");
+
 class SeenMarks {
   readonly #machine: Machine;
   readonly #model: Model;
@@ -98,7 +102,7 @@ class SeenMarks {
     this.#impossible ??= impossibleActions(this.#model, (condition) => this.#fixedValue(condition));
     return (
       this.#impossible.has(action) ||
-      [action.guard, action.bound].flatMap(conjunctsOf).some((part) => this.rulesOut(part))
+      [...conjunctsOf(action.guard), ...conjunctsOf(action.bound).filter(isSwitch)].some((part) => this.rulesOut(part))
     );
   }
 

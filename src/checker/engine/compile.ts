@@ -13,11 +13,12 @@ import {
   withoutConclusionMarks,
   withoutNetworkMarks,
 } from "../../language/ir/index.ts";
-import { setMark } from "./actions/coverage-marks.ts";
+import { markAction, setMark } from "./actions/coverage-marks.ts";
 import { countCause, recordFalseConjunct } from "./actions/cut-counters.ts";
 import { cutByBound, runWithTriedCuts } from "./actions/cut-trial.ts";
 import { callActions } from "./actions/dispatch.ts";
 import { someCompletes } from "./actions/enabled.ts";
+import { differOnlyInGhosts } from "./actions/idle-steps.ts";
 import { eachInstance, type Instance } from "./actions/instances.ts";
 import type { Compile, CompiledModel, CompileOptions, InlineEmit, Runtime } from "./code/compiled-model.ts";
 import { evaluate, holds } from "./code/evaluate.ts";
@@ -236,7 +237,7 @@ function actionFunction(
     return aid && !forged ? when(aid.isUnaided, plain, setLabel(action, inner, labels, tables, "aided")) : plain;
   };
   const seen = ({ forged }: Instance): Code => [
-    setMark(unit, ({ actions }) => actions.get(action)),
+    markAction(unit, action, next),
     forged ? setMark(unit, (marks) => marks.forged) : [],
   ];
   const cut = (instance: Instance, inner: Scope): Code => [
@@ -256,7 +257,7 @@ function actionFunction(
     if (action.kind === "tick") return when(i32.eqz(isSame(routine, next, past, plan.cellCount)), markLive(instance));
     const mark = markLiveIfUnaided(instance);
     if (!(unit.features.strictDeadlocks && redelivers(unit.model, action) && canDeadlock(unit.model))) return mark;
-    const isUnchanged = isSame(routine, local.get(tail), local.get(parent), plan.wordCount);
+    const isUnchanged = differOnlyInGhosts(routine, local.get(tail), local.get(parent));
     return instance.forged ? [] : when(i32.eqz(global.get(unit.live)), when(i32.eqz(isUnchanged), mark));
   };
   const code = eachInstance(action, scope, {

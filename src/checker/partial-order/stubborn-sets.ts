@@ -12,7 +12,7 @@
  * for ever.
  */
 import { cached } from "../../base/support/index.ts";
-import { redelivers } from "../../language/ir/index.ts";
+import { canDeadlock, redelivers } from "../../language/ir/index.ts";
 import { type Expansion, equal, type State, type Step } from "../interpreter/index.ts";
 import { type Cell, networkOf, type Route } from "./cells.ts";
 import type { Dependencies, Goal } from "./dependencies.ts";
@@ -65,8 +65,10 @@ export class StubbornSets {
     for (const [seed, own] of this.#steps) {
       // A deadlock may have enabled faults. A set preserves deadlocks only if it has a step that counts as progress.
       if (!["action", "step", "handler"].includes(seed.action.kind)) continue;
-      // A redelivery may stay enabled in a deadlock, so it must bring the search forward by itself.
-      if (redelivers(this.#rules.machine.model, seed.action) && !accepts(own)) continue;
+      // A redelivery may stay enabled in a deadlock, so it must bring the search forward by itself. A ghost does not count.
+      const { model } = this.#rules.machine;
+      const writesGhost = () => seed.writes.some(({ variable }) => variable.storage === "ghost");
+      if (redelivers(model, seed.action) && ((canDeadlock(model) && writesGhost()) || !accepts(own))) continue;
       const steps = this.#closureOf(seed, best.length);
       if (steps && accepts(steps)) best = steps;
     }

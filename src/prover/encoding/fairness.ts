@@ -2,7 +2,13 @@
  * Encodes which steps a state offers: for fairness, and against a deadlock. A proof must not assume too much of either,
  * so "enabled" may be false of a step that exists, and "taken" may be true of one that does not.
  */
-import { type Action, type FairnessFamily, isSystemAction, redelivers } from "../../language/ir/index.ts";
+import {
+  type Action,
+  type FairnessFamily,
+  isSystemAction,
+  redelivers,
+  type Variable,
+} from "../../language/ir/index.ts";
 import { all, and, any, Bool, call, False, not, or, same, type Term, True } from "../logic/index.ts";
 import { isDefined } from "./errors.ts";
 import { refuse, Unsupported } from "./limits.ts";
@@ -53,7 +59,7 @@ export class Fairness {
     return and(
       ...this.#system.constraints(state),
       or(
-        someStep((step) => this.#changesVariables(state, step)),
+        someStep((step) => this.#changes(this.#system.evaluator.model.variables, state, step)),
         someStep((step) => this.#changesMessages(state, step)),
       ),
     );
@@ -82,16 +88,23 @@ export class Fairness {
   /** Holds in every deadlock, for every capacity. */
   mayBeDeadlock(state: State): Term {
     const { evaluator } = this.#system;
-    const { actions, terminal } = evaluator.model;
+    const { actions, terminal, variables } = evaluator.model;
     const isTerminal = and(
       all(terminal.map((one) => isDefined(one, frameOf(state), evaluator))),
       any(terminal.map((one) => evaluator.term(one, frameOf(state)))),
     );
     const canStep = someOf(actions.filter(isSystemAction), (action) =>
       this.#encode(action, state, { certainty: "surely or cut", isHonest: true }, (step) => {
-        if (action.kind === "tick") return this.#changesVariables(state, step);
+        if (action.kind === "tick") return this.#changes(variables, state, step);
         if (!redelivers(evaluator.model, action)) return True;
-        return or(this.#changesVariables(state, step), this.#changesMessages(state, step));
+        return or(
+          this.#changes(
+            variables.filter(({ storage }) => storage !== "ghost"),
+            state,
+            step,
+          ),
+          this.#changesMessages(state, step),
+        );
       }),
     );
     return and(
@@ -102,8 +115,8 @@ export class Fairness {
     );
   }
 
-  #changesVariables(before: State, { state }: Transition): Term {
-    return not(agree(before, state, this.#system.evaluator.model.variables.map(slotOf)));
+  #changes(variables: readonly Variable[], before: State, { state }: Transition): Term {
+    return not(agree(before, state, variables.map(slotOf)));
   }
 
   /** Where it can, this names the envelope that differs, which the solver would rarely find. */

@@ -10,6 +10,7 @@ import {
   type Model,
   mentions,
   type Property,
+  type TrialSlice,
   type Variable,
 } from "../../language/ir/index.ts";
 import { all, and, andThen, any, False, ite, literal, not, or, type Term, True } from "../logic/index.ts";
@@ -115,17 +116,13 @@ export class System {
   someStep(action: Action, state: State, reading: StepReading, test: (step: Transition) => Term): Term {
     const self = reading.keys?.get("self");
     if (self && fits(self, this.evaluator.types.processes([action.process!])) === False) return False;
+    const countsCuts = reading.certainty === "surely or cut";
     const attempt = (run: Run) => {
-      const after = this.#take(action, state, run, self);
+      const after = this.#take(action, state, run, self, countsCuts ? { test } : undefined);
       const completes = andThen(run.reached(), () => test({ run, state: after }));
-      return reading.certainty === "surely or cut" ? or(completes, ...run.cuts) : completes;
+      return countsCuts ? or(completes, ...run.cuts) : completes;
     };
-    const isCut =
-      reading.certainty === "surely or cut" ? this.#isCutAfterTrial(action, state, self, reading, test) : False;
-    return or(
-      within(action.span, () => Run.forSomeChoices("ignore", attempt, reading)),
-      isCut,
-    );
+    return within(action.span, () => Run.forSomeChoices("ignore", attempt, reading));
   }
 
   /** Whether a property holds in `state`, or of the step from `old`. */
@@ -240,8 +237,8 @@ export class System {
     return state;
   }
 
-  /** Runs an instance of the action in the interpreter's order, which decides what is a model error. */
-  #take(action: Action, state: State, run: Run, actor?: Value, isTrial = false): State {
+  /** Runs an instance of the action in the interpreter's order, which decides what is a model error. `run.cuts` is exact only with `trial`. */
+  #take(action: Action, state: State, run: Run, actor?: Value, trial?: Trial): State {
     return within(action.span, () => {
       if (action.rounds) refuse("a synchronous network");
       refuseEnabled(action.body, "the body of an action");
@@ -269,12 +266,13 @@ export class System {
           and(isDefined(action.unaided, frame, this.evaluator), this.evaluator.term(action.unaided, frame)),
         );
       if (action.bound) {
-        const isCut = () => not(this.evaluator.term(action.bound, frame));
-        if (!cutTrialOf(this.evaluator.model, action).afterBound) run.cuts.push(run.reached(isCut()));
-        if (isTrial) run.assume(True, isCut());
-        else require(action.bound);
+        run.cuts.push(run.reached(not(this.evaluator.term(action.bound, frame))));
+        require(action.bound);
       }
-      return executor.body(action.body, { frame: taken, path: True }).state;
+      const after = executor.body(action.body, { frame: taken, path: True }).state;
+      if (trial && run.cuts.length > 0)
+        run.cuts.push(and(any(run.cuts.splice(0)), this.#goesOn(action, taken, run, trial)));
+      return after;
     });
   }
 
@@ -320,21 +318,19 @@ export class System {
     return { ...frame, state };
   }
 
-  /** Whether the `bound` of an action whose body may block is false, and a branch is cut, fails or satisfies `test` (see `CutTrial`). */
-  #isCutAfterTrial(
-    action: Action,
-    state: State,
-    actor: Value | undefined,
-    reading?: StepReading,
-    test: (step: Transition) => Term = () => True,
-  ): Term {
-    if (!cutTrialOf(this.evaluator.model, action).afterBound) return False;
-    const attempt = (run: Run) => {
-      const after = this.#take(action, state, run, actor, true);
-      return any([andThen(run.reached(), () => test({ run, state: after })), ...run.cuts, ...run.errors]);
+  /** Whether the instance that `outer` has chosen would not block without the bounds (see `CutTrial`). */
+  #goesOn(action: Action, frame: Frame, outer: Run, { test }: Trial): Term {
+    const { slices, effects } = cutTrialOf(this.evaluator.model, action);
+    const goesOn = (slice: TrialSlice, accepts: (step: Transition) => Term): Term => {
+      const attempt = (run: Run) => {
+        run.vacated = outer.vacated;
+        const { state } = new Executor(this.evaluator, run).body(slice.get(action)!, { frame, path: True });
+        return any([andThen(run.reached(), () => accepts({ run, state })), ...run.cuts, ...run.errors]);
+      };
+      // A proof of progress may miss a step, so it need not know about a failure that comes before a block.
+      return Run.forSomeChoices(outer.reading ? "ignore" : "collect", attempt, outer.reading);
     };
-    // A proof of progress may miss a step, so it need not know about a failure that comes before a block.
-    return within(action.span, () => Run.forSomeChoices(reading ? "ignore" : "collect", attempt, reading));
+    return all([...slices.map((slice) => goesOn(slice, () => True)), effects && test ? goesOn(effects, test) : True]);
   }
 
   #canFail(action: Action, state: State, actor: Value | undefined): Term {
@@ -348,12 +344,16 @@ export class System {
   /** A step that a bound cuts counts as enabled. If every step fails, so does `enabled`, and any value will do. */
   #isEnabled(action: Action, state: State, actor: Value | undefined): Term {
     if (action.kind === "duplication") refuse("`enabled` of a duplication");
-    const goesOn = Run.forSomeChoices("ignore", (run) => {
-      this.#take(action, state, run, actor);
+    return Run.forSomeChoices("ignore", (run) => {
+      this.#take(action, state, run, actor, {});
       return any([run.reached(), ...run.cuts]);
     });
-    return or(goesOn, this.#isCutAfterTrial(action, state, actor));
   }
+}
+
+/** Asks for the trial of a step that is cut. With `test`, a redelivery behind a `bound` counts only if it would satisfy that. */
+interface Trial {
+  readonly test?: (step: Transition) => Term;
 }
 
 /** Only a step invariant sees the previous state. An `old` that a mapping brings into another property has no effect. */

@@ -91,7 +91,7 @@ const bugs: readonly (PlantedBug & { readonly needs: RegExp })[] = [
   {
     what: "a step that changes nothing is enabled",
     file: "prover/encoding/fairness.ts",
-    replace: "someStep((step) => this.#changesVariables(state, step))",
+    replace: "someStep((step) => this.#changes(this.#system.evaluator.model.variables, state, step))",
     by: "someStep(() => True)",
     needs: /«x := x/,
   },

@@ -4,7 +4,7 @@ import { type Dice, rolled } from "../soundness/dice.ts";
 import { type Abstraction, refined, satisfied, theoryOfFaults } from "./abstractions.ts";
 import type { Label, StepKind } from "./actions.ts";
 import { type Claim, type Found, progressClaims, sharedWithParameter, someClaims } from "./claims.ts";
-import { isRedelivery } from "./cut-trials.ts";
+import { differOnlyInGhosts, isRedelivery } from "./cut-trials.ts";
 import { type Edge, explore, type Graph, type Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import { allFair, declareFairness, type Fair } from "./fairness.ts";
@@ -116,7 +116,13 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
   const progressLabelsOf = (node: Node) =>
     labelsOf({
       ...node,
-      edges: node.edges.filter(({ label, to }) => graph.nodes[to] !== node || !isRedelivery(twin.gen.world, label)),
+      edges: node.edges.filter(
+        ({ label, to }) =>
+          !(
+            isRedelivery(twin.gen.world, label) &&
+            differOnlyInGhosts(twin.gen.world, graph.nodes[to]!.state, node.state)
+          ),
+      ),
     });
   const isHurried = (state: State) => twin.isHurried(state, notes);
   const isUrgent = ({ kind, name }: Label) =>

@@ -16,7 +16,55 @@ process Client as client { durable asks: 0..1 = 0  ${ask} }`;
 const neverReads = "on Ask when seen = 1 { }";
 const askOnce = "action ask when asks = 0 { asks := 1; send Ask to server }";
 
+const drawing = (action: string) => workers(`type Id = symmetric id[1..2]\nstate ids: Set<Id> = {}\n${action}`);
+const take = "pick w in idle; remove w from idle";
+
 const deadlocking = {
+  "an empty `pick` after the last `fresh` value": drawing(
+    `action assign { pick j in fresh(Id); ${take}; ids := ids ∪ {j} }`,
+  ),
+  "an empty `pick` in a procedure that is given a `fresh` value":
+    drawing(`procedure give(j: Id) { ${take}; ids := ids ∪ {j} }
+action assign { pick j in fresh(Id); give(j) }`),
+  "an empty `pick` between a `fresh` value and a test of it": drawing(
+    `action assign { pick j in fresh(Id); ${take}; require j notin ids; ids := ids ∪ {j} }`,
+  ),
+  "an empty `pick` after a range error": workers(`action assign bound jobs < 2 { jobs += 1; ${take} }`),
+  "a `require` of a value that a loop computes, after a range error": workers(`action assign bound jobs < 2 {
+  jobs += 1
+  var last: 0..3 = 0
+  var earlier: 0..3 = 0
+  for i in 1..2 { earlier := last; last := 1 }
+  require earlier = 0 or idle != {}
+  if idle != {} { ${take} }
+}`),
+  "a `require` after an overflow": client(
+    "unordered capacity 1",
+    "action ask bound asks < 1 { send Ask to server; require asks = 0; asks := 1 }",
+    neverReads,
+  ),
+  "a `require` after a query and a send that is cut": `message Note from Client to Server
+${client("set capacity 1 overflow bound", `${askOnce} action note { if sent(Ask) { send Note to server }; require asks = 0 }`, "")}`,
+  "a restart that would block after a send that is cut": `${client(
+    "unordered capacity 1 overflow bound",
+    `${askOnce} on restart { send Ask to server; require asks = 0 }`,
+    neverReads,
+  )}
+fault crash { of: Client, total: 1 }
+fair weak restart
+terminal when up(client) and client.asks = 1`,
+  "a redelivery that changes only a ghost": client(
+    "set",
+    askOnce,
+    "ghost odd: Bool = False  on Ask { seen := 1; odd := not odd }",
+  ),
+  "a redelivery that would change only a ghost behind a bound": client(
+    "set",
+    askOnce,
+    "ghost count: 0..1 = 0  on Ask bound seen < 1 { seen := 1; count += 1 }",
+  ),
+  "a redelivery that would send the same message behind a bound": `message Answer from Server to Client
+${client("set capacity 3 overflow bound", askOnce, "on Ask bound seen < 1 { reply Answer; require seen >= 0; seen := 1 }")}`,
   "an empty `pick` behind a bound": workers(
     "action assign bound jobs < 2 { pick w in idle; remove w from idle; jobs += 1 }",
   ),
@@ -50,16 +98,22 @@ ${client("set", askOnce, "on Ask { reply Answer }")}`,
 const going = {
   "a body that completes": workers("action assign bound jobs < 2 { pick w in idle; jobs := min(jobs + 1, 2) }"),
   "a range error": workers("action assign bound jobs < 2 { pick w in idle; jobs += 1 }"),
-  "a range error before a block": workers(
-    "action assign bound jobs < 2 { jobs += 1; pick w in idle; remove w from idle }",
+  "the last `fresh` value": drawing("action assign { pick j in fresh(Id); pick w in idle; ids := ids ∪ {j} }"),
+  "a test of a `fresh` value": drawing("action assign { pick j in fresh(Id); require j notin ids; ids := ids ∪ {j} }"),
+  "a `require` of a value that is out of range": workers(
+    "action assign bound jobs < 2 { jobs += 1; require jobs != 2 or idle != {} }",
+  ),
+  "a `return` before a block": workers(`action assign bound jobs < 2 { jobs += 1; if idle = {} { return }; ${take} }`),
+  "a `pick` from what the step has added": workers(
+    `action assign bound jobs < 2 { jobs += 1; idle := Worker; ${take}; idle := {} }`,
+  ),
+  "a redelivery that changes a ghost and a field": client(
+    "set",
+    askOnce,
+    "ghost odd: Bool = False  on Ask { seen := 1 - seen; odd := not odd }",
   ),
   "a failed assertion": workers('action assign bound jobs < 2 { pick w in idle; assert jobs < 2, "room"; jobs += 1 }'),
   "one branch of several": workers("action assign bound jobs < 2 { pick n in 0..3; require n = 3; jobs += 1 }"),
-  "an overflow": client(
-    "unordered capacity 1",
-    "action ask bound asks < 1 { send Ask to server; require asks = 0; asks := 1 }",
-    neverReads,
-  ),
   "a body that needs the message that has no room": `message Note from Client to Server
 ${client(
   "set capacity 1 overflow bound",

@@ -192,7 +192,21 @@ describe("a warning", () => {
     const { text } = await run(counter("action jump bound x > N { x := 0 }"), "--engine", engine);
     expect(text).toContain("jump is never taken");
     expect((await run(counter("action jump bound x >= N { x := 0 }"), "--engine", engine)).code).toBe(0);
-    expect((await run(counter("action jump bound N > 2 { x := 0 }"), "--engine", engine)).code).toBe(0);
+    const small = counter("action jump bound N > 2 { x := 0 }");
+    expect((await run(small, "--engine", engine)).text).toContain("jump is never taken");
+    expect(
+      (await run(`${small}\ncheck default { } expect holds\ncheck large { N = 3 } expect holds`, "--engine", engine))
+        .code,
+    ).toBe(0);
+    const off = counter("param Jumps = False\naction jump bound Jumps { x := 0 }");
+    expect((await run(off, "--engine", engine)).code).toBe(0);
+  });
+
+  it.each(["compiled", "interpreter"])("says that a constraint cuts every step of an action: %s", async (engine) => {
+    const limited = (max: number) => counter(`state y: 0..2 = 0\naction jump { y += 1 }\nconstraint y <= ${max}`);
+    const { code, text } = await run(limited(0), "--engine", engine);
+    expect([code, text]).toEqual([15, expect.stringContaining("jump is never taken")]);
+    expect((await run(limited(1), "--engine", engine)).code).toBe(0);
   });
 });
 

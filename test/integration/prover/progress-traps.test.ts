@@ -343,6 +343,10 @@ describe("cuts", () => {
     `${counter}\naction more bound False { require x «<|≤» N }`,
   );
   trap(
+    "an exhausted `fresh` prevents a deadlock only if the body would not block",
+    `${counter}\ntype Id = 1..2\naction more { pick j in fresh(Id); require x «<|≤» N }`,
+  );
+  trap(
     "a body that fails behind a bound is cut",
     "param N = 2\nstate x: 0..N = 0\naction up bound x < N { pick y in x«+1|»..N; x += 1 }",
   );
@@ -355,6 +359,12 @@ describe("cuts", () => {
     `message Ping from Node to Node
 network set
 process Node as node { durable light: Bool = False  action ping when ¬sent(Ping) { send Ping to self }  on Ping { light := «True|¬light» } }`,
+  );
+  trap(
+    "a redelivery that changes only a ghost does not prevent a deadlock",
+    `message Ping from Node to Node
+network set
+process Node as node { «ghost|durable» light: Bool = False  action ping when ¬sent(Ping) { send Ping to self }  on Ping { light := ¬light } }`,
   );
   trap(
     "a redelivery behind a bound is cut only if it would change the state",

@@ -34,9 +34,7 @@ export function withoutDeadData(
       return { states: states.map(reduced), failures };
     },
     expand(state) {
-      const expansion = machine.expand(state, undefined, {
-        isUnchanged: (target) => machine.key(reduced(target)) === machine.key(state),
-      });
+      const expansion = machine.expand(state, undefined, { reduced });
       return { ...expansion, steps: expansion.steps.map(reducedStep) };
     },
   };

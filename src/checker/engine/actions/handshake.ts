@@ -67,7 +67,7 @@ function receive(handler: Action, scope: Scope, flow: Flow): Code {
     required.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), flow.blocked)),
     block(cut, [
       bound && !scope.cutTrial ? cutUnless(bound, scope, cut) : [],
-      block(leave, execute(body, scope, { ...flow, leave, cut })),
+      block(leave, execute(scope.cutTrial?.get(handler) ?? body, scope, { ...flow, leave, cut })),
       seen,
       jump(flow.leave),
     ]),

@@ -51,7 +51,7 @@ export function runInstance(
       block(leave, [
         instance.origin ? useEnvelope(action, instance.origin, scope, flow) : [],
         action.rounds ? runRound(action, scope, flow) : [],
-        execute(action.body, scope, { ...flow, runsOnce: true }),
+        execute(scope.cutTrial?.get(action) ?? action.body, scope, { ...flow, runsOnce: true }),
       ]),
       completeHandshake(action, scope, flow),
     ],

@@ -51,7 +51,6 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
     return encodeEnvelope(routine, { message, from: sender, to: cellOf(receiver), content: content.value });
   };
   const before = [content.before, from.before, to.before];
-  if (scope.cutTrial?.omitsSends && network.overflow === "bound") return before;
   const refused = recordRefusal(message, scope, flow);
   if (network.overflow === "drop" && !network.each && network.capacity !== undefined)
     return [before, sendOrDrop(network.capacity, each, encodeFor, refused, scope, flow)];

@@ -8,13 +8,13 @@ import { assert } from "../../../base/support/index.ts";
 import type {
   Action,
   CoverageMarks,
-  CutTrial,
   CuttingBounds,
   DeadData,
   Define,
   Expr,
   Message,
   Model,
+  TrialSlice,
   Type,
   Variable,
 } from "../../../language/ir/index.ts";
@@ -268,6 +268,6 @@ export interface Scope {
   /** Set for a trial execution, which sets no coverage marks. */
   readonly trial?: boolean;
   /** Set for a trial execution that ignores the bounds. */
-  readonly cutTrial?: CutTrial;
+  readonly cutTrial?: TrialSlice;
   readonly inboxes?: ReadonlyMap<Message, Value>;
 }

@@ -37,7 +37,7 @@ export const featuresOf = (version: number = engineVersion) => ({
   standInGlobals: version >= 7,
   /** A `match` with more than `maxTableArms` arms branches, and is no table. */
   shortTables: version >= 7,
-  /** A step that a bound cuts does not cover the mark of its action. */
+  /** A step that a bound cuts does not cover the mark of its action. Nor does one that leaves the constraints. */
   takenMarks: version >= 7,
   /** A network without an `overflow` clause has room for the messages that duplicates cause. */
   extraRoom: version >= 7,

@@ -22,7 +22,7 @@ import { matchArm } from "../expressions/match.ts";
 import { change } from "../expressions/paths.ts";
 import { evaluate, holds, type Scope } from "../expressions/scope.ts";
 import { ModelFailure } from "../states/failure.ts";
-import { discard, networkOf, send } from "../states/network.ts";
+import { discard, send } from "../states/network.ts";
 import type { Branch, Flow } from "../states/state.ts";
 import type { CaseValue, Value } from "../values/values.ts";
 import { checkCommutes } from "./commute.ts";
@@ -182,7 +182,5 @@ function sendAll(statement: Extract<Stmt, { kind: "send" }>, scope: Scope, branc
     typeof to === "string" ? [to] : scope.universe.order.items(to as ImmutableSet<Value>)
   ) as readonly string[];
   scope.evaluator.observer?.sending?.(message, from, receivers);
-  if (scope.evaluator.cutTrial?.omitsSends && networkOf(scope.universe.model, message).overflow === "bound")
-    return "next";
   return send(scope.universe, branch, message, from, receivers, List(fields), statement.span);
 }

@@ -5,7 +5,7 @@
 import { type Action, isHandshake, type Network, redelivers } from "../../../language/ir/index.ts";
 import { type Evaluator, holds, type Memo, Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
-import { type Branch, haveSameValues, StoredState } from "../states/state.ts";
+import { type Branch, ghostSlotsOf, haveSameValues, StoredState } from "../states/state.ts";
 import type {
   Blocked,
   Expansion,
@@ -28,7 +28,7 @@ export function expand(
   locals: Map<number, Value>,
   memo: Memo,
   actions = plain.universe.model.actions,
-  { randoms = [], parameters, explainsCuts, isUnchanged }: ExpansionOptions = {},
+  { randoms = [], parameters, explainsCuts, reduced }: ExpansionOptions = {},
 ): Expansion {
   const { universe } = plain;
   const evaluator = universe.model.sampling
@@ -40,11 +40,15 @@ export function expand(
   const obstacles: Obstacle[] | undefined = explainsCuts ? [] : undefined;
   const stopped: StoppedBranch[] | undefined = explainsCuts ? [] : undefined;
   let deadlocked = true;
-  /** A tick or a redelivery that changes nothing is no progress. */
+  /** A tick or a redelivery that changes nothing is no progress. Nor is a redelivery that changes only ghosts. */
   const isIdle = (action: Action, { kind, branch }: Ending): boolean =>
     kind === "completed" &&
     (action.kind === "tick" || redelivers(universe.model, action)) &&
-    (isUnchanged?.(steps.at(-1)!.target) ?? haveSameValues(state, branch));
+    haveSameValues(
+      state,
+      reduced ? (reduced(steps.at(-1)!.target) as StoredState) : branch,
+      action.kind === "tick" ? undefined : ghostSlotsOf(universe),
+    );
   for (const action of actions) {
     for (const self of actors(action)) {
       const scope = new Scope(evaluator, state, { self, locals, memo });

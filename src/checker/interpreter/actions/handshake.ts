@@ -34,7 +34,8 @@ function receive(handler: Action, envelope: Envelope, scope: Scope, branch: Bran
   for (const { condition, blocked } of conditions) if (!holds(condition, scope)) return refuse(blocked, condition.span);
   for (const part of conjunctsOf(guard))
     if (!holds(part, scope)) return refuse(`${spanText(part.span)} is false`, part.span);
-  if (!bound || scope.evaluator.cutTrial || holds(bound, scope)) return execute(body, scope, branch);
+  const tried = scope.evaluator.cutTrial?.get(handler);
+  if (tried || !bound || holds(bound, scope)) return execute(tried ?? body, scope, branch);
   branch.exhausted = falseConjunct(handler, scope);
   return "cut";
 }

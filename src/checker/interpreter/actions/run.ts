@@ -62,7 +62,7 @@ function runOnce({ action, envelope, position }: Instance, scope: Scope, branch:
     const flow = runRound(action, scope, branch);
     if (flow !== "next") return flow;
   }
-  const flow = execute(action.body, scope, branch);
+  const flow = execute(scope.evaluator.cutTrial?.get(action) ?? action.body, scope, branch);
   return flow === "blocked" || flow === "cut" ? flow : completeHandshake(action, scope, branch);
 }
 

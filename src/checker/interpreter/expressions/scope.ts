@@ -5,7 +5,7 @@
  * A scope also carries the evaluator, because evaluation is recursive, and `enabled` even runs actions. Each kind of
  * expression evaluates its operands with the `evaluate` of this file, which avoids import cycles.
  */
-import type { Binder, CutTrial, Define, Expr, Message, Stmt } from "../../../language/ir/index.ts";
+import type { Binder, Define, Expr, Message, Stmt, TrialSlice } from "../../../language/ir/index.ts";
 import type { Branch, Flow, View } from "../states/state.ts";
 import type { Universe } from "../states/universe.ts";
 import type { MapOrBag, Value } from "../values/values.ts";
@@ -23,7 +23,7 @@ export interface Evaluator {
   /** Whether actions are only being tried, as for `enabled`, rather than taken. */
   readonly isTrial: boolean;
   /** Set while a body is tried without its bounds. */
-  readonly cutTrial?: CutTrial | undefined;
+  readonly cutTrial?: TrialSlice | undefined;
   /** Whether a failure is being explained. Nested failures are not explained, which prevents infinite recursion. */
   readonly isExplaining: boolean;
   /** Returns the values that replace the domain of a binder, if any do. */

@@ -5,6 +5,7 @@
  */
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { countsDuplicates, type Expr, type Message, type Network, type Variable } from "../../../language/ir/index.ts";
 import { equal, type Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
@@ -110,13 +111,27 @@ export function storedEnvelopes(state: State, network: number): readonly StoredE
   return copies;
 }
 
-export function haveSameValues({ slots, networks }: View, other: Pick<View, "slots" | "networks">): boolean {
+const ghostSlots = new WeakMap<Universe, ReadonlySet<number>>();
+
+export const ghostSlotsOf = (universe: Universe): ReadonlySet<number> =>
+  cached(ghostSlots, universe, () => {
+    const ghosts = universe.model.variables.filter(({ storage }) => storage === "ghost");
+    return new Set(
+      ghosts.flatMap((ghost) => (ghost.process?.members ?? [undefined]).map((owner) => universe.slot(ghost, owner))),
+    );
+  });
+
+export function haveSameValues(
+  { slots, networks }: View,
+  other: Pick<View, "slots" | "networks">,
+  ignoredSlots?: ReadonlySet<number>,
+): boolean {
   const areSame = (parcels: readonly Parcel[], others: readonly Parcel[]): boolean =>
     parcels === others ||
     (parcels.length === others.length &&
       parcels.every(({ text, count }, at) => text === others[at]!.text && count === others[at]!.count));
   return (
-    slots.every((value, at) => equal(value, other.slots[at]!)) &&
+    slots.every((value, at) => equal(value, other.slots[at]!) || ignoredSlots?.has(at)) &&
     networks.every((parcels, at) => areSame(parcels, other.networks[at]!))
   );
 }

@@ -132,8 +132,8 @@ export interface ExpansionOptions {
   readonly parameters?: ReadonlyMap<string, Value>;
   /** Whether to return `obstacles` and `stopped`. */
   readonly explainsCuts?: boolean;
-  /** Whether a step to `target` changes nothing, for a search that does not tell all states apart. */
-  readonly isUnchanged?: (target: State) => boolean;
+  /** The state that stands for `target`, for a search that does not tell all states apart. */
+  readonly reduced?: (target: State) => State;
 }
 
 export interface StoppedBranch {

@@ -39,7 +39,7 @@ interface ImplicationMark extends ConditionMark {
 export interface CoverageMarks {
   /** The total number of marks. */
   readonly count: number;
-  /** Covered when the action is taken. A step that a bound cuts is not. */
+  /** Covered when the action is taken. A step that a bound cuts is not; see also `mustStayInside`. */
   readonly actions: ReadonlyMap<Action, number>;
   /** Covered when a forged message is received. */
   readonly forged: number;
@@ -63,6 +63,13 @@ export interface CoverageMarks {
  */
 export const isOwnInvariant = ({ kind, isLemma, theory }: Property): boolean =>
   (kind === "invariant" || kind === "step invariant") && !isLemma && theory === undefined;
+
+/**
+ * Whether a step of the action covers its mark only if the next state satisfies the constraints. Faults are exempt,
+ * because a constraint is a way to switch one off.
+ */
+export const mustStayInside = ({ constraints }: Model, { kind }: Action): boolean =>
+  constraints.length > 0 && (kind === "action" || kind === "step" || kind === "handler");
 
 const known = new WeakMap<Model, CoverageMarks>();
 

@@ -11,7 +11,7 @@ import { conjunctsOf } from "../../model/parts.ts";
 import type { CodeHolder } from "../../model/traversal.ts";
 import type { Field } from "../../model/types.ts";
 import { euclidean } from "../../program/constants.ts";
-import { accessesOf } from "./accesses.ts";
+import { accessesOf } from "../accesses.ts";
 import { type Digit, scalarRange } from "./scalars.ts";
 
 export interface AbstractProcess {
@@ -22,8 +22,8 @@ export interface AbstractProcess {
   index(): number;
   /** Accounts for work, and throws if there has been too much. */
   spend(work: number): void;
-  /** Whether the body is tried if the `bound` is false (see `CutTrial`). What it reads matters then too. */
-  isTried(action: Action): boolean;
+  /** What runs in place of the body if a bound cuts the step (see `CutTrial`). What it reads matters too. */
+  triedBodies(action: Action): readonly (readonly Stmt[])[];
 }
 
 /** One way through the code. */
@@ -127,9 +127,8 @@ class AbstractRun {
     if (!this.#passes(this.#junction(early, 0, path, locals), false)) return [];
     if (parameters.length > 0) this.#effect(parameters, path);
     if (!this.#passes(this.#junction(late, 0, path, locals), false)) return [];
-    if (!bound || this.#passes(this.#value(bound, path, locals), true)) return this.#block(body, path, locals);
-    if (this.#process.isTried(action)) this.#block(body, path, locals);
-    return [];
+    for (const tried of this.#process.triedBodies(action)) this.#block(tried, path, new Map(locals));
+    return !bound || this.#passes(this.#value(bound, path, locals), true) ? this.#block(body, path, locals) : [];
   }
 
   /** Whether execution may continue after a requirement. `isReported` says that a false one is a cut or a failure. */

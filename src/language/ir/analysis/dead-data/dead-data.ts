@@ -9,9 +9,9 @@ import { literalOf } from "../../model/builders.ts";
 import type { Action, Message, Model, Variable } from "../../model/model.ts";
 import { hasInterchangeable } from "../../model/type-facts.ts";
 import { integer, type ProcessKind, type Type } from "../../model/types.ts";
+import { accessesOf } from "../accesses.ts";
 import { canDeadlock, cutTrialOf } from "../deadlocks.ts";
 import type { AbstractProcess } from "./abstract-run.ts";
-import { accessesOf } from "./accesses.ts";
 import { type DeadSet, deadSetsOf, type MessageClasses } from "./control-graph.ts";
 import { countsRemoved, removalRuleOf } from "./network-rules.ts";
 import { combinationCount, type Digit, digitsOf } from "./scalars.ts";
@@ -62,7 +62,7 @@ export function deadDataOf(model: Model, checksDeadlock: boolean): DeadData | un
   if (observed.runsActions || code.runsActions) return undefined;
   const mayDeadlock = checksDeadlock && canDeadlock(model);
   // A trial would take the rewriting of removed data for a change.
-  if (mayDeadlock && model.actions.some((action) => cutTrialOf(model, action).needsChange)) return undefined;
+  if (mayDeadlock && model.actions.some((action) => cutTrialOf(model, action).effects)) return undefined;
   const classes = classesOf(model, new Set([...observed.queried, ...code.queried]), mayDeadlock);
   const isPrivate = (variable: Variable) => !observed.reads.has(variable) && !code.shared.has(variable);
   const processes = model.processes.flatMap((kind) => analyseProcess(kind, model, classes, isPrivate) ?? []);
@@ -122,11 +122,8 @@ function analyseProcess(
   const tested = [...testedBy(actions).reads].filter((one) => one.process === kind && !writtenByOthers.has(one));
   for (const limit of controlLimits) {
     const control = digitsOf(tested, limit);
-    const members = analyseMembers(
-      { kind, control, bits },
-      actions,
-      messages,
-      (one) => cutTrialOf(model, one).afterBound,
+    const members = analyseMembers({ kind, control, bits }, actions, messages, (one) =>
+      cutTrialOf(model, one).slices.map((slice) => slice.get(one)!),
     );
     if (!members) continue;
     const dead = members.map((member) => member.dead);
@@ -144,7 +141,7 @@ function analyseMembers(
   { kind, control, bits }: Omit<DeadDataOfProcess, "dead">,
   actions: readonly Action[],
   messages: ReadonlyMap<Message, MessageClasses>,
-  isTried: AbstractProcess["isTried"],
+  triedBodies: AbstractProcess["triedBodies"],
 ): readonly ReturnType<typeof deadSetsOf>[] | undefined {
   let spent = 0;
   let usesIndex = false;
@@ -159,7 +156,7 @@ function analyseMembers(
         usesIndex = true;
         return kind.firstIndex + at;
       };
-      if (!result || usesIndex) result = deadSetsOf({ control, bits, index, spend, isTried }, actions, messages);
+      if (!result || usesIndex) result = deadSetsOf({ control, bits, index, spend, triedBodies }, actions, messages);
       return result;
     });
   } catch (error) {

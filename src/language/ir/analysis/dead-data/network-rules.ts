@@ -4,8 +4,8 @@
  */
 import { unreachable } from "../../../../base/support/index.ts";
 import type { Action, Message, Model, Network } from "../../model/model.ts";
+import { accessesOf } from "../accesses.ts";
 import { proofOfLoop } from "../loop-order.ts";
-import { accessesOf } from "./accesses.ts";
 
 /**
  * What must hold besides that the envelope is dead:

@@ -1,6 +1,6 @@
 /** Collects what a piece of code may read and write, including through definitions and procedures. */
-import type { Expr, Message, StateRead, Stmt, Variable } from "../../model/model.ts";
-import { allCodeIn, type Code, type CodeHolder } from "../../model/traversal.ts";
+import type { Expr, Message, StateRead, Stmt, Variable } from "../model/model.ts";
+import { allCodeIn, type Code, type CodeHolder } from "../model/traversal.ts";
 
 export interface Accesses {
   readonly reads: Set<Variable>;
