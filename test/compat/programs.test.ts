@@ -44,6 +44,9 @@ it("compiles and runs the TypeScript programs", { tags: "slow" }, () => {
     .replace("log, { mapping });", "log, { mapping: { ...mapping, loggedFaults: false } });")
     .replaceAll(")).verdict, ", ").catch((error) => error.result)).verdict, ");
   writeFileSync(proofs, declared);
+  // A log that exceeds the model's sizes needs `grow`.
+  const logs = join(folder, "logs.mts");
+  writeFileSync(logs, readFileSync(logs, "utf8").replace("Mapping = { read:", 'Mapping = { grow: ["MaxCents"], read:'));
   const compiled = ts.createProgram(files, {
     strict: true,
     skipLibCheck: true,
