@@ -59,10 +59,11 @@ describe("a bundled model that was removed", () => {
     expect(JSON.parse(output).results).toMatchObject([continued]);
   });
 
-  it("continues its search among those of its folder", async () => {
+  it("continues its search among those of its folder, and starts that of a model that was added", async () => {
     const { output } = await resume("models/guarded", "folder", "--max-states", "300", "--json");
     const resumed = JSON.parse(output).results.map(({ model, disk }) => [model, disk.resumedFrom > 0]);
-    expect(resumed).toEqual(["Gateway", "Jobs", "Registry", "Failover"].map((name) => [`Guarded${name}`, true]));
+    const names = ["Gateway", "Jobs", "Recovery", "Registry", "Failover"];
+    expect(resumed).toEqual(names.map((name) => [`Guarded${name}`, name !== "Recovery"]));
   });
 
   it("continues its search in the library", async () => {

@@ -158,7 +158,10 @@ function start(request: DiskRequest, identities: readonly SavedIdentity[]): Mani
   return manifest;
 }
 
-/** Checks that the folder holds the requested searches, and that their files are intact. */
+/**
+ * Checks that the folder holds the requested searches, and that their files are intact. A command that resumes all of them
+ * may also start those of further models, such as one that an upgrade has added to a bundled folder.
+ */
 async function resume(
   request: DiskRequest,
   identities: readonly SavedIdentity[],
@@ -171,7 +174,12 @@ async function resume(
     throw searches.some(hasCheckpoint)
       ? new DamagedFile(manifestPathOf(request), "is missing")
       : nothingToResume(request);
-  for (const identity of identities) {
+  const titles = new Set(identities.map(titleOf));
+  const stored = manifest.checks.map(({ identity }) => identity);
+  const added = stored.every((one) => titles.has(titleOf(one)))
+    ? identities.filter(({ model }) => !stored.some((one) => one.model === model))
+    : [];
+  for (const identity of identities.filter((one) => !added.includes(one))) {
     const mismatch = mismatchOf(identity, manifest);
     if (mismatch === undefined) continue;
     const remedy = manifest.checks.some(
@@ -192,7 +200,10 @@ async function resume(
       watch.show(`${byteSize(bytes)} read`);
       await watch.pauseOrThrow();
     }
-  return manifest;
+  if (added.length === 0) return manifest;
+  const checks = [...manifest.checks, ...added.map((identity) => ({ identity, isFinished: false }))];
+  writeCheckedJson(manifestPathOf(request), { ...manifest, checks });
+  return { ...manifest, checks };
 }
 
 /** Describes how a requested check differs from the most similar saved one. Undefined if one of them matches. */
