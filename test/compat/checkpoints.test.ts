@@ -67,6 +67,17 @@ const withMarkedDuplicates: Readonly<Record<string, object>> = {
   "saga-duplicates": { states: 19260, transitions: 104325, depth: 23, disk: { restarted: true } },
 };
 
+/**
+ * These searches counted a redelivery that changes nothing against a deadlock, so they start again. The earlier texts of
+ * two-phase commit lack the `terminal` condition that they need without it.
+ */
+const withIdleRedeliveries: Readonly<Record<string, object>> = {
+  "39a60717/reduced": { verdict: "deadlock", exit: 11 },
+  "fca27e01/lemmas": { verdict: "deadlock", exit: 11 },
+  "9312cc89/paxos": { verdict: "holds", states: 223, transitions: 833, depth: 18, exit: 0 },
+  "a7a83108/marks": { verdict: "holds", states: 255, transitions: 1126, depth: 21, exit: 0 },
+};
+
 describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled models by %s", (release) => {
   const root = `${release}/bundled-checkpoints`;
 
@@ -75,11 +86,12 @@ describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled mode
       `continues ${name} with the text that it started with`,
       slowIf(release !== newestRelease || name !== "raft"),
       async () => {
-        const { output } = await resume(`${root}/${name}`, line);
+        const { code, output } = await resume(`${root}/${name}`, line);
         const [result] = JSON.parse(output).results;
-        expect(result).toMatchObject({ ...counts, ...withMarkedDuplicates[name] });
+        const afresh = withIdleRedeliveries[`${release}/${name}`];
+        expect({ ...result, exit: code }).toMatchObject(afresh ?? { ...counts, ...withMarkedDuplicates[name] });
         // The code that is generated for these models has changed, so their searches have to start again.
-        if (name === "quorum" || name in withMarkedDuplicates) expect(result.disk.restarted).toBe(true);
+        if (afresh || name === "quorum" || name in withMarkedDuplicates) expect(result.disk.restarted).toBe(true);
         else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
         // The models of the older releases were chosen because their text has changed.
         if (["e7064343", "587ab68e"].includes(release)) expect(result.warnings[0].rule).toBe("earlier-text");

@@ -16,6 +16,7 @@ import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 import { newFolder } from "./fixtures.ts";
+import { declarationsOf } from "./upgrades.ts";
 
 const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../models/${name}.spec`);
 const outcomesOf = (nodes: readonly string[]): string => nodes.map((node) => `outcome ${node}`).join("; ");
@@ -103,7 +104,9 @@ describe("release 7ab3765:", () => {
     for (const file of ["raft/s1/log", "raft/s2/log", "raft/key"])
       expect(now(file).subarray(0, original(file).length).equals(original(file)), file).toBe(true);
     expect((await run("history raft-traces/clients.jsonl --object kv")).exit).toBe(0);
-    expect((await run(`conform ${modelOf("raft")} raft-traces/trace.jsonl`)).exit).toBe(0);
+    // A continued trace keeps its header, which has no `grow`.
+    const declared = (await declarationsOf("raft", newFolder())).join(" ");
+    expect((await run(`conform ${modelOf("raft")} raft-traces/trace.jsonl ${declared}`)).exit).toBe(0);
   });
 
   it("a committed transaction stays committed", async () => {
