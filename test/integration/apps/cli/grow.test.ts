@@ -103,7 +103,7 @@ describe("the printed blocks", slow, () => {
     ["a model without a check", holding, "--grow A --grow B", ["default", "moreA", "moreB"]],
     [
       "settings, overrides and selected properties",
-      counters(`invariant Within: a <= A
+      counters(`invariant Within: a <= A or Fast
 invariant Wrong: a < 1
 check default {} expect violates Wrong
 check wide { B = (A + 1) * 2, Fast = True } checks Within expect holds
@@ -262,7 +262,7 @@ terminal when True
 model Senders
 param Rounds = 2
 param InFlight = 1
-param Unused = 5
+param Spare = 5
 param Allowed = {0, 1}
 message Ping from Node to Node
 network unordered capacity InFlight overflow block
@@ -275,20 +275,18 @@ process Node as n[1..1] {
 }
 invariant Few: forall p in Node: p.pings < 4
 check default {} expect holds
-terminal when True
+terminal when Spare > 0
 check long { Rounds = 3 } expect holds`;
 
   it("suggests a command with the integer parameters that cut it, and that command runs", async () => {
-    const { output } = await run(bounded, "--model Senders --config long --set Unused=6");
+    const { output } = await run(bounded, "--model Senders --config long --set Spare=6");
     const [, line] = /^ {2}try +check (.*)/m.exec(output)!;
-    expect(line).toBe(
-      "m.spec --model Senders --config long --set Unused=6 --grow Rounds --grow InFlight --max-time 60",
-    );
+    expect(line).toBe("m.spec --model Senders --config long --set Spare=6 --grow Rounds --grow InFlight --max-time 60");
     expect((await runLine(line!, { "m.spec": bounded })).exit).toBe(12);
   });
 
   it("suggests nothing with --grow or --all, or if nothing was cut", async () => {
-    for (const flags of ["--model Senders --grow Unused", "--all", "--model Other"]) {
+    for (const flags of ["--model Senders --grow Spare", "--all", "--model Other"]) {
       const { exit, output } = await run(bounded, flags);
       expect([exit, output.includes("--grow")]).toEqual([0, false]);
     }

@@ -595,13 +595,10 @@ it.each(["--simulate", "--max-depth 3", "--disk d", "--replay t.json", "--scenar
 
 it("is in the library", { tags: "slow" }, async () => {
   const model = { file: "m.spec", text: seats };
-  const { report, mutation, warnings } = await check(model, { mutate: true });
-  expect([report, warnings]).toMatchObject(["", [{ rule: "weak-property" }]]);
+  const { verdict, report, mutation, warnings } = await check(model, { mutate: true });
+  expect([verdict, report]).toEqual(["warning", expect.stringContaining("One cannot be false")]);
+  expect(warnings).toContainEqual(expect.objectContaining({ rule: "weak-property" }));
   expect(mutation?.edits).toEqual((await run(seats)).edits);
-  expect(await check(model, { mutate: true })).toMatchObject({
-    verdict: "warning",
-    report: expect.stringContaining("One cannot be false"),
-  });
   await expect(check(model, { mutate: true, simulate: true })).rejects.toThrow("cannot be combined");
 });
 

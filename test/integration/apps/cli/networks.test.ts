@@ -69,7 +69,7 @@ ${claims}`;
   const variants = [
     ["--symmetry", "auto"],
     ["--symmetry", "off"],
-    ["--symmetry", "auto", "--engine", "interpreter"],
+    ["--engine", "interpreter"],
   ];
 
   it.for(variants)("gives the same verdicts with %s %s", { tags: "slow" }, async (options) => {

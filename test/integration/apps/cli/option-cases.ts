@@ -16,7 +16,6 @@ function write(name: string, text: string): string {
   return join(home, name);
 }
 
-/** The upper-case pattern variable gets a warning, which `--strict` needs. */
 const counters = (max: number): string => `use "../spec/small.spec"
 model Counters
 param Max = ${max}
@@ -32,7 +31,6 @@ satisfies Small with { v = exists p in P: p.x >= 3 }
 check default {} expect holds
 check other { Max = 3 } expect holds
 check sizes for Max in ${max - 1}..${max} {} expect holds
-define warned(a: Bool, b: Bool) = a => b and b => a
 run once { p1.up(1) }
 `;
 
@@ -91,7 +89,7 @@ ${rest}`;
 const edn = (value: string): string =>
   ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :write :value ${value} :note 1}\n`).join("");
 
-const theory = "theory Small\nstate v: Bool\naxiom Bounded: not v\ndefine warned(a: Bool, b: Bool) = a => b and b => a";
+const theory = "theory Small\nstate v: Bool\naxiom Bounded: not v";
 const files: Record<string, string> = {
   "own/spec/small.spec": theory,
   "own/models/good.spec": counters(2),
@@ -126,13 +124,22 @@ const each = (command: string, operands: readonly string[], flags = ""): string[
 const proofs = (flags = ""): string[] => each("prove", ["proved.spec", "open.spec"], flags);
 const codeNames = "--trace-point journal.step --persist disk.save --send network.post --variable votedFor=vote";
 const settings = { config: "other", set: "Max=1", fault: "missing.total=1", model: "Missing" };
-const ofCode = { ...settings, set: "Last=1", run: "invalid", sequence: "missing", uncompared: "Missing.n", accept: "side-effect" };
+const ofCode = {
+  ...settings,
+  set: "Last=1",
+  run: "invalid",
+  sequence: "missing",
+  uncompared: "Missing.n",
+  accept: "side-effect",
+};
 const clock = { "the fake clock stands still": "max-time" };
 const resources = { "it changes how the same result is computed": "workers max-memory" };
 
 const memory = { "these inputs need little memory": "max-memory" };
 const ofSearch = { ...resources, "these models have no dead data and no hash collisions": "reduce seed" };
-const noWarnings = { "these inputs have no warnings, and `strict.test.ts` has some": "strict" };
+const noAdvice = {
+  "these inputs have no advice, and `strict.test.ts` and `test/integration/runs` have some": "strict",
+};
 const noCodeWarnings = { "this code has no warnings, and `test/integration/runs` has some": "accept" };
 const implied = "the mode does that anyway";
 
@@ -157,7 +164,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       replay: "saved.json",
       format: "md",
     },
-    unseen: { ...clock, "it repeats the rest of the command line until it is stopped": "watch" },
+    unseen: { ...clock, ...noAdvice, "it repeats the rest of the command line until it is stopped": "watch" },
     modes: {
       "a search": { lines: searches(), unseen: ofSearch },
       "--all": { lines: searches("--all"), unseen: ofSearch },
@@ -173,8 +180,8 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       "--disk": { lines: models(`--disk ${store}`), unseen: ofSearch },
       "--json": { lines: models("--json"), unseen: { ...ofSearch, [implied]: "trace quiet" } },
       "--as-run": { lines: searches("--as-run"), unseen: ofSearch },
-      "--dot": { lines: models("--dot"), unseen: { ...memory, [implied]: "continue exact quiet" } },
-      "--scenario": { lines: models("--scenario once") },
+      "--dot": { lines: models("--dot"), unseen: { ...memory, [implied]: "continue exact quiet audit" } },
+      "--scenario": { lines: models("--scenario once"), unseen: { [implied]: "audit" } },
       "--replay": { lines: ["--replay saved.json"], unseen: { [implied]: "audit" } },
       "the axiom table": {
         lines: ["own/spec", "own/spec --models own/models --models own/flawed"],
@@ -210,12 +217,13 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       "both engines give the same report": "engine",
       "these definitions have one search": "verbose",
       ...noCodeWarnings,
+      ...noAdvice,
     },
     modes: { "a search": { lines: each("compare", knobs) } },
   },
   simulate: {
     values: { ...ofCode, seeds: "2", validate: "none", nodes: "2" },
-    unseen: { ...clock, ...noCodeWarnings },
+    unseen: { ...clock, ...noCodeWarnings, ...noAdvice },
     modes: {
       "several runs": { lines: each("simulate", knobs, "--seeds 3"), unseen: resources },
       "one run": { lines: each("simulate", knobs, "--seed 1") },
@@ -244,7 +252,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       order: "time",
       svg: "out.svg",
     },
-    unseen: { ...clock, ...noWarnings },
+    unseen: { ...clock, ...noAdvice },
     modes: {
       "a search": { lines: each("history", ["good.jsonl", "bad.jsonl", "records.jsonl", "values.edn", "pairs.edn"]) },
     },
@@ -267,7 +275,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
   },
   prove: {
     values: { ...settings, set: "Missing=1", only: "Low", action: "up", z3: "./missing-z3", smt2: "queries" },
-    unseen: { ...clock, ...noWarnings, "it matters only for hard queries": "effort seed" },
+    unseen: { ...clock, ...noAdvice, "it matters only for hard queries": "effort seed" },
     modes: {
       "a proof": { lines: proofs() },
       "--config": { lines: proofs("--config other") },
@@ -287,7 +295,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
   },
   code: {
     values: { set: "Missing=1", untraced: "missing", unchecked: "missing", update: "missing", restore: "missing" },
-    unseen: noWarnings,
+    unseen: noAdvice,
     modes: { "a check": { lines: [`code examples/vote --model examples/vote/vote.spec ${codeNames}`] } },
   },
   new: { values: { model: "plain.spec" }, modes: { "a system": { lines: ["new system fresh"] } } },

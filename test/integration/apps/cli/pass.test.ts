@@ -23,8 +23,11 @@ terminal when True
 `;
 
 describe("properties", () => {
+  // An invariant counts only if the type has room for a violation.
+  const roomy = counter.replace("x: 0..Max", "x: 0..3");
+
   it("counts neither claims nor properties that were not selected", async () => {
-    const text = `${counter.replace("x: 0..Max", "x: 0..3")}invariant Other: x ≠ 3\nreachable One: x = 1\npossible Rises: ◇ x = 1`;
+    const text = `${roomy}invariant Other: x ≠ 3\nreachable One: x = 1\npossible Rises: ◇ x = 1`;
     expect(await outputOf(text)).toContain(
       "2 properties: Small, Other\n  also     no deadlock · 2 reachability claims met",
     );
@@ -33,7 +36,7 @@ describe("properties", () => {
   });
 
   it("stays short and narrow with many long names, and lists all with --verbose", { tags: "slow" }, async () => {
-    const text = `${counter}invariant ${"Long".repeat(40)}: x ≥ 0\n${times(200, (at) => `invariant Rule${at}: x ≥ 0`)}
+    const text = `${roomy}invariant ${"Long".repeat(40)}: x ≠ 3\n${times(200, (at) => `invariant Rule${at}: x ≠ 3`)}
       ${times(30, (at) => `check configuration${at} { } expect holds`)}`;
     const lines = (await outputOf(text)).trimEnd().split("\n");
     expect(lines.length).toBeLessThanOrEqual(10);

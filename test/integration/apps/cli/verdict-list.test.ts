@@ -143,9 +143,9 @@ const failing: Record<
     args: ["m.spec", "--all"],
     exit: 1,
   },
-  "a warning under --strict": {
+  "a warning": {
     files: { "m.spec": tank("action spill when level > 4 { level := 0 }\nterminal when True") },
-    args: ["m.spec", "--strict"],
+    args: ["m.spec"],
     exit: 15,
   },
   "the second search of a stale expectation": {

@@ -69,7 +69,7 @@ test.each(stories)("%s", { tags: "slow" }, async (story) => {
       command,
     ).toEqual([]);
     expect(output, command).toMatch(results.length > 0 ? /^sequenceDiagram\n(?: {2}.*\n)+$/ : /^$/);
-    if (code !== 0 && results.length > 0 && !/--strict|^history/.test(command))
+    if (code !== 0 && results.length > 0 && !/^history/.test(command))
       expect(results[0]!.tone, command).not.toBe("good");
   }
 });

@@ -85,7 +85,7 @@ describe("queued searches equal local ones", () => {
     ["correct code", [right, ...reports], 0, "in 3 searches"],
     ["a violation in the first search", [forgetful, "--test-out", "again.test.mjs", ...reports], 12, "not conform"],
     ["a violation in the last search", [third, "--json"], 12, "too many"],
-    ["warnings with locations", [clocked, "--search", "one"], 0, "client/lib/clocked-server.mjs:4"],
+    ["warnings with locations", [clocked, "--search", "one"], 15, "client/lib/clocked-server.mjs:4"],
     ["a limit in one search", [right, "--max-states", "30", "--json"], 3, "--max-states"],
     ["one search with settings", [right, "--set", "Clients=1", "--engine", "interpreter"], 0, "conforms"],
   ])("with %s", async (_, args, exit, text) => {
@@ -100,7 +100,7 @@ describe("queued seeds equal local ones", () => {
     ["correct code", [right, "--seeds", "12", ...reports], 0, "12 simulated runs"],
     ["a violation", [forgetful, "--seed", "5", "--seeds", "20", ...reports], 12, "--seed 5"],
     ["a violation at another size", [sized, "--seeds", "15", "--json"], 12, "Clients"],
-    ["warnings with locations", [clocked, "--seed", "3"], 0, "client/lib/clocked-server.mjs:4"],
+    ["warnings with locations", [clocked, "--seed", "3"], 15, "client/lib/clocked-server.mjs:4"],
   ])("with %s", async (_, args, exit, text) => {
     const local = await expectSame(["simulate", ...args]);
     expect(local.output).toContain(text);
