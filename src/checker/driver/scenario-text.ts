@@ -51,15 +51,15 @@ export function scenarioFor(
   const { configuration, model } = job;
   const property = "property" in finding && finding.kind !== "error" ? finding.property.name : "deadlock";
   const expected = expectedViolations(configuration) ?? [];
-  const isExpected =
-    isListed(property, expected) && (configuration.checks ?? []).every((one) => expected.includes(one));
+  // The steps of a lasso do not show its violation, and so would not excuse others: only a `checks` clause does that.
+  const excusesOthers = configuration.checks?.every((one) => expected.includes(one)) ?? finding.kind !== "liveness";
+  const isExpected = isListed(property, expected) && excusesOthers;
   if (finding.kind === "error" || isWitness(finding) || isExpected)
     return { heading: scenarioHeading(name, job), declarations: "" };
   const unit = job.program().models.get(model.name)!;
   const needsDefault = configurationsOf(job)[0]!.span === unit.name.span && !declared.has(model.name);
   declared.add(model.name);
   const outcome = finding.kind === "deadlock" ? "deadlocks" : `violates ${property}`;
-  // The steps of a lasso do not show its violation, and so would not excuse others.
   const checks = finding.kind === "liveness" ? ` checks ${property}` : "";
   const check = `// Once the bug is fixed, remove this configuration, and update or remove its scenario.\ncheck ${name} ${settingsText(job.settings)}${checks} expect ${outcome}\n`;
   return {
