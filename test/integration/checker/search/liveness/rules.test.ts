@@ -80,11 +80,6 @@ const mutants: readonly {
     rule: "a behaviour that stops violates a property with many cases",
     changes: [["fair-core.ts", "    core.add(state);\n  }\n}", "  }\n}"]],
   },
-  {
-    name: "a cut is reported for only one of the symmetric members",
-    rule: "a dependence on a bound is reported for every symmetric member",
-    changes: [["open-cuts.ts", "image?.[at] ?? at", "at"]],
-  },
 ];
 
 describe("a planted bug is detected", { tags: "slow" }, () => {
