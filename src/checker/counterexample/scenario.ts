@@ -42,6 +42,8 @@ export interface RunResult {
   readonly isAtCapacity?: boolean;
   /** Set if it is undecided, because a bound cuts a step that it names. The system may still take that step. */
   readonly isCut?: boolean;
+  /** Set if all its lines can be followed, but a bound cuts other steps that one of them matches. */
+  readonly partialCut?: Diagnostic;
   /** Set if it fails because of this one of its `violations`. */
   readonly unexpected?: ScenarioViolation["kind"];
   /** One trace that follows the scenario to its end, or to a state in which it fails. It has the first violation. */
@@ -164,11 +166,12 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
       });
     }
   }
-  if (partlyCut) return fail(cutProblem(run, partlyCut, true), candidates[0]);
   const violations = checks && violationsOf(paths, checks);
   const shown = violations?.[0]?.finding?.trace;
   const trace = shown ? paths.completed(shown) : candidates[0] && paths.traceTo(candidates[0]);
-  return { run, trace, violations };
+  if (!partlyCut) return { run, trace, violations };
+  const { isCut: _, ...problem } = cutProblem(run, partlyCut, true);
+  return { run, trace, violations, partialCut: { rule: "scenario", ...problem } };
 }
 
 const cutProblem = (run: Run, target: RunTarget, isPartial = false): Problem => ({

@@ -60,6 +60,9 @@ export function judgeScenario(
   // As in its search, a configuration without `checks` counts no other property once it has an expected violation.
   if (!configuration.checks && violations.some(isExpected)) return result;
   const first = violations.find((one) => !isExpected(one) && counts(one.name));
+  // A scenario that is there to show a violation has done so, whatever else its lines match.
+  if (!first && result.partialCut && !violations.some(isExpected))
+    return { ...result, failure: result.partialCut, isCut: true };
   if (!first || (result.failure && !result.isCut)) return result;
   const outcome = first.kind === "deadlock" ? "deadlocks" : `violates ${first.name}`;
   const failure: Diagnostic = {

@@ -41,6 +41,7 @@ export class ActivitySummary {
   readonly #spinning = new Set<string>();
   readonly #drawing = new Set<string>();
   #hasOwnDraw = false;
+  #hasStoreDrawn = false;
   readonly #suspectErrors = new Map<string, unknown>();
   readonly #caughtAssertions = new Map<string, unknown>();
   /** For each function that has run, whether it has never read anything. */
@@ -83,6 +84,7 @@ export class ActivitySummary {
     this.#leaseStore ??= system.deadlines.limitedStore;
     this.#hasLimitedStarts ||= system.pauses.hasLimitedStarts;
     this.#hasReadClock ||= system.facts.hasStoreReadClock;
+    this.#hasStoreDrawn ||= system.facts.hasStoreDrawn;
     for (const [kind, isMade] of Object.entries(system.facts.made)) if (isMade) this.#made.add(kind);
     for (const [method, error] of system.facts.suspectErrors) this.#suspectErrors.set(method, error);
     for (const [owner, error] of system.facts.caughtAssertions) this.#caughtAssertions.set(owner, error);
@@ -338,6 +340,10 @@ export class ActivitySummary {
     if (this.#hasOwnDraw && !this.#settings.random && !this.#settings.accept.includes(fixedRandom)) {
       const message =
         "your code calls Math.random, whose other results were not tried; list some, as in `random: [0, 0.999]`";
+      remarks.push(acceptable(fixedRandom, message, this.#settings));
+    } else if (this.#hasStoreDrawn) {
+      const message =
+        "a store calls Math.random, where `random` cannot choose, so other results were not tried; draw the value in the node";
       remarks.push(acceptable(fixedRandom, message, this.#settings));
     }
     for (const [fault, why] of [

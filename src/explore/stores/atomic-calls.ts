@@ -27,7 +27,7 @@ export class AtomicCalls {
   call(
     { who, now, seed, advice }: AtomicCall,
     run: () => unknown,
-  ): Settled & { readonly readsClock: boolean; readonly usesRandom: boolean } {
+  ): Settled & { readonly readsClock: boolean; readonly usesRandom: boolean; readonly hasOwnDraw: boolean } {
     this.#run = run;
     this.#settled = undefined;
     const instance = new NodeInstance(this.runtime, { name: seed, who, main: this.main, targets: [] }, 0);
@@ -46,7 +46,7 @@ export class AtomicCalls {
     if (thrown) throw new UnexplorableError(`nothing catches an error in ${who}: ${thrown.message}`, thrown.site);
     const settled = this.#settled as Settled | undefined;
     if (!settled) throw new UnexplorableError(`${who} waits for something, but it must finish in one step. ${advice}`);
-    return { ...settled, readsClock, usesRandom };
+    return { ...settled, readsClock, usesRandom, hasOwnDraw: steps.some((step) => step.hasOwnDraw) };
   }
 
   /** One function serves all calls, because the runtime inspects each new one. Pass it to `Runtime.prepare`. */

@@ -64,6 +64,8 @@ export interface StoreStep {
   /** What the method threw, if it did. */
   readonly error: unknown;
   readonly readsClock: boolean;
+  /** Whether the user's own code called `Math.random` in it. */
+  readonly hasOwnDraw?: boolean;
   /** Whether the call stays in flight, without an answer. */
   readonly isBlocked?: boolean | undefined;
   /** Whether it is blocked only so that other calls can overlap with it. It can then go on at once. */
@@ -188,7 +190,7 @@ export class StoreTable {
     if (request.hasCallback) orders.observe(this.name);
     const call = () => this.#call(instances[0]!, state, request, now);
     const isAccess = isUnorderedAccess(memberAt(instances[0], request.method).value);
-    const { answer, error, readsClock, usesRandom } = isAccess ? call() : orders.watch([this.name], call);
+    const { answer, error, readsClock, usesRandom, hasOwnDraw } = isAccess ? call() : orders.watch([this.name], call);
     if (isAccess && /\{"\$":"(?:Map|Set)"/.test(answer.value)) orders.observe(this.name);
     this.#scope.afterCall();
     const from = { state, request, now, answer };
@@ -198,6 +200,7 @@ export class StoreTable {
       answer,
       error,
       readsClock,
+      hasOwnDraw,
     };
     state.steps.set(readsClock ? `${request.id}@${now}` : request.id, step);
     return step;
@@ -286,7 +289,7 @@ export class StoreTable {
     if (!runInCaller)
       return this.#atomic.call(call, () => run(decode(args, this.#context.prototypeOf, iteratorRefusal) as unknown[]));
     const { settled, readsClock, effects } = runInCaller(run, now);
-    if (settled) return { ...settled, readsClock, usesRandom: false };
+    if (settled) return { ...settled, readsClock, usesRandom: false, hasOwnDraw: false };
     throw new UnexplorableError(
       `the function passed to ${who} waits for a call or a timer, but a store's method is one atomic step. Use only the function's own argument, or give the store separate methods to begin and to commit`,
       effects.find((effect) => "site" in effect)?.site,
@@ -296,7 +299,7 @@ export class StoreTable {
   #call(instance: object, state: StoreState, request: Request, now: number) {
     const who = `\`${this.name}.${request.method}\``;
     const settled = this.#settle(instance, state, request, now);
-    const { readsClock, usesRandom } = settled;
+    const { readsClock, usesRandom, hasOwnDraw } = settled;
     if (!settled.ok) {
       const { error } = settled;
       if (
@@ -304,10 +307,16 @@ export class StoreTable {
         /private (?:member|field|method)|Receiver must be an instance/.test(String(Object(error).message))
       )
         throw uncopyableStore(this.name, this.#given, `${who} uses #private members`);
-      return { answer: { ok: false, value: encodeThrown(error) }, error, readsClock, usesRandom };
+      return { answer: { ok: false, value: encodeThrown(error) }, error, readsClock, usesRandom, hasOwnDraw };
     }
     try {
-      return { answer: { ok: true, value: encode(settled.value) }, error: undefined, readsClock, usesRandom };
+      return {
+        answer: { ok: true, value: encode(settled.value) },
+        error: undefined,
+        readsClock,
+        usesRandom,
+        hasOwnDraw,
+      };
     } catch (problem) {
       if (!(problem instanceof NodeError)) throw problem;
       throw new UnexplorableError(`${who} must return data, but ${problem.message}`);

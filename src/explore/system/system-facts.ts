@@ -9,6 +9,7 @@ export class SystemFacts {
   /** The kinds of moves that were made. */
   readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false, pause: false };
   hasStoreReadClock = false;
+  hasStoreDrawn = false;
   /** The errors of stores that look like bugs, by method. */
   readonly suspectErrors = new Map<string, unknown>();
   /** For each store and service, an error of a method that only resembles a failed assertion. */
@@ -16,6 +17,7 @@ export class SystemFacts {
 
   addStoreStep(store: StoreTable | ServerTable, method: string, step: StoreStep): void {
     this.hasStoreReadClock ||= step.readsClock && store instanceof StoreTable;
+    this.hasStoreDrawn ||= step.hasOwnDraw === true;
     if (resemblesAssertion(step.error)) this.caughtAssertions.set(store.name, step.error);
     if (/^(?:Type|Reference)Error$/.test(Object(step.error).name))
       this.suspectErrors.set(`${store.name}.${method}`, step.error);

@@ -124,6 +124,19 @@ describe("random values", () => {
     expect(assumptions).toEqual([expect.stringContaining("Math.random returns one fixed sequence in app")]);
   });
 
+  it("are noticed in a store, and behind a built-in function", async () => {
+    class Dice {
+      roll() {
+        return Math.random();
+      }
+    }
+    const inStore = { stores: { dice: new Dice() }, nodes: { a: ({ dice }) => dice.roll() }, random: [0, 0.999] };
+    await expect(explore(inStore)).rejects.toThrow("a store calls Math.random");
+    await explore({ ...inStore, accept: ["one sequence of Math.random"] });
+    const a = ({ log }) => log.add(Array.from({ length: 1 }, Math.random)[0]);
+    await expect(explore({ ...log, nodes: { a } })).rejects.toThrow("your code calls Math.random");
+  });
+
   it("branch over `random`", async () => {
     const options = { ...log, nodes, random: [0.5, 0], always: (world) => entries(world) !== "rare" };
     const { steps, replay } = await counterexampleOf(options);

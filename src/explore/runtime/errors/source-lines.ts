@@ -59,6 +59,9 @@ export function callingPackages(frames: readonly NodeJS.CallSite[]): readonly st
   return [...names];
 }
 
+/** Whether the innermost line of the program is in a file of the user, even if a built-in function made the call. */
+export const isCalledFromUserFile = (): boolean => isUserFile(currentFrames().map(fileOf).find(isProgramFile) ?? "");
+
 /** The file whose code has called Lockstep. It may be one of Node's, and is empty for a built-in function. */
 export const callerFile = (): string =>
   shortPath(

@@ -1,7 +1,7 @@
 /** The user code that is running: one step of a node, or one synchronous call. Without one, every global is the real one. */
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import { atSite, NodeError, type NodeErrorReason, Restart } from "../errors/node-error.ts";
-import { callerFile, callerSite, isUserFile } from "../errors/source-lines.ts";
+import { callerSite, isCalledFromUserFile } from "../errors/source-lines.ts";
 import type { NodeConnections } from "./connections.ts";
 import type { Network } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
@@ -156,7 +156,7 @@ export class Activity {
 
   random(): number {
     const at = this.draws++;
-    if (at < maxTracedDraws) this.hasOwnDraw ||= isUserFile(outsideActivity(callerFile));
+    if (at < maxTracedDraws) this.hasOwnDraw ||= outsideActivity(isCalledFromUserFile);
     return this.chosenRandom?.[at] ?? this.stream.fraction();
   }
 

@@ -236,6 +236,12 @@ run r { a.ping(1); a.ping(2); deliver Ping; deliver Ping { n: 2 } }`;
     expect((await run("--scenario r", files)).exit).toBe(exit);
   });
 
+  it("passes if it shows the expected violation, although a bound cuts other steps of a line", async () => {
+    const bug = "invariant Low: x != 2\ncheck default {} expect violates Low\nrun r { jump }";
+    const files = counter(`action jump(n in 1..4) bound n < 3 { x := n }\n${bug}`);
+    expect((await run("--scenario r", files)).exit).toBe(0);
+  });
+
   it("is inconclusive if only a bound is in the way", async () => {
     const { exit, output } = await run(
       "--scenario r",
