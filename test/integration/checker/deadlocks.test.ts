@@ -19,7 +19,35 @@ const askOnce = "action ask when asks = 0 { asks := 1; send Ask to server }";
 const drawing = (action: string) => workers(`type Id = symmetric id[1..2]\nstate ids: Set<Id> = {}\n${action}`);
 const take = "pick w in idle; remove w from idle";
 
+const giving = (
+  network: string,
+  give: string,
+  handler = "on Job when not busy { busy := True }",
+) => `type Id = symmetric id[1..1]
+message Job { n: 0..2, id: Option<Id>, rest: { all: Set<Id>, log: Seq<Bool, 1>, pair: (Bool, Main) } } from Main to Worker
+network ${network}
+process Main as main { durable jobs: 0..2 = 0  durable last: Option<Id> = None  action give ${give} }
+process Worker as worker { durable busy: Bool = False  ${handler} }`;
+const sendJob = (n: string) =>
+  `send Job { n: ${n}, id: None, rest: { all: {}, log: [], pair: (True, self) } } to worker`;
+const giveNext = `bound jobs < 2 { jobs += 1; ${sendJob("jobs")} }`;
+
+const pool = (body: string) => `state pool: { idle: Set<1..2>, jobs: 0..2 } = { idle: {1, 2}, jobs: 0 }
+define free = pool.idle
+action assign bound pool.jobs < 2 { pool.jobs += 1; ${body} }`;
+
 const deadlocking = {
+  "a refused handshake with a field that is out of range": giving(
+    "unordered capacity 0",
+    giveNext,
+    "durable got: 0..2 = 0  on Job when got < 2 { got += 1 }",
+  ),
+  "a blocked send with a field that is out of range": giving("fifo capacity 1 overflow block", giveNext),
+  "a refused handshake with a `fresh` field": giving(
+    "unordered capacity 0",
+    "{ pick j in fresh(Id); last := Some(j); send Job { n: 0, id: Some(j), rest: { all: {}, log: [], pair: (True, self) } } to worker }",
+  ),
+  "an empty `pick` after a range error in another field": pool("pick w in free; remove w from pool.idle"),
   "an empty `pick` after the last `fresh` value": drawing(
     `action assign { pick j in fresh(Id); ${take}; ids := ids ∪ {j} }`,
   ),
@@ -96,6 +124,19 @@ ${client("set", askOnce, "on Ask { reply Answer }")}`,
 };
 
 const going = {
+  "a handshake that is accepted for its field": giving(
+    "unordered capacity 0",
+    `bound jobs < 1 { jobs += 1; ${sendJob("jobs")} }`,
+    "on Job when msg.n > 0 { }",
+  ),
+  "a send of what a full `network set` already has": giving(
+    "set capacity 1 overflow block",
+    `bound jobs < 1 { jobs += 1; ${sendJob("2")} }`,
+  ),
+  "a `pick` from a field that the step has filled": pool("pool.idle := {1}; pick w in free; pool.idle := {}"),
+  "a `pick` from a record that the step has replaced": pool(
+    "pool := pool with { idle: {1} }; pick w in pool.idle; pool.idle := {}",
+  ),
   "a body that completes": workers("action assign bound jobs < 2 { pick w in idle; jobs := min(jobs + 1, 2) }"),
   "a range error": workers("action assign bound jobs < 2 { pick w in idle; jobs += 1 }"),
   "the last `fresh` value": drawing("action assign { pick j in fresh(Id); pick w in idle; ids := ids ∪ {j} }"),

@@ -81,11 +81,13 @@ function blockingSlices(model: Model, action: Action, receivers: readonly Action
   const sliceOf = (isWanted: (statement: Stmt) => boolean) => sliceBodies(model, action, receivers, isWanted);
   const blockers = new Set<Stmt>();
   const whole = sliceOf((statement) => !!blockers.add(statement));
+  // The slice has a copy of a send, with the same span.
   const hasEffect = (slice: TrialSlice, apartFrom?: Stmt): boolean =>
     allCodeIn([...slice.values()]).some(
       (code) =>
-        code !== apartFrom &&
-        (code.kind === "assign" || code.kind === "send" || (code.kind === "require" && code.cuts)),
+        code.kind === "assign" ||
+        (code.kind === "send" && code.span !== apartFrom?.span) ||
+        (code.kind === "require" && code.cuts),
     );
   if (blockers.size < 2 || !hasEffect(whole)) return [whole];
   const independent = [...blockers].filter(

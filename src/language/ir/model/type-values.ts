@@ -1,4 +1,4 @@
-/** Enumerates the values of a type as constant expressions, for expanding temporal quantifiers and `for each`. */
+/** Enumerates the values of a type as constant expressions, for temporal quantifiers, `for each` and placeholders. */
 
 import type { Span } from "../../../base/source/index.ts";
 import { InternalError } from "../../../base/support/index.ts";
@@ -53,6 +53,42 @@ export function valuesOf(type: Type, span: Span): readonly Expr[] | undefined {
     case "seq":
     case "bag":
       return undefined;
+  }
+}
+
+/** One value of `type`, however many it has. Undefined if it has none, or if that would take a map. */
+export function someValueOf(type: Type, span: Span): Expr | undefined {
+  const rowOf = (types: readonly Type[]) =>
+    collect(types, (one) => {
+      const value = someValueOf(one, span);
+      return value && [value];
+    });
+  switch (type.kind) {
+    case "int":
+      return valuesOf({ ...type, high: Math.min(type.low, type.high) }, span)?.[0];
+    case "variant": {
+      const row = type.cases[0] && rowOf(type.cases[0].fields.map((field) => field.type));
+      return row && { kind: "construct", caseIndex: 0, arguments: row, type, span };
+    }
+    case "option":
+      return { kind: "construct", caseIndex: 0, arguments: [], type, span };
+    case "record": {
+      const row = rowOf(type.fields.map((field) => field.type));
+      return (
+        row && { kind: "record", fields: type.fields.map(({ name }, at) => ({ name, value: row[at]! })), type, span }
+      );
+    }
+    case "tuple": {
+      const items = rowOf(type.items);
+      return items && { kind: "tuple", items, type, span };
+    }
+    case "set":
+    case "bag":
+      return { kind: "set", items: [], type, span };
+    case "seq":
+      return { kind: "sequence", items: [], type, span };
+    default:
+      return valuesOf(type, span)?.[0];
   }
 }
 
