@@ -34,10 +34,11 @@ export function recordMarks(machine: Machine, evaluated: () => void = () => {}):
   const markActions = ({ steps }: Expansion): void => {
     for (const step of steps) {
       const { action, forged, handshake } = step.label;
-      const mark = marks.actions.get(action) ?? -1;
       const isInside = () => model.constraints.every((formula) => isTrue(formula, step.target, undefined));
-      if (seen[mark] === 0 && (!mustStayInside(model, action) || isInside())) seen[mark] = 1;
-      if (handshake) seen[marks.actions.get(handshake.handler) ?? -1] = 1;
+      for (const taken of handshake ? [action, handshake.handler] : [action]) {
+        const mark = marks.actions.get(taken) ?? -1;
+        if (seen[mark] === 0 && (!mustStayInside(model, taken) || isInside())) seen[mark] = 1;
+      }
       if (forged) seen[marks.forged] = 1;
     }
   };

@@ -68,7 +68,10 @@ export function vacuityOf(machine: Machine, verdict: Verdict, withChoices = fals
 }
 
 /** `bound Snapshots` leaves a feature out on purpose. `bound Terms > 1` compares numbers, so it says that the model is too small. */
-const isSwitch = (bound: Expr): boolean => !allCodeIn(bound).some((code) => "type" in code && code.type.kind === "int");
+const isSwitch = (bound: Expr): boolean =>
+  !allCodeIn(bound).some(
+    (code) => (code.kind === "compare" || code.kind === "setOperation") && code.left.type.kind === "int",
+  );
 
 class SeenMarks {
   readonly #machine: Machine;

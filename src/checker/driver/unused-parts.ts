@@ -30,7 +30,8 @@ export function keysOfUsedParts(parts: readonly Span[], warnings: readonly Diagn
 
 /**
  * Searches `configurations` of the model of `job` until each of `parts` is in `used`, to which it adds what it finds.
- * Returns the limit that prevented an answer, if any. A configuration with an error or a violation shows nothing.
+ * Returns the limit that prevented an answer, if any. A configuration with an error or a violation shows nothing,
+ * unless it expects to fail: without its properties, the search may run past the violation into a range error.
  */
 export async function searchForUses(
   job: Job,
@@ -109,9 +110,11 @@ function narrowedTo(parts: readonly string[], job: Job): Job | undefined {
 }
 
 /** An invariant has used its premise once a state has needed it, whether or not the search has finished. */
-function partsUsedIn({ model, warnings }: Job, verdict: Verdict): readonly string[] {
+function partsUsedIn({ model, configuration, warnings }: Job, verdict: Verdict): readonly string[] {
   const properties = verdict.properties.map((one) =>
     model.properties.some(({ name }) => name === one.name) ? { ...one, verdict: "holds" as const } : one,
   );
-  return keysOfUsedParts(vacuityOf(createMachine(model), { ...verdict, properties }).usedParts ?? [], warnings);
+  const findings = expectsFailure(configuration) ? [] : verdict.findings;
+  const { usedParts = [] } = vacuityOf(createMachine(model), { ...verdict, findings, properties });
+  return keysOfUsedParts(usedParts, warnings);
 }

@@ -12,7 +12,7 @@ import { takeFromSlot } from "../network/changes.ts";
 import { decode, eachSlotWith, fieldOfCode, planOf } from "../network/envelopes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
-import { setMark } from "./coverage-marks.ts";
+import { markAction } from "./coverage-marks.ts";
 import { cutUnless } from "./cut-counters.ts";
 import type { Flow } from "./flow.ts";
 import { execute } from "./statements.ts";
@@ -61,7 +61,7 @@ function offerTo({ message, process, handlers }: HandshakeReceivers, scope: Scop
 function receive(handler: Action, scope: Scope, flow: Flow): Code {
   const { conditions, guard, bound, body } = handler;
   const [leave, cut] = [new Label("taken"), new Label("cut")];
-  const seen = scope.trial ? [] : setMark(scope.routine.unit, ({ actions }) => actions.get(handler));
+  const seen = scope.trial ? [] : markAction(scope.routine.unit, handler, scope.state);
   const required = [...conditions.map(({ condition }) => condition), ...conjunctsOf(guard)];
   return [
     required.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), flow.blocked)),

@@ -62,6 +62,50 @@ it("a configuration that expects a violation uses an action, but not a premise",
   }
 });
 
+it.each([
+  ["a range error", ""],
+  ["a failed assertion", '; assert x < 4, "small"'],
+])("a configuration that expects a violation uses an action, although %s follows", async (_name, check) => {
+  const text = `model M
+param Bug = False
+state x: 0..4 = 0
+action up when x < 1 or Bug { x += 1${check} }
+action repair when x = 2 { x := 0 }
+invariant Low: x < 3
+terminal when True
+${standard}check bug { Bug = True } expect violates Low`;
+  for (const flags of ["--all", "", "--engine interpreter"]) expect(await warningsOf(text, flags)).toEqual([]);
+});
+
+it.each(["compiled", "interpreter"])(
+  "a constraint can cut every step of a handshake's handler (%s)",
+  async (engine) => {
+    const text = (last: number) => `model M
+message Job from Main to Worker
+network unordered capacity 0
+process Main as main { action give { send Job to w } }
+process Worker as w { durable k: 0..9 = 0  on Job when k < 2 { k += 1 }  on Job when k = 2 { k := ${last} } }
+constraint w.k < 3
+${standard}`;
+    expect(await warningsOf(text(7), `--engine ${engine}`)).toEqual(["default never-enabled"]);
+    expect(await warningsOf(text(0), `--engine ${engine}`)).toEqual([]);
+  },
+);
+
+it.each([
+  ["Options.snapshots", []],
+  ["Options.terms > 2", ["default never-enabled"]],
+  ["Options.terms in {3, 4}", ["default never-enabled"]],
+])("`bound %s` is a switch unless it compares numbers", async (bound, warnings) => {
+  const text = `model M
+param Options = { snapshots: False, terms: 2 }
+state x: 0..1 = 0
+action flip { x := 1 - x }
+action reset bound ${bound} { x := 0 }
+${standard}`;
+  expect(await warningsOf(text)).toEqual(warnings);
+});
+
 const late = `${counter}state m: 0..20000 = 0
 action more when Max = 2 and m < 20000 { m += 1 }
 action last when m = 20000 { m := 0 }
