@@ -15,6 +15,8 @@ export interface ProofLoweringOptions {
   /** Whether a property will be proved, as for `lower`. */
   readonly looksAt?: (property: string) => boolean;
   readonly progress?: ProgressRequest;
+  /** Parameters that stay arbitrary even where a proof needs their value. Such a model is for analysis only. */
+  readonly unpinned?: readonly string[];
 }
 
 /** The model has no scenarios. `Sizes` covers `progress`, but neither `behaviours` nor `reachable` properties. */
@@ -22,13 +24,13 @@ export function lowerForProof(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { isFixed, looksAt, progress }: ProofLoweringOptions,
+  { isFixed, looksAt, progress, unpinned = [] }: ProofLoweringOptions,
 ): Phase<Model> {
   const fixed = new Set(settings.filter(isFixed).map(({ value }) => value));
   const lowerWith = (all: readonly Setting[]) => {
     const recorder = new SizeRecorder(fixed);
     const lowered = lower(program, unit, all, { largeSets: true, looksAt, progress, sizes: recorder });
-    const finish = () => lowered.value && { ...lowered.value, sizes: finishSizes(recorder, lowered.value) };
+    const finish = () => lowered.value && { ...lowered.value, sizes: finishSizes(recorder, lowered.value, unpinned) };
     return { lowered, recorder, finish };
   };
   const { lowered, recorder, finish } = lowerWith(settings);

@@ -5,7 +5,7 @@
  * on it.
  */
 import { type Diagnostic, spanText, wordsOfText } from "../../base/source/index.ts";
-import { cached, distinct } from "../../base/support/index.ts";
+import { distinct } from "../../base/support/index.ts";
 import { oneLine } from "../../checker/counterexample/index.ts";
 import {
   type Action,
@@ -13,13 +13,12 @@ import {
   conjunctsOf,
   type Expr,
   type Model,
-  mentions,
   type Sizes,
   sizeSpansIn,
 } from "../../language/ir/index.ts";
 import { actionName } from "../induction/index.ts";
 import { type Levels, staysTrue } from "./growth.ts";
-import { becomesTrueInRuns } from "./growth-in-runs.ts";
+import { becomesTrueInRuns, keepsRuns } from "./growth-in-runs.ts";
 
 /** Whether fixed parameters alone give a condition this value, as `Once = False` makes `¬Once ∨ asked = {}` true. */
 function isAlways(value: boolean, condition: Expr, sizes: Sizes): boolean {
@@ -43,8 +42,6 @@ interface Part {
   readonly shown: Expr;
   /** The bound without its other conjuncts. */
   readonly condition: Expr;
-  /** The arguments that it reads of the definitions that it is in. */
-  readonly given: readonly Expr[];
 }
 
 function partsOfBound(bound: Expr): readonly Part[] {
@@ -55,12 +52,11 @@ function partsOfBound(bound: Expr): readonly Part[] {
     return inside(bound.operands[1]!, (then) => ({ ...bound, operands: [bound.operands[0]!, then] }));
   if (bound.kind === "quantifier" && bound.quantifier === "forall")
     return inside(bound.body, (body) => ({ ...bound, body }));
-  if (bound.kind !== "apply") return [{ shown: bound, condition: bound, given: [] }];
+  if (bound.kind !== "apply") return [{ shown: bound, condition: bound }];
   const { define } = bound;
-  return partsOfBound(define.body).map(({ shown, condition, given }) => ({
+  return partsOfBound(define.body).map(({ shown, condition }) => ({
     shown,
     condition: { ...bound, define: { ...define, body: condition } },
-    given: [...given, ...bound.arguments.filter((_, at) => mentions(condition, new Set([define.parameters[at]!.id])))],
   }));
 }
 
@@ -68,14 +64,15 @@ function partsOfBound(bound: Expr): readonly Part[] {
 const maxOrders = 200;
 
 /**
- * An order in which to raise parameters (see `growth.ts`) that lifts all these bounds and keeps the model's assumptions.
- * From `start` on, it moves a parameter of the first condition that fails to the end.
+ * An order in which to raise parameters (see `growth.ts`) that lifts all these bounds, and keeps the model's assumptions
+ * and runs. From `start` on, it moves a parameter of the first condition that fails to the end.
  */
 function liftingOrder(bounds: readonly Expr[], start: readonly string[], model: Model): readonly string[] | undefined {
   const { assumptions, parameters } = model.sizes!;
   const tests = [
     ...assumptions.map((one) => (levelOf: Levels) => staysTrue(one.condition, levelOf)),
     ...bounds.map((bound) => (levelOf: Levels) => becomesTrueInRuns(bound, model, levelOf)),
+    (levelOf: Levels) => keepsRuns(model, levelOf),
   ];
   const orders = new Map([[String(start), start]]);
   for (const order of orders.values()) {
@@ -104,30 +101,37 @@ function fixedParametersIn(condition: Expr, { parameters }: Sizes) {
   return parameters.flatMap((one) => (one.kind === "fixed" && words.includes(one.name) ? one : []));
 }
 
-const fixedBounds = new WeakMap<Model, readonly Expr[]>();
+/** The bounds that large values of the arbitrary parameters are not shown to lift, together with the others. */
+function unliftedBoundsOf(model: Model): readonly Expr[] {
+  const bounds = [...model.actions.flatMap((action) => cutsOf(action, model.sizes!)), ...model.constraints];
+  const lifted: Expr[] = [];
+  const fixed: Expr[] = [];
+  let order: readonly string[] = [];
+  for (const { shown, condition } of bounds.flatMap(partsOfBound)) {
+    const next = liftingOrder([condition, ...lifted], order, model);
+    if (next) lifted.push(condition);
+    else fixed.push(shown);
+    order = next ?? order;
+  }
+  return distinct(fixed, ({ span }) => `${span.source.path} ${span.start}`);
+}
 
 /**
- * The bounds that large values of the arbitrary parameters are not shown to lift, together with the others. One whose
- * integer parameter the user has fixed is not among them.
+ * The bounds that remain even if the integer parameters that the user has `set` are raised too: with `Max = 50`,
+ * `x < Max` is the user's choice, but `x < min(Max, 2)` is not. `withArbitrary` lowers the model with those left open.
  */
-export const fixedBoundsOf = (model: Model): readonly Expr[] =>
-  cached(fixedBounds, model, () => {
-    const sizes = model.sizes!;
-    const isChosen = (expr: Expr) =>
-      fixedParametersIn(expr, sizes).some(({ shown, reason }) => !reason && /^-?\d+$/.test(shown));
-    const bounds = [...model.actions.flatMap((action) => cutsOf(action, sizes)), ...model.constraints];
-    const lifted: Expr[] = [];
-    const fixed: Expr[] = [];
-    let order: readonly string[] = [];
-    for (const { shown, condition, given } of bounds.flatMap(partsOfBound)) {
-      if ([shown, ...given].some(isChosen)) continue;
-      const next = liftingOrder([condition, ...lifted], order, model);
-      if (next) lifted.push(condition);
-      else fixed.push(shown);
-      order = next ?? order;
-    }
-    return distinct(fixed, ({ span }) => `${span.source.path} ${span.start}`);
-  });
+export function fixedBoundsOf(
+  model: Model,
+  set: readonly string[],
+  withArbitrary: (names: readonly string[]) => Model | undefined,
+): readonly Expr[] {
+  const fixed = unliftedBoundsOf(model);
+  const chosen = model.sizes!.parameters.flatMap((one) =>
+    one.kind === "fixed" && set.includes(one.name) && /^-?\d+$/.test(one.shown) ? one.name : [],
+  );
+  const open = fixed.length > 0 && chosen.length > 0 && withArbitrary(chosen);
+  return open ? unliftedBoundsOf(open) : fixed;
+}
 
 /** If a temporal property is claimed: the actions that a bound may stop, and the constraints, which may stop any. */
 export function boundsOnProgress({ actions, constraints, progress, sizes }: Model) {
@@ -142,8 +146,8 @@ export function boundsOnProgress({ actions, constraints, progress, sizes }: Mode
   };
 }
 
-export const boundWarnings = (model: Model): readonly Diagnostic[] => [
-  ...fixedBoundsOf(model).map((bound) => fixedBoundWarning(bound, model.sizes!)),
+export const boundWarnings = (model: Model, fixedBounds: readonly Expr[]): readonly Diagnostic[] => [
+  ...fixedBounds.map((bound) => fixedBoundWarning(bound, model.sizes!)),
   ...progressWarnings(model),
 ];
 

@@ -1,7 +1,8 @@
 /**
  * Computes the growth of an expression in the states of one finite run, whose choices stay the same while parameters
  * are raised. A variable grows like the values that are assigned to it: a counter that starts at 0 is steady, and a
- * budget that starts at `Max` grows with `Max`, however often the run decrements it.
+ * limit that starts at `Max` grows with `Max`. If steps change that limit, it may also be small: enough of them may
+ * bring it down to 2, whatever `Max` is.
  */
 import { cached } from "../../base/support/index.ts";
 import {
@@ -40,7 +41,7 @@ type Locals = ReadonlyMap<Local, Growth>;
 
 const sourcesByModel = new WeakMap<Model, ReadonlyMap<Holder, readonly Source[]>>();
 
-function sourcesIn({ variables, actions }: Model): ReadonlyMap<Holder, readonly Source[]> {
+function sourcesIn({ variables, actions, initially }: Model): ReadonlyMap<Holder, readonly Source[]> {
   const sources = new Map<Holder, Source[]>();
   const add = (holder: Holder, source: Source) => cached(sources, holder, (): Source[] => []).push(source);
   const bind = (binders: readonly Binder[], takes: "choice" | "each") => {
@@ -51,15 +52,17 @@ function sourcesIn({ variables, actions }: Model): ReadonlyMap<Holder, readonly 
     bind(parameters, "choice");
     if (receives) add(receives.content, receives.message);
   }
-  for (const code of allCodeIn(actions)) {
+  for (const code of [...allCodeIn(actions), ...allCodeIn(initially)]) {
     if (code.kind === "assign")
       add(code.place.root.variable, { takes: code.place.path.length > 0 ? "part" : "value", from: code.value });
     if (code.kind === "setLocal") add(code.local, { takes: code.path.length > 0 ? "part" : "value", from: code.value });
-    if (code.kind === "let") add(code.local, { takes: "value", from: code.value });
+    if (code.kind === "let" || code.kind === "letIn") add(code.local, { takes: "value", from: code.value });
     if (code.kind === "pick" || code.kind === "for") bind(code.binders, code.kind === "pick" ? "choice" : "each");
     if (code.kind === "send") for (const from of code.fields) add(code.message, { takes: "part", from });
     if (code.kind === "call")
       for (const [at, from] of code.arguments.entries()) add(code.procedure.parameters[at]!, { takes: "value", from });
+    if (code.kind === "apply")
+      for (const [at, from] of code.arguments.entries()) add(code.define.parameters[at]!, { takes: "value", from });
     if (code.kind === "match")
       for (const local of code.arms.flatMap(({ binds }) => binds))
         if (local) add(local, { takes: "part", from: code.subject });
@@ -68,13 +71,49 @@ function sourcesIn({ variables, actions }: Model): ReadonlyMap<Holder, readonly 
 }
 
 /** Whether `condition` is shown to hold throughout every finite run, once the parameters are large enough. */
-export function becomesTrueInRuns(condition: Expr, model: Model, levelOf: Levels): boolean {
+export const becomesTrueInRuns = (condition: Expr, model: Model, levelOf: Levels): boolean =>
+  holdsInRuns(model, levelOf, (growthOf) => becomesTrue(growthOf(condition)));
+
+/** The parts of a condition that can only help it by becoming true. */
+const positivePartsOf = (condition: Expr): readonly Expr[] =>
+  condition.kind === "logic" && (condition.operator === "and" || condition.operator === "or")
+    ? condition.operands.flatMap(positivePartsOf)
+    : [condition];
+
+/**
+ * Whether no comparison with a raised parameter stands in the way of a run. With a larger `Max`, the guard `x < Max`
+ * still holds. `x = Max - 2` does not: the run needs more steps to get there, and meets `bound x < Max` again.
+ */
+export function keepsRuns(model: Model, levelOf: Levels): boolean {
+  const { actions, initially } = model;
+  const code = [...allCodeIn(actions.map((one) => ({ ...one, bound: undefined }))), ...allCodeIn(initially)];
+  const guards = new Set(
+    [
+      ...initially,
+      ...actions.flatMap(({ guard, conditions }) => [guard ?? [], conditions.map((one) => one.condition)].flat()),
+      ...code.flatMap((one) => (one.kind === "require" || one.kind === "assert" ? one.condition : [])),
+      ...code.flatMap((one) => (one.kind === "pick" && one.where) || []),
+    ].flatMap(positivePartsOf),
+  );
+  return holdsInRuns(model, levelOf, (growthOf) =>
+    code.every((one) => {
+      if (one.kind !== "compare" && one.kind !== "setOperation") return true;
+      const isOfNumbers = one.kind === "compare" && one.left.type.kind === "int";
+      const { low, high } = isOfNumbers ? growthOfOperation("-", [one.left, one.right].map(growthOf)) : growthOf(one);
+      // The levels are opposite if both sides are steady, or if nothing is known about the direction.
+      return low === -high || (guards.has(one) && becomesTrue(growthOf(one)));
+    }),
+  );
+}
+
+/** Whether `test` passes with all values that the variables may have. */
+function holdsInRuns(model: Model, levelOf: Levels, test: (growthOf: (expr: Expr) => Growth) => boolean): boolean {
   const sizes = model.sizes!;
   const sources = cached(sourcesByModel, model, () => sourcesIn(model));
   const held = new Map<Holder, Growth>();
   const none: Locals = new Map();
   for (;;) {
-    if (!becomesTrue(growthOf(condition, none))) return false;
+    if (!test((expr) => growthOf(expr, none))) return false;
     if (!widenHolders()) return true;
   }
 
@@ -82,7 +121,8 @@ export function becomesTrueInRuns(condition: Expr, model: Model, levelOf: Levels
   function widenHolders(): boolean {
     let hasChanged = false;
     for (const [holder, before] of held) {
-      const after = either(before, ...(sources.get(holder) ?? []).map(growthOfSource));
+      const received = (sources.get(holder) ?? []).map(growthOfSource);
+      const after = either(before, ...received, ...(received.length > 1 ? [steady] : []));
       hasChanged ||= after.low !== before.low || after.high !== before.high;
       held.set(holder, after);
     }

@@ -1,7 +1,7 @@
 /** Runs proofs: turns a file and a request into verdicts, with searches before and after the induction. */
 
 export { takenNamesOf } from "./additions.ts";
-export { boundsOnProgress, fixedBoundsOf } from "./bounds.ts";
+export { boundsOnProgress } from "./bounds.ts";
 export type { Claim } from "./claims.ts";
 export { type DefaultCheck, runDefaultCheck } from "./default-check.ts";
 export type { ProofJob, Values } from "./job.ts";

@@ -1,7 +1,15 @@
 /** Defines a job: one proof of one model, which can be extended with lemmas. */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import type { RequestedNames } from "../../checker/driver/index.ts";
-import type { Action, Configuration, Library, Model, Program, ProofConfiguration } from "../../language/ir/index.ts";
+import type {
+  Action,
+  Configuration,
+  Expr,
+  Library,
+  Model,
+  Program,
+  ProofConfiguration,
+} from "../../language/ir/index.ts";
 import type { Expression, Setting, Unit } from "../../language/syntax/tree.ts";
 import type { Claims } from "./claims.ts";
 
@@ -17,6 +25,8 @@ export interface ProofJob extends Claims {
   readonly configuration: Pick<Configuration, "name" | "span" | "settings">;
   /** Lowered for a proof, at the default size. */
   readonly model: Model;
+  /** The bounds that no size is known to lift. */
+  readonly fixedBounds: readonly Expr[];
   /** Set if only the steps of these actions are tried. */
   readonly actions?: readonly Action[];
   /** The faults that the model declares, but that a budget of 0 removes. */

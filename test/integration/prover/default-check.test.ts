@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { spanText } from "../../../src/base/source/index.ts";
-import { fixedBoundsOf } from "../../../src/prover/index.ts";
 import { createFakeHost, type FakeSettings } from "../../unit/apps/cli/fake-host.ts";
 import { proofJob } from "./support.ts";
 
@@ -192,7 +191,7 @@ describe("a bound", () => {
   });
 
   const fixedIn = (bound: string, rest = "") =>
-    fixedBoundsOf(proofJob(bank(`bound ${bound}`, `param Other = 1\n${rest}`)).model).map(({ span }) => spanText(span));
+    proofJob(bank(`bound ${bound}`, `param Other = 1\n${rest}`)).fixedBounds.map(({ span }) => spanText(span));
 
   it.each([
     ["not (deposits >= Max or deposits >= 2)"],
@@ -214,13 +213,30 @@ describe("a bound", () => {
     ["deposits < limit", "state limit: 0..Max + 2 = Max\naction cut { let two = 2; limit := two }"],
     ["any < 2", "state any: -Max..Max in -Max..Max"],
     ["late < Max + 2", "state late: 0..Max + 9 = 0\naction jump { late := Max }"],
+    ["room > 0", "state room: 0..Max = Max\naction reserve when room > 2 { room -= 1 }"],
+    ["room > 0", "state room: 0..Max = Max\naction reserve { pick k in 0..Max where k = Max - 2; room -= k }"],
+    [
+      "deposits < Max",
+      "state open: Bool = False\naction start when exists c in Client: c.deposits = Max - 2 { open := True }",
+    ],
+    ["deposits < Max", "state x: 0..Max = 0\naction step { require x in Max - 2..Max; x := 0 }"],
+    ["deposits < Max", "state x: 0..Max = 0\naction step { if x < Max { x += 1 } else { x := 0 } }"],
+    ["deposits < Max", "state x: 0..Max = 0\ndefine reaches(m: Int) = x = m\naction step when reaches(Max) { x := 0 }"],
+    ["deposits < Max", "initially Max <= 2"],
+    ["deposits < min(Max, 2)", "proof default { Max = 50 }"],
+    ["deposits + Other <= 2", "proof default { Other = 1 }"],
   ])("is not lifted in %s (%#)", (bound, rest = "", part = bound) => {
     expect(fixedIn(bound, rest)).toEqual([part]);
   });
 
   it.each([
     ["deposits < limit", "state limit: 0..Max = Max"],
-    ["left > 0", "state left: 0..Max = Max\naction spend when left > 0 { left -= 1 }"],
+    ["deposits < Max", "state x: 0..Max = 0\naction step when x < Max { x += 1 }"],
+    ["deposits < Max", "state x: 0..Other = 0\naction step when x != Other { x += 1 }"],
+    ["deposits < Max", "proof default { Max = 50 }"],
+    ["deposits + Other <= Max", "proof default { Other = 1 }"],
+    ["deposits < Limit", "param Limit = Max + 1\nproof default { Max = 2 }"],
+    ["deposits < Other", "assume Other = 1\nproof default { Other = 1 }"],
     ["deposits < min(Max, Other)"],
     ["deposits < max(Max, 2)"],
     ["deposits < Max * Other"],

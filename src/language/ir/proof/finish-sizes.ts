@@ -33,14 +33,14 @@ const mappingsIn = (tuple: Expr): readonly Expr[] =>
 export const checksItsType = (node: object): node is { readonly type: Type; readonly span: Span } =>
   "storage" in node || ("kind" in node && node.kind === "checked");
 
-export function finishSizes(recorder: SizeRecorder, model: Model): Sizes {
+export function finishSizes(recorder: SizeRecorder, model: Model, unpinned: readonly string[]): Sizes {
   const nodes = [...reachableFrom(provedParts(model))];
   pinUnrecorded(recorder, model, nodes);
   const matters = relevance(recorder, nodes);
   const reasons = new Map<string, string>();
   for (const { parameters = [...recorder.values.keys()], reason, span } of recorder.pins)
     if (parameters.length > 0 && matters(span))
-      for (const name of parameters) if (!reasons.has(name)) reasons.set(name, reason);
+      for (const name of parameters) if (!reasons.has(name) && !unpinned.includes(name)) reasons.set(name, reason);
   const pinned = new Map([...recorder.values].filter(([name]) => reasons.has(name)));
   const final = (size: Size) => substitute(size, pinned);
   const isOpen = (size: Size) => parametersIn(size).length > 0;

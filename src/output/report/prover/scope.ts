@@ -12,7 +12,7 @@ import {
   showSize,
   symmetricTypesIn,
 } from "../../../language/ir/index.ts";
-import { boundsOnProgress, fixedBoundsOf, type ProofJob } from "../../../prover/index.ts";
+import { boundsOnProgress, type ProofJob } from "../../../prover/index.ts";
 import { faultNouns } from "../text/fault-names.ts";
 import { plural } from "../text/numbers.ts";
 import { type InferredQuorum, quorumFields } from "../verdict/inferred-quorums.ts";
@@ -47,7 +47,8 @@ export interface ProofScope {
   readonly inferredQuorums?: readonly InferredQuorum[];
 }
 
-export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
+export function scopeOf(job: ProofJob): ProofScope {
+  const { model, disabledFaults } = job;
   const sizes = model.sizes!;
   const { parameters } = sizes;
   const memberTypes = [
@@ -59,7 +60,7 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
   // A structured value is shown as it is written, as in `param Ids = 1..N`.
   const varies = (shown: string) =>
     parameters.some(({ name, kind }) => kind !== "fixed" && wordsOfText(shown).includes(name));
-  const fixedBounds = fixedBoundsOf(model).map(({ span }) => oneLine(spanText(span)));
+  const fixedBounds = job.fixedBounds.map(({ span }) => oneLine(spanText(span)));
   const { actions, constraints } = boundsOnProgress(model);
   const bounded = new Set([...actions.map(({ name }) => name), ...(constraints.length > 0 ? ["the state"] : [])]);
   const stay = bounded.size > 1 ? "stay" : "stays";
