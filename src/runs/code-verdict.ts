@@ -7,6 +7,7 @@ import type { ProtocolWarning } from "../conformance/compare/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { bundledOriginalOf } from "../host/model-path.ts";
 import { isOwn } from "../host/own-modules.ts";
+import { cuttingBoundsOf, type Model } from "../language/ir/index.ts";
 import { collectedCodeWarnings } from "../output/report/conformance/index.ts";
 import { type Checked, judgeWarnings, type Warning } from "../output/report/index.ts";
 import type { GrowthGuess } from "../traces/logs/index.ts";
@@ -106,6 +107,15 @@ const nameOf = ({ rule, call = rule }: Message): string => (call === rule ? rule
 function isDeclaredGuess({ grow, widened }: GrowthGuess, definition: Definition): boolean {
   const declared = definition.kind === "protocol" ? definition.protocol.grow : undefined;
   return declared !== undefined && widened.length === 0 && grow.every((name) => declared.includes(name));
+}
+
+/**
+ * Leaves out the guesses that the model's text declares. With `action write bound version < Max`, `Max` only limits the
+ * search, so raising it assumes nothing.
+ */
+export function guessesBeyondBounds(guesses: readonly GrowthGuess[], model: Model): readonly GrowthGuess[] {
+  const ofBounds = cuttingBoundsOf(model).bounds.flatMap(({ settings }) => settings.map(({ name }) => name));
+  return guesses.filter(({ grow, widened }) => widened.length > 0 || grow.some((name) => !ofBounds.includes(name)));
 }
 
 function guessWarnings(guesses: readonly GrowthGuess[]): readonly ProtocolWarning[] {

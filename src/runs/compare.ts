@@ -12,7 +12,7 @@ import {
   withCodeWarnings,
 } from "../output/report/conformance/index.ts";
 import { type Omission, omissions, type Warning } from "../output/report/index.ts";
-import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
+import { type CodeVerdict, guessesBeyondBounds, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
 import { type Definition, settingsOf } from "./definition.ts";
 import { compareSearches, comparisonOf, type SearchesRequest, type SearchOptions } from "./searches.ts";
@@ -100,7 +100,7 @@ export function judgeSearch<Compared extends ComparedFile>(
   const { ofCode, ofModel, warnings, failing } = judge.judge({
     ofCode: result.statistics.warnings ?? [],
     ofModel: compared.warnings,
-    guesses: guess ? [guess] : [],
+    guesses: guess ? guessesBeyondBounds([guess], result.model) : [],
     suite: { suite: `lockstep ${result.code}`, file: result.file },
   });
   return { ...compared, result: { ...withCodeWarnings(result, ofCode), failing }, warnings: ofModel, all: warnings };

@@ -22,7 +22,7 @@ import {
   simulatedRunsText,
 } from "../output/report/conformance/index.ts";
 import { allHold, createPaint } from "../output/report/index.ts";
-import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
+import { type CodeVerdict, guessesBeyondBounds, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
 import { inputModeOf, judgeSearch } from "./compare.ts";
 import type { NotCompared } from "./comparison-outcome.ts";
 import { type Definition, type LoadedProtocol, type LoadedSystem, withSettings } from "./definition.ts";
@@ -167,7 +167,7 @@ async function simulateProtocol(
   const { ofCode, warnings, failing } = judge.judge({
     ofCode: result.warnings,
     ofModel: model.warnings,
-    guesses: allHold(checks) ? (result.guesses ?? []) : [],
+    guesses: allHold(checks) ? guessesBeyondBounds(result.guesses ?? [], model) : [],
     suite: checks[0]!,
   });
   const runs: SimulatedRuns = {

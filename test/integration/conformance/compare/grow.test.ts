@@ -97,9 +97,16 @@ it("cuts a step that only a much larger parameter allows", async () => {
   expect((await lockstep(protocolOf(modelWith("", "2 + Size div 100"), 3, ["Size"]))).cut).toBe(1);
 });
 
+it("needs no `grow` for a parameter that a bound reads, but still keeps a guard", async () => {
+  const bounded = protocolOf(modelWith("bound n < Size"), 3);
+  expect((await lockstep(bounded)).cut).toBe(1);
+  await simulate(bounded, { seeds: 1 });
+  await expect(lockstep(protocolOf(modelWith("when n < Size bound n < Size"), 3))).rejects.toThrow("✗");
+});
+
 it("applies a bundled `grow` only to the bundled model", async () => {
   const bundled = protocolOf("models/raft.spec", 3, ["MaxTerm"]);
-  const adapted = { ...bundled, model: modelWith("bound n < Size"), [Symbol.for("lockstep.bundledProtocol")]: bundled };
+  const adapted = { ...bundled, model: modelWith(""), [Symbol.for("lockstep.bundledProtocol")]: bundled };
   await expect(lockstep(adapted)).rejects.toThrow('grow: ["Size"],');
   await expect(simulate(adapted, { seeds: 1 })).rejects.toThrow('grow: ["Size"],');
   const original = { ...bundled, grow: ["Size", "MaxTerm"] };
@@ -114,10 +121,7 @@ it.each([["compare"], ["simulate", "--seeds", "2"]])(
     const file = path.join(home, `${command[0]}.mjs`);
     const clerk =
       "{ recover: () => ({ n: 0 }), step: ({ n }, { type }) => type === 'add' && n < 3 ? { state: { n: n + 1 } } : undefined }";
-    writeFileSync(
-      file,
-      `export default { model: ${JSON.stringify(modelWith("bound n < Size"))}, processes: { Clerk: ${clerk} } };`,
-    );
+    writeFileSync(file, `export default { model: ${JSON.stringify(modelWith(""))}, processes: { Clerk: ${clerk} } };`);
     const printed = async (...flags: string[]) => {
       const host = Object.assign(createFakeHost(new Map()), disk, { packageFolder: "." });
       expect(await main([...command, file, ...flags], host)).toBe(flags.length > 0 ? 0 : 15);

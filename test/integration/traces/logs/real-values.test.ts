@@ -197,7 +197,7 @@ describe("compare", () => {
       inputs: () => [{ type: "work" }],
       step: ({ n }, { type }) => (type === "work" && n < 2 ? { state: { n: n === 0 ? 1 : next } } : undefined),
     };
-    return lockstep({ model, processes: { Node } });
+    return lockstep({ model, processes: { Node }, accept: ["widened-type"] });
   };
 
   it.each(["fresh(Id)", "Id where i notin used"])("learns the ids that the code picks from %s", async (domain) => {
