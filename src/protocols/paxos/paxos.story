@@ -12,6 +12,7 @@ $ check compare paxos --fault restart.total=0
 |   not checked: Termination of Consensus: proposers can preempt each other
 |     indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds the
 |     rounds
+|   not checked: the named searches: this run has settings of its own
 exit 0
 
 # A model whose learners never learn cannot match the last step, so the counterexample shows a complete decision: a
@@ -54,6 +55,7 @@ $ COLUMNS=110 check compare paxos --model nobody-learns.spec --config default --
 | ✗ paxos does not conform to NobodyLearns for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
 |   bounds: 168 steps cut)
 |   127 product states · 275 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 exit 12
 
 # A model with a common bug: after collecting promises, the proposer ignores them and proposes its own value. The code
@@ -106,4 +108,5 @@ $ COLUMNS=110 check compare paxos --model stubborn.spec --config default --fault
 | ✗ paxos does not conform to Stubborn for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
 |   bounds: 307 steps cut)
 |   210 product states · 518 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 exit 12

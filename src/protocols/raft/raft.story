@@ -16,6 +16,7 @@ $ check compare raft --set MaxElections=1
 |     BackBeforeServing, ReplicatedLog
 |   not checked: Termination of Consensus: elections can fail indefinitely
 |     (Fischer, Lynch & Paterson, 1985), and the model bounds their number
+|   not checked: the named searches: this run has settings of its own
 exit 0
 
 # A model that lacks a step yields a trace up to that step. In this model candidates never become leaders, so the
@@ -58,6 +59,7 @@ $ COLUMNS=110 check compare raft --model nobody-leads.spec --config default
 |   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, BatchSize=64, SingleSteps=16, restart ≤ 1, loss,
 |   network ≤ 1 (within bounds: 14 steps cut)
 |   57 product states · 44 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 exit 12
 
 # In this model the leader never commits. The counterexample follows one entry: the leader receives a client's command,
@@ -104,6 +106,7 @@ $ COLUMNS=110 check compare raft --model nothing-is-committed.spec --config defa
 |   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, BatchSize=64, SingleSteps=16, restart ≤ 1, loss,
 |   network ≤ 1 (within bounds: 342 steps cut)
 |   383 product states · 393 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 exit 12
 
 # A model with a common bug: a server forgets its vote when it crashes, so it can vote twice in a term. The code
@@ -139,4 +142,5 @@ $ COLUMNS=110 check compare raft --model forgotten-vote.spec --config default
 |   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, BatchSize=64, SingleSteps=16, restart ≤ 1, loss,
 |   network ≤ 1
 |   17 product states · 12 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 exit 12

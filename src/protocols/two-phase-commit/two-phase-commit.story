@@ -7,6 +7,7 @@ $ check compare two-phase-commit --set Managers=1
 |     NothingFromNowhere, SendingIsFinal, CutIsSilent, the invariant part of
 |     TCommit
 |   not checked: Termination, TCommit: temporal, so check the model itself
+|   not checked: the named searches: this run has settings of its own
 exit 0
 
 # In this model the coordinator never gives up, but in the code it times out. The report shows the step, the guard that
@@ -75,6 +76,7 @@ $ check compare two-phase-commit --model patient.spec --config default --set Man
 |   again  check compare two-phase-commit --model patient.spec --config default --set Managers=2
 | ✗ two-phase-commit does not conform to TwoPhase for Managers=2
 |   31 product states · 72 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 |   test saved to again.test.ts
 exit 12
 $ cat again.test.ts
@@ -103,6 +105,7 @@ $ cat again.test.ts
 |  *   again  check compare two-phase-commit --model patient.spec --config default --set Managers=2
 |  * ✗ two-phase-commit does not conform to TwoPhase for Managers=2
 |  *   31 product states · 72 steps of the code · 0.0 s
+|  *   not checked: the named searches: this run has settings of its own
 |  */
 | import { lockstep } from "lockstep";
 | import { test } from "vitest";
@@ -178,6 +181,7 @@ $ check compare two-phase-commit --model forgetful.spec --config default
 |   again  check compare two-phase-commit --model forgetful.spec --config default
 | ✗ two-phase-commit does not conform to TwoPhase for Managers=1, crash ≤ 1
 |   4 product states · 2 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 exit 12
 
 # The model has a variable that the code lacks.
@@ -210,6 +214,7 @@ $ check compare two-phase-commit --model timed.spec --config default
 |   again  check compare two-phase-commit --model timed.spec --config default
 | ✗ two-phase-commit does not conform to TwoPhase
 |   0 product states · 0 steps of the code · 0.0 s
+|   not checked: the named searches: this run has settings of its own
 exit 12
 
 # Other runs that end without a verdict.
@@ -222,6 +227,7 @@ $ check compare two-phase-commit --config partitioned
 |     NothingFromNowhere, SendingIsFinal, CutIsSilent, the invariant part of
 |     TCommit
 |   not checked: Termination, TCommit: temporal, so check the model itself
+|   not checked: the named searches: this run has settings of its own
 exit 0
 $ check compare two-phase-commit --search small --max-states 100 --quiet
 | ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive for
