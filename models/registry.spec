@@ -140,11 +140,10 @@ process Server {
   replace define lastApplied = machine.index
 
   procedure propose(command: Command) { append { term: currentTerm, command: command } to log }
+  // lockstep-ignore never-enabled, unused-ignore: a variant may keep `MaxRequests` at 0
 
   /// A read waits for an entry without effect. So does a new leader, which cannot otherwise commit earlier entries.
-  replace action clientRequest
-      when role = Leader
-      bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ MaxRequests > 0 {
+  replace action clientRequest when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog {
     submitted += 1
     propose(Noop)
   }
@@ -196,30 +195,28 @@ process Server {
 
   // ------------------------------------------------------------------------------- configuration and access control
 
+  // lockstep-ignore never-enabled, unused-ignore: a variant may keep `MaxRequests` at 0
   action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Content)
       when role = Leader
-      bound submitted < MaxRequests
-        ∧ lastLogIndex < MaxLog
-        ∧ MaxRequests > 0
-        ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
+      bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
     submit(client, sequence, user, Put(key, value))
   }
 
+  // lockstep-ignore never-enabled, unused-ignore: a variant may keep `MaxRequests` at 0
   action cas(client in Client, sequence in Sequence, user in Author, key in Key, expected in Content, value in Value)
       when role = Leader
       bound submitted < MaxRequests
         ∧ lastLogIndex < MaxLog
-        ∧ MaxRequests > 0
         ∧ Swaps
         ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
     submit(client, sequence, user, Cas(key, expected, value))
   }
 
+  // lockstep-ignore never-enabled, unused-ignore: a variant may keep `MaxRequests` at 0
   action permit(client in Client, sequence in Sequence, user in Author, subject in User, allowed in Bool)
       when role = Leader
       bound submitted < MaxRequests
         ∧ lastLogIndex < MaxLog
-        ∧ MaxRequests > 0
         ∧ isNewOrRetry(client, sequence, user, Permit(subject, allowed)) {
     submit(client, sequence, user, Permit(subject, allowed))
   }
@@ -352,7 +349,7 @@ process Server {
 
   define isProbing(peer: Server) = links[peer] ∈ {Probing, Overdue}
 
-  action probe(peer in Server) when peer ≠ self ∧ ¬isProbing(peer) bound rounds[peer] < MaxProbes ∧ MaxProbes > 0 {
+  action probe(peer in Server) when peer ≠ self ∧ ¬isProbing(peer) bound rounds[peer] < MaxProbes {
     rounds[peer] += 1
     links[peer] := Probing
     timeouts[peer] := 0
