@@ -1,4 +1,5 @@
 /** Sends one table of inputs through every entry point of `check`, and requires the same verdict from all of them. */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,6 +16,7 @@ import { textLibrary } from "../../../src/output/view/index.ts";
 import { resultOf } from "../../outcome.ts";
 import { observe, packageWithPage } from "../apps/cli/jobs/fake-queue.ts";
 import { hostOf } from "../apps/entry-points.ts";
+import { withAbsoluteFiles } from "./absolute-files.ts";
 
 /** `alarm` runs only if `Max` is at least 3. */
 const counter = (rest: string, alarm = "") => `model Counter
@@ -182,7 +184,7 @@ describe.each(cases)("$name", ({ text, options = {}, exit, messages = [] }) => {
   it("in the library", async () => {
     const call = check(path, { ...options, workers: 1 });
     const { checks, notChecked, warnings, report } = await resultOf(call);
-    expect({ checks, notChecked }).toEqual({ checks: json.checks, notChecked: json.notChecked });
+    expect([withAbsoluteFiles(checks), notChecked]).toEqual([withAbsoluteFiles(json.checks), json.notChecked]);
     expect(kindsOf(warnings)).toEqual(messages);
     expect(report === "").toBe(passes);
     if (passes) await call;

@@ -1,4 +1,5 @@
 /** `conform` gives the same checks and the same verdict through the command, the library and MCP. */
+
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -11,6 +12,7 @@ import { conform } from "../../../src/index.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { logOf } from "../../unit/traces/logs/command-run.ts";
 import { project } from "../explore/project.ts";
+import { withAbsoluteFiles } from "./absolute-files.ts";
 
 const model = `model Till
 param Most = 3
@@ -130,7 +132,11 @@ it.each(Object.entries(cases))("agrees on %s", async (_, given) => {
 
   if (json.results.length === 0) return expect(result.diagnostics).toEqual(json.diagnostics);
   const { checks, notChecked, results } = json;
-  expect([result.checks, result.notChecked, result.verdict]).toEqual([checks, notChecked, results[0].verdict]);
+  expect([withAbsoluteFiles(result.checks), result.notChecked, result.verdict]).toEqual([
+    withAbsoluteFiles(checks),
+    notChecked,
+    results[0].verdict,
+  ]);
   expect(answer.results[0].verdict).toBe(results[0].verdict);
   // An answer leaves the omissions out if a check is violated.
   if (exit === 0 || exit === 3) expect(answer.notChecked ?? []).toEqual(notChecked ?? []);
