@@ -25,12 +25,12 @@ terminal when True
 ${rest}`;
 const sends = (count: number, body = "send Note to first") => `action go when count < ${count} { count += 1; ${body} }`;
 
-async function expectInEveryWay(text: string, expected: unknown) {
+async function expectInEveryWay(text: string, expected: unknown, verdict = "holds") {
   const session = createSession();
   session.files.set("m.spec", text);
   for (const way of ["--engine interpreter", "--reduce off --symmetry off", "--reduce auto --symmetry auto"]) {
     const [result] = JSON.parse((await session.run(["m.spec", "--json", ...way.split(" ")])).output).results;
-    expect([result.verdict, result.fullNetworks], way).toEqual(["holds", expected]);
+    expect([result.verdict, result.fullNetworks], way).toEqual([verdict, expected]);
   }
 }
 
@@ -54,8 +54,10 @@ describe.each(["drop", "block"] as const)("overflow %s", (overflow) => {
       sends(3, "send Note to first; require count < 3"),
       overflow === "block",
     ],
-  ])("%s", async (_, declaration, step, isNamed) => {
-    await expectInEveryWay(model(declaration, step), isNamed ? named : undefined);
+  ])("%s", async (title, declaration, step, isNamed) => {
+    // Its three messages never fit, so the action never runs.
+    const neverRuns = overflow === "block" && title === "a broadcast that fits in part";
+    await expectInEveryWay(model(declaration, step), isNamed ? named : undefined, neverRuns ? "warning" : "holds");
   });
 
   it("is kept in a checkpoint, and merged from workers", { tags: "slow" }, async () => {
