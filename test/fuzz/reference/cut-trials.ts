@@ -3,9 +3,9 @@ import { type Act, isOfCode, type Label, type Step } from "./actions.ts";
 import { keyOf, type Notes, type State, Undecided } from "./state.ts";
 import type { World } from "./world.ts";
 
-export const isRedelivery = ({ messages, networks }: World, { envelope, kind }: Label): boolean =>
+export const isRedelivery = ({ messages, networks, notice }: World, { envelope, kind }: Label): boolean =>
   kind === "handler" &&
-  networks[messages.find(({ name }) => name === envelope?.message)!.network]!.discipline === "set";
+  networks[(messages.find(({ name }) => name === envelope?.message) ?? notice!).network]!.discipline === "set";
 
 export function differOnlyInGhosts({ state, kinds }: World, one: State, other: State): boolean {
   const ghostsIn = (fields: World["state"]) =>
