@@ -347,7 +347,7 @@ class CheckPlan {
   }
 }
 
-/** A stored search may need the text of a bundled model from an earlier release, which nobody can fix or accept. */
+/** A stored search may need the text of a bundled model from an earlier release, which the user cannot edit. */
 const asNoteIfReleased = (one: Diagnostic): Diagnostic =>
   one.span && releaseOfPath(one.span.source.path) ? asNote(one) : one;
 

@@ -6,8 +6,8 @@
  *
  * Without a `total`, duplicates and the replies to them would pile up without end. So only two can wait in a network,
  * and a further one is made only while no network uses its extra room. The first two are exempt, or a model that exceeds
- * its capacity by itself could pass without any duplicate. Replies that nobody receives thus end the duplication, which
- * is why a verdict names the capacity that refused a duplicate.
+ * its capacity by itself could pass without any duplicate. Replies that are never received thus end the duplication,
+ * which is why a verdict names the capacity that refused a duplicate.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { type ActionDraft, assignment, comparison, literalOf, negation, plus, readOf } from "../model/builders.ts";
