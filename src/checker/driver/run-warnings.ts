@@ -18,6 +18,7 @@ import {
   type RuleId,
   severityOf,
   spanKey,
+  spanText,
 } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
 import {
@@ -47,6 +48,10 @@ function mayBeUsedElsewhere(warning: Diagnostic, { model, settings }: Configured
   const { rule, span } = warning;
   if (!span || span.source.path === commandLinePath || !isAboutUnusedPart(warning)) return false;
   const isSetHere = (kind: string) => settings.some((one) => settingName(one).startsWith(`${kind}.`));
+  // A fault that has nothing to affect is not among those of the model.
+  const declared = rule === "no-effect" && /^fault\s+(\w+)/.exec(spanText(span))?.[1];
+  const given = settings.filter((one) => one.span.source.path === commandLinePath);
+  if (declared && given.some((one) => settingName(one).startsWith(`${declared}.`))) return false;
   return rule !== "no-effect" || !model.faults.some((fault) => encloses(fault.span, span) && isSetHere(fault.kind));
 }
 

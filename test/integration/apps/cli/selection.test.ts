@@ -120,3 +120,10 @@ it("lists each configuration, or an ignored option, in the reports", async () =>
 it("refuses an ignored option in MCP", () => {
   expect(commandTools.simulate!.use({ protocol: "raft", depth: 5 }).errors).toMatchObject([{ rule: "ignored-option" }]);
 });
+
+it("warns of a fault that the command line turns on, and that has nothing to affect", async () => {
+  const given = { "m.spec": "model M\nstate x: Bool = False\naction set { x := True }\nfault crash { total: 0 }\n" };
+  const { exit, output, errors } = await runLine("m.spec --fault crash.total=1", given);
+  expect([exit, output + errors]).toEqual([15, expect.stringContaining("`fault crash` has nothing to affect")]);
+  expect((await runLine("m.spec", given)).exit).toBe(0);
+});
