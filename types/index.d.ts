@@ -224,15 +224,6 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   };
   /** Present if a limit stopped the search: the number of states that were found but not expanded. */
   readonly queue?: number;
-  /**
-   * Present if a limit stopped the search, and that of a smaller configuration finished: the largest one tried. To check
-   * it, add these values to `set`. `fails` is true if it has a violation, which may be due to its size.
-   */
-  readonly largestFinished?: {
-    readonly set: Readonly<Record<string, number>>;
-    readonly states: number;
-    readonly fails?: boolean;
-  };
   /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
   readonly mutation?: MutationResult;
   /** With `grow`, unless the configuration itself fails: the outcome at each size. */

@@ -181,7 +181,6 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         partialOrder: verdict.partialOrder,
         partialOrderUnused: verdict.partialOrderUnused,
         queue: statistics.queue,
-        largestFinished: verdict.largestFinished,
         limit,
         ...growthFields(event.result),
       };

@@ -170,14 +170,6 @@ export interface Verdict {
     readonly states: number;
     readonly again?: { readonly maxStates?: number; readonly walks?: number; readonly engine?: "interpreter" };
   };
-  /** Present if a limit stopped the search: the largest of the smaller configurations whose search finished. */
-  readonly largestFinished?: {
-    /** The values that are below the job's, by the name of the parameter or fault setting. */
-    readonly set: Readonly<Record<string, number>>;
-    readonly states: number;
-    /** Set if that search found a violation, which may be due to its size. */
-    readonly fails?: true;
-  };
   /** Empty if no violation was found. The first finding determines the verdict. */
   readonly findings: readonly Finding[];
   /**

@@ -1,18 +1,32 @@
-/** The result of all checks for one configuration. */
+/** What the phases of a check are given, and their result for one configuration. */
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { Coverage, RunResult, Vacuity } from "../counterexample/index.ts";
+import type { Coverage, RunResult, Vacuity, Verdict } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { Limit, Profile } from "../search/index.ts";
+import type { CheckerSupervisor } from "./environment.ts";
 import type { Expectation } from "./expectation.ts";
 import type { Growth } from "./growth.ts";
+import type { JobRequest, SearchRequest } from "./request.ts";
 import type { Job } from "./selection.ts";
-import type { Simulation } from "./simulate.ts";
+import type { Simulation, WalkRequest } from "./simulate.ts";
 import type { DiskUse } from "./storage-folder.ts";
-import type { SearchWithWalks } from "./walks-at-limit.ts";
 
-export interface JobResult extends SearchWithWalks, Pick<Vacuity, "usedParts"> {
+export interface PreparedCheck {
   readonly job: Job;
   readonly machine: Machine;
+  /** What the caller has asked for. */
+  readonly request: JobRequest;
+  /** The same, with the plan of the search. */
+  readonly search: JobRequest & SearchRequest & WalkRequest;
+  readonly watch: CheckerSupervisor;
+}
+
+export interface JobResult extends Pick<Vacuity, "usedParts"> {
+  readonly job: Job;
+  readonly machine: Machine;
+  readonly verdict: Verdict;
+  /** Present if guided walks were taken and the search did not end by itself. Any finding is then theirs. */
+  readonly guidedWalks?: Simulation;
   readonly runs: readonly RunResult[];
   readonly profile?: Profile;
   readonly coverage?: Coverage;
@@ -43,3 +57,9 @@ export interface UnfinishedTask {
   readonly task: "scenarios" | "warnings" | "unused parts in other configurations" | "profile" | "coverage";
   readonly limit: Limit;
 }
+
+/** The result before any phase that follows the search. */
+export const resultOfSearch = (
+  job: Job,
+  searched: Pick<JobResult, "machine" | "verdict"> & Partial<JobResult>,
+): JobResult => ({ job, runs: [], warnings: job.warnings, unfinished: [], ...searched });

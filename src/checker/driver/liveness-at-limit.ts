@@ -16,6 +16,7 @@ import type { Machine } from "../interpreter/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import { canCompile } from "./fallback.ts";
 import type { GraphPart } from "./graph.ts";
+import type { JobResult, PreparedCheck } from "./job-result.ts";
 import { needsGraph } from "./needs-graph.ts";
 import { searchPart } from "./partial-liveness.ts";
 import { type JobRequest, memoryFor, type SearchRequest } from "./request.ts";
@@ -40,50 +41,59 @@ interface Refutation extends NonNullable<Verdict["partialGraph"]> {
   readonly findings: readonly Finding[];
 }
 
-/** Calls `search`, and adds the violations in a part of the graph to its verdict if that leaves the graph unexplored. */
-export async function withLivenessAtLimit<Result extends { readonly verdict: Verdict }>(
-  machine: Machine,
-  request: Request,
-  watch: CheckerSupervisor,
-  search: (watch: CheckerSupervisor) => Promise<Result>,
-): Promise<Result> {
-  if (request.isAuxiliary || !needsGraph(machine.model) || isSampled(machine, request)) return search(watch);
-  const { maxStates = Infinity } = request;
-  let early: Promise<Refutation> | undefined;
-  const clock = watch.child();
-  const allowed = clock.secondsLeft;
-  const { environment } = watch;
-  // Every phase of a search yields regularly, so the time limit cannot pass unnoticed while the graph is built either.
-  const yieldToEventLoop = async (): Promise<void> => {
-    await environment.yieldToEventLoop();
-    if (early || !clock.hasUsed(share.startsAt) || clock.poll()) return;
-    const maxMemory = share.memory * memoryFor(request, environment);
-    early = refute(machine, { ...request, maxMemory }, { last: maxStates, maxTime: share.time * allowed! }, watch);
-    await early;
-  };
-  const own = allowed === undefined ? watch.child() : watch.child({}, { ...environment, yieldToEventLoop });
-  const result = await search(own).finally(own.end);
-  const { verdict } = result;
-  const { limit, findings, statistics } = verdict;
-  if (!limit || limit === "bounds" || limit === "formula" || limit === "constraints") return result;
-  // One command must repeat all findings, and that of guided walks would not repeat a lasso.
-  if (findings.length > 0 && (!request.continue || verdict.mayHaveShorterTrace)) return result;
-  let found = await early;
-  const isRefused = verdict.isAllocationRefused && !verdict.fallback;
-  if (!found?.findings.length && limit !== "time" && !watch.poll() && !isRefused) {
+export class LassoSearch {
+  /** The search must run under this supervisor, which makes it pause for the rounds before a time limit. */
+  readonly watch: CheckerSupervisor;
+  readonly #check: PreparedCheck;
+  readonly #isApplicable: boolean;
+  #early: Promise<Refutation> | undefined;
+
+  constructor(check: PreparedCheck) {
+    const { machine, search, watch } = check;
+    const { environment, secondsLeft: allowed } = watch;
+    this.#check = check;
+    this.#isApplicable = needsGraph(machine.model) && !isSampled(machine, search);
+    const clock = watch.child();
+    // Every phase of a search yields regularly, so the time limit cannot pass unnoticed while the graph is built either.
+    const yieldToEventLoop = async (): Promise<void> => {
+      await environment.yieldToEventLoop();
+      if (this.#early || !clock.hasUsed(share.startsAt) || clock.poll()) return;
+      const maxMemory = share.memory * memoryFor(search, environment);
+      const limits = { last: search.maxStates ?? Infinity, maxTime: share.time * allowed! };
+      this.#early = refute(machine, { ...search, maxMemory }, limits, watch);
+      await this.#early;
+    };
+    const pauses = this.#isApplicable && allowed !== undefined;
+    this.watch = pauses ? watch.child({}, { ...environment, yieldToEventLoop }) : watch;
+  }
+
+  /** Adds the violations in a part of the graph to the result of a search that has left the graph unexplored. */
+  async addTo(result: JobResult): Promise<JobResult> {
+    const { machine, search, watch } = this.#check;
+    const { verdict } = result;
+    const { limit, findings, statistics } = verdict;
+    if (!this.#isApplicable || !limit || limit === "bounds" || limit === "formula" || limit === "constraints")
+      return result;
+    // One command must repeat all findings, and that of guided walks would not repeat a lasso.
+    if (findings.length > 0 && (!search.continue || verdict.mayHaveShorterTrace)) return result;
+    const early = await this.#early;
+    const isRefused = verdict.isAllocationRefused && !verdict.fallback;
+    if (early?.findings.length || limit === "time" || watch.poll() || isRefused)
+      return early ? { ...result, verdict: combined(verdict, early) } : result;
     // With marks, the search was complete, and its graph is too large.
-    const size = limit === "walks" || verdict.marks ? Infinity : Math.min(maxStates, statistics.states);
-    const started = clock.seconds;
-    if (limit === "memory" || statistics.states >= statesWorthCollecting) environment.computer?.collectGarbage?.();
-    found = await refute(machine, request, { last: size }, watch);
-    const seconds = statistics.seconds + clock.seconds - started;
+    const last =
+      limit === "walks" || verdict.marks ? Infinity : Math.min(search.maxStates ?? Infinity, statistics.states);
+    const started = watch.seconds;
+    if (limit === "memory" || statistics.states >= statesWorthCollecting)
+      watch.environment.computer?.collectGarbage?.();
+    const found = await refute(machine, search, { last }, watch);
+    const seconds = statistics.seconds + watch.seconds - started;
     const stopped = watch.limit === "interrupted" ? watch.limit : limit;
     return {
       ...result,
       verdict: combined({ ...verdict, limit: stopped, statistics: { ...statistics, seconds } }, found),
     };
   }
-  return found ? { ...result, verdict: combined(verdict, found) } : result;
 }
 
 /** A sample may miss the only value that enables an action, so walks with samples cannot judge fairness. */

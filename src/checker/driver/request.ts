@@ -47,6 +47,8 @@ export interface SearchRequest {
   readonly storage?: SearchStorage;
 }
 
+export type SearchPauses = Pick<SearchRequest, "meanwhile" | "beforeLevel">;
+
 export interface SymmetryPlan {
   readonly sorts: readonly Sort[];
   readonly use: SymmetryUse;
@@ -91,13 +93,6 @@ export interface JobRequest
   readonly coverage: boolean;
   /** Whether to check the verdict against the configuration's `expect` clause. */
   readonly compares: boolean;
-  /**
-   * Set if the search serves another command, which has its own budget. It then takes no early walks, and looks neither
-   * for lassos at a limit nor for a smaller configuration.
-   */
-  readonly isAuxiliary?: boolean;
-  /** Set if the caller has no use for `Verdict.largestFinished`, for example because it raises the limit next. */
-  readonly omitsLargestFinished?: boolean;
   /** Present for a disk-backed search. */
   readonly storageFolder?: StorageFolder;
 }

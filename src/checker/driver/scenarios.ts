@@ -124,6 +124,5 @@ export function withScenarioViolation(
     .sort((one, other) => one.step - other.step);
   if (!shortest) return verdict;
   const properties = [{ name: shortest.name, verdict: "violated" as const }];
-  const { largestFinished: _, ...rest } = withFindings(verdict, { findings: [shortest.finding!], properties });
-  return { ...rest, fromScenario: shortest.scenario };
+  return { ...withFindings(verdict, { findings: [shortest.finding!], properties }), fromScenario: shortest.scenario };
 }

@@ -8,10 +8,10 @@ import { type Configuration, coverageMarksOf, expectsFailure, type Model } from 
 import { type Verdict, vacuityOf } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
-import { searchJob } from "./check-job.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { UnfinishedTask } from "./job-result.ts";
 import { defaultRequest, type JobRequest } from "./request.ts";
+import { searchJob } from "./search-job.ts";
 import { isJob, type Job, restrict, selectModel } from "./selection.ts";
 import { limitOf } from "./stopped.ts";
 import { isResumable } from "./storage-folder.ts";

@@ -4,14 +4,12 @@
  * only if the search ends without one of its own.
  */
 import type { Verdict } from "../counterexample/index.ts";
-import type { Machine } from "../interpreter/index.ts";
 import type { SearchStatistics } from "../search/index.ts";
-import { Backlog } from "./backlog.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import { mayEndSearch } from "./expectation.ts";
-import type { JobRequest, SearchRequest } from "./request.ts";
-import type { Job } from "./selection.ts";
-import { guidedDefaults, type SimulatedModel, type Simulation, simulateModel } from "./simulate.ts";
+import type { JobResult, PreparedCheck } from "./job-result.ts";
+import type { SearchPauses } from "./request.ts";
+import { guidedDefaults, type SimulatedModel, simulateModel } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
 
 /** The largest share of the time limit that the walks get. */
@@ -31,80 +29,108 @@ const minSecondsAfterMemory = 5;
  */
 export const earlyWalks = { firstAt: 2_000_000, factor: 4, statesPerWalk: 1000, minGrowth: 1.1, minLevelShare: 0.05 };
 
-export interface SearchWithWalks {
-  readonly verdict: Verdict;
-  /** Present if guided walks were taken and the search did not end by itself. Any finding is then theirs. */
-  readonly guidedWalks?: Simulation;
-}
+export class WalksInSearch {
+  /** The pause for early walks. */
+  readonly early: SearchPauses;
+  /** The pause for walks near the time limit, if the search cannot finish. */
+  readonly beforeTimeLimit: SearchPauses;
+  readonly #check: PreparedCheck;
+  readonly #clock: CheckerSupervisor;
+  readonly #isApplicable: boolean;
+  readonly #schedule = new EarlySchedule();
+  readonly #backlog = new Backlog();
+  #walked: SimulatedModel | undefined;
+  #hasUsedTimeShare = false;
+  #hasEndedSearch = false;
 
-export async function withWalksAtLimit(
-  machine: Machine,
-  request: SearchRequest & Partial<Pick<JobRequest, "compares" | "isAuxiliary">>,
-  watch: CheckerSupervisor,
-  search: (request: SearchRequest) => Promise<Verdict>,
-  job?: Job,
-): Promise<SearchWithWalks> {
-  if (request.engine === "interpreter") return { verdict: await search(request) };
-  const { maxDepth = guidedDefaults.depth } = request;
-  const clock = watch.child();
-  let walked: SimulatedModel | undefined;
-  const hasFound = () => Boolean(walked?.verdict.findings.length);
+  constructor(check: PreparedCheck) {
+    const { search, watch } = check;
+    this.#check = check;
+    this.#clock = watch.child();
+    this.#isApplicable = !search.simulate && search.engine !== "interpreter";
+    // With `continue`, no violation ends the search.
+    this.early = this.#isApplicable && !search.continue ? { beforeLevel: this.#beforeLevel } : {};
+    this.beforeTimeLimit = this.#isApplicable && watch.secondsLeft ? { meanwhile: this.#meanwhile } : {};
+  }
+
+  /** Adds the walks to the result of a search that did not end by itself. If it ran out of memory, it takes them now. */
+  async addTo(result: JobResult): Promise<JobResult> {
+    const { verdict } = result;
+    const { findings, statistics } = verdict;
+    const isEnded = this.#hasEndedSearch;
+    // With marks, all states were explored, and only temporal properties are undecided.
+    const isSettled = findings.length > 0 ? !isEnded || this.#mayEnd(verdict) : verdict.marks || !verdict.limit;
+    if (!this.#isApplicable || isSettled) return result;
+    if (!this.#hasUsedTimeShare && verdict.limit === "memory" && !verdict.isAllocationRefused && statistics.states > 0)
+      await this.#walk(
+        Math.max(minWalks, Math.ceil(statistics.transitions / transitionsPerWalk)),
+        Math.max(minSecondsAfterMemory, timeShare * statistics.seconds),
+      );
+    const walked = this.#walked;
+    const combined = walked ? withFindings(verdict, walked.verdict) : verdict;
+    const limit = this.#clock.limit === "interrupted" ? "interrupted" : isEnded ? undefined : combined.limit;
+    return {
+      ...result,
+      verdict: { ...combined, limit, partialOrderUnused: isEnded ? undefined : combined.partialOrderUnused },
+      ...(walked && { guidedWalks: walked.simulation }),
+    };
+  }
+
+  readonly #beforeLevel: SearchPauses["beforeLevel"] = (statistics) => {
+    const walks = this.#schedule.walksBefore(statistics);
+    if (walks === undefined) return undefined;
+    return async () => {
+      const left = this.#clock.secondsLeft;
+      await this.#walk(walks, left && timeShare * left);
+      const verdict = this.#walked?.verdict;
+      this.#hasEndedSearch = verdict !== undefined && verdict.findings.length > 0 && this.#mayEnd(verdict);
+      return this.#hasEndedSearch ? "stop" : "continue";
+    };
+  };
+
+  readonly #meanwhile: SearchPauses["meanwhile"] = async (statistics) => {
+    const left = this.#clock.secondsLeft!;
+    const isHopeless = this.#backlog.secondsFor(statistics) > left;
+    if (this.#hasUsedTimeShare || !isHopeless || !this.#clock.hasUsed(1 - timeShare) || left < minSeconds) return;
+    this.#hasUsedTimeShare = true;
+    await this.#walk(guidedDefaults.walks);
+  };
+
+  #mayEnd(found: Verdict): boolean {
+    return mayEndSearch(this.#check.job, this.#check.request.compares, found);
+  }
+
   /** A seed always starts with the same walks, so fewer than before would add nothing. */
-  const walk = async (walks: number, maxTime?: number): Promise<void> => {
-    if (hasFound() || walks <= (walked?.simulation.walks ?? 0)) return;
-    const depth = Math.min(maxDepth, guidedDefaults.depth);
+  async #walk(walks: number, maxTime?: number): Promise<void> {
+    const { job, machine, search, watch } = this.#check;
+    const before = this.#walked?.simulation.walks ?? 0;
+    if (this.#walked?.verdict.findings.length || walks <= before) return;
+    const depth = Math.min(search.maxDepth ?? Infinity, guidedDefaults.depth);
     const share = watch.child({ maxTime });
     try {
       // The search still has its threads and its memory.
-      const asked = { ...request, walks, depth, guided: true, workers: 1, countsStates: false, job };
+      const asked = { ...search, walks, depth, guided: true, workers: 1, countsStates: false, job };
       const taken = await simulateModel(machine, asked, share).finally(share.end);
       const { findings, found } = taken.verdict;
-      if (findings.length > 0 || found || taken.simulation.walks >= (walked?.simulation.walks ?? 0)) walked = taken;
+      if (findings.length > 0 || found || taken.simulation.walks >= before) this.#walked = taken;
     } catch (error) {
       if (limitOf(error) === undefined) throw error;
     }
-  };
-  const backlog = new Backlog();
-  let hasUsedTimeShare = false;
-  const meanwhile: SearchRequest["meanwhile"] = async (statistics) => {
-    await request.meanwhile?.(statistics);
-    const left = clock.secondsLeft!;
-    const isHopeless = backlog.secondsFor(statistics) > left;
-    if (hasUsedTimeShare || !isHopeless || !clock.hasUsed(1 - timeShare) || left < minSeconds) return;
-    hasUsedTimeShare = true;
-    await walk(guidedDefaults.walks);
-  };
-  const mayEnd = (found: Verdict) => !job || mayEndSearch(job, request.compares === true, found);
-  const schedule = new EarlySchedule();
-  let isEnded = false;
-  const beforeLevel: SearchRequest["beforeLevel"] = (statistics) => {
-    const walks = schedule.walksBefore(statistics);
-    if (walks === undefined) return undefined;
-    return async () => {
-      await walk(walks, clock.secondsLeft && timeShare * clock.secondsLeft);
-      isEnded = hasFound() && mayEnd(walked!.verdict);
-      return isEnded ? "stop" : "continue";
-    };
-  };
-  const verdict = await search({
-    ...request,
-    ...(clock.secondsLeft ? { meanwhile } : {}),
-    // With `continue`, no violation ends the search.
-    ...(!request.continue && !request.isAuxiliary && { beforeLevel }),
-  });
-  // With marks, all states were explored, and only temporal properties are undecided.
-  if (verdict.findings.length > 0 ? !isEnded || mayEnd(verdict) : verdict.marks || !verdict.limit) return { verdict };
-  if (!hasUsedTimeShare && verdict.limit === "memory" && !verdict.isAllocationRefused && verdict.statistics.states > 0)
-    await walk(
-      Math.max(minWalks, Math.ceil(verdict.statistics.transitions / transitionsPerWalk)),
-      Math.max(minSecondsAfterMemory, timeShare * verdict.statistics.seconds),
-    );
-  const combined = walked ? withFindings(verdict, walked.verdict) : verdict;
-  const limit = watch.limit === "interrupted" ? watch.limit : isEnded ? undefined : combined.limit;
-  return {
-    verdict: { ...combined, limit, partialOrderUnused: isEnded ? undefined : combined.partialOrderUnused },
-    ...(walked && { guidedWalks: walked.simulation }),
-  };
+  }
+}
+
+/** Estimates how long the search needs at least, from the size of its last two levels. */
+class Backlog {
+  #latest: SearchStatistics | undefined;
+  #previousLevel = 0;
+
+  secondsFor(statistics: SearchStatistics): number {
+    const { depth, queue, states, seconds } = statistics;
+    if (this.#latest && this.#latest.depth !== depth) this.#previousLevel = this.#latest.queue;
+    this.#latest = statistics;
+    const waiting = Math.max(queue, this.#previousLevel);
+    return (waiting * seconds) / Math.max(1, states - waiting);
+  }
 }
 
 /** Decides when early walks are due, from the sizes of the levels alone. */

@@ -3,12 +3,14 @@
  * a search of its own, so it is built only for a claim that the user names.
  */
 
-import { bool, type Expr, type Model, type Property } from "../../language/ir/index.ts";
-import type { Finding, Trace, Verdict } from "../counterexample/index.ts";
+import { bool, type Expr, type Property } from "../../language/ir/index.ts";
+import type { Finding, Trace } from "../counterexample/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest } from "./request.ts";
+import { prepareCheck, searchOrWalk } from "./search-job.ts";
 import type { Job } from "./selection.ts";
+import type { WalkRequest } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
 
 export const witnessesOf = ({ job: { model }, verdict }: JobResult): readonly Finding[] =>
@@ -36,40 +38,41 @@ export const denialOf = (claim: Property, formula: Expr = claim.formula): Proper
 /** The share of a time limit that these searches get before the main one, which may leave them none. */
 const timeShare = 0.2;
 
-type Search = (job: Job, request: JobRequest, watch: CheckerSupervisor) => Promise<{ readonly verdict: Verdict }>;
-
 export class WitnessSearch {
   readonly #job: Job;
-  readonly #request: JobRequest;
-  readonly #search: Search;
+  readonly #request: JobRequest & WalkRequest;
+  readonly #watch: CheckerSupervisor;
   readonly #claims: readonly Property[];
   readonly #traces = new Map<string, Trace>();
 
-  constructor(job: Job, request: JobRequest, search: Search) {
+  constructor(job: Job, request: JobRequest, watch: CheckerSupervisor) {
     this.#job = job;
-    this.#request = { ...request, continue: false, isAuxiliary: true, audit: "off", storageFolder: undefined };
-    this.#search = search;
-    this.#claims = request.isAuxiliary ? [] : namedClaims(job);
+    // Remote workers would walk the model as it is declared.
+    this.#request = { ...request, continue: false, audit: "off", storageFolder: undefined, remoteWalks: undefined };
+    this.#watch = watch;
+    this.#claims = namedClaims(job);
   }
 
   /** Call it before the main search. */
-  async start(watch: CheckerSupervisor): Promise<void> {
-    if (!watch.secondsLeft) return;
-    const share = watch.child({ maxTime: timeShare * watch.secondsLeft });
+  async start(): Promise<void> {
+    const { secondsLeft } = this.#watch;
+    if (!secondsLeft) return;
+    const share = this.#watch.child({ maxTime: timeShare * secondsLeft });
     for (const claim of this.#claims) await this.#find(claim, share);
   }
 
-  /** Adds the witnesses to the verdict of the main search, whose model is `model`. */
-  async addTo(verdict: Verdict, model: Model, watch: CheckerSupervisor): Promise<Verdict> {
+  /** Adds the witnesses to the result of the main search. */
+  async addTo(result: JobResult): Promise<JobResult> {
+    const { verdict, machine } = result;
     for (const claim of this.#claims)
       if (verdict.properties.some((one) => one.name === claim.name && one.verdict === "holds"))
-        await this.#find(claim, watch);
-    if (this.#traces.size === 0) return verdict;
+        await this.#find(claim, this.#watch);
+    if (this.#traces.size === 0) return result;
     const properties = verdict.properties.map((one) => {
       const trace = this.#traces.get(one.name);
-      return trace ? { name: one.name, verdict: "holds" as const, witness: { ...trace, model } } : one;
+      return trace ? { name: one.name, verdict: "holds" as const, witness: { ...trace, model: machine.model } } : one;
     });
-    return { ...verdict, properties };
+    return { ...result, verdict: { ...verdict, properties } };
   }
 
   async #find(claim: Property, watch: CheckerSupervisor): Promise<void> {
@@ -79,7 +82,7 @@ export class WitnessSearch {
     const model = { ...job.model, properties: [denialOf(claim)], behaviours };
     const denied = { ...job, model, wanted: [claim.name], configuration: { ...job.configuration, outcomes: [] } };
     try {
-      const { findings } = (await this.#search(denied, this.#request, watch)).verdict;
+      const { findings } = (await searchOrWalk(prepareCheck(denied, this.#request, watch))).verdict;
       const found = findings.find((one) => one.kind === "violated");
       if (found) this.#traces.set(claim.name, found.trace);
     } catch (error) {

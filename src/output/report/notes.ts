@@ -3,14 +3,13 @@
  * appears to prove more than it does.
  */
 
-import { flagsFor } from "../../base/options/index.ts";
 import {
   countsRepresentatives,
   type RunResult,
   type Verdict,
   verdictKind,
 } from "../../checker/counterexample/index.ts";
-import { isResumable, type JobResult, linksProcesses, namedClaims, settingTexts } from "../../checker/driver/index.ts";
+import { isResumable, type JobResult, linksProcesses, namedClaims } from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { type NoteDetail, omissionNotes } from "./checks/conclusion.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
@@ -70,7 +69,6 @@ export function footnotesOf(
     ...fallbackNotes(result).map(warning),
     ...(verdict.partialGraph ? [faint(partialGraphText(verdict.partialGraph))] : []),
     ...partialOrderNotes(result).map(faint),
-    ...largestFinishedNotes(verdict).map(faint),
     ...memoryNotes(result, options),
     ...diskNotes(result),
     ...refused.map(({ type, reason }) =>
@@ -122,17 +120,6 @@ function claimNotes({ job, verdict, simulation }: JobResult): readonly Footnote[
     ...withoutWitness,
   ];
 }
-
-/** Says what a search that stopped at a limit could be run with instead. `valuesText` formats the lowered values. */
-export function largestFinishedNotes({ largestFinished }: Verdict, valuesText = flagsText): readonly string[] {
-  if (!largestFinished) return [];
-  const { set, states, fails } = largestFinished;
-  const outcome = `${plural(states, "state")}${fails ? "; it fails, perhaps only because it is too small" : ""}`;
-  return [`largest smaller configuration that finished (${outcome}):`, `  ${valuesText(set)}`];
-}
-
-const flagsText = (values: Readonly<Record<string, number>>): string =>
-  flagsFor("check", settingTexts(values)).flat().join(" ");
 
 /** Says why partial-order reduction did not decide a large model, unless it is unlikely to help with that model. */
 export function partialOrderNotes({ job, verdict: { partialOrderUnused, findings } }: JobResult): readonly string[] {

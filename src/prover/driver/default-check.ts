@@ -5,7 +5,7 @@
 import { type Diagnostic, diagnosticKey, type Phase, spanText } from "../../base/source/index.ts";
 import {
   type CheckerSupervisor,
-  checkJob,
+  checkJobBriefly,
   checksProperty,
   defaultRequest,
   isJob,
@@ -92,9 +92,8 @@ export async function runDefaultCheck(proof: ProofJob, parent: CheckerSupervisor
       maxTransitions,
       // A proof does not rest on a search that finds nothing, so that needs no audit.
       audit: "off",
-      isAuxiliary: true,
     };
-    const result = await withUnusedPartsSettled(await checkJob(job, request, watch), request, watch);
+    const result = await withUnusedPartsSettled(await checkJobBriefly(job, request, watch), request, watch);
     const known = new Set(job.warnings.map(diagnosticKey));
     const { findings, limit } = result.verdict;
     const isFirstSearch = findings.length === 0 && (!limit || limit === "states") && covers(job, proof, claims);

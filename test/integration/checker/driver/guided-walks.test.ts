@@ -2,11 +2,14 @@
 // @module-tag slow
 import { resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { callerOf } from "../../../../src/api/caller.ts";
 import { libraryEnvironment } from "../../../../src/api/environment.ts";
+import { jobOf } from "../../../../src/api/model-file.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import type { Verdict } from "../../../../src/checker/counterexample/index.ts";
+import { defaultRequest, prepareCheck } from "../../../../src/checker/driver/index.ts";
+import { resultOfSearch } from "../../../../src/checker/driver/job-result.ts";
 import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
-import { withWalksAtLimit } from "../../../../src/checker/driver/walks-at-limit.ts";
+import { WalksInSearch } from "../../../../src/checker/driver/walks-at-limit.ts";
 import type { CheckOptions } from "../../../../src/index.ts";
 import { checkResult as check } from "../../../check-result.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
@@ -102,16 +105,13 @@ it.each([
   async ({ seconds, queue, limit, findings }) => {
     let now = 0;
     const statistics = { states: 1000, transitions: 1000, depth: 3, cut: 0, constrained: 0, queue, seconds };
-    const { verdict } = await withWalksAtLimit(
-      machineOf(text),
-      usualRequest,
-      new Supervisor({ ...idle, now: () => now }, { maxTime: 10 }),
-      async ({ meanwhile }): Promise<Verdict> => {
-        now = 1000 * seconds;
-        await meanwhile?.(statistics);
-        return { findings: [], properties: [], statistics, limit };
-      },
-    );
+    const job = jobOf({ file: "test.spec", text }, {}, callerOf(check), { isSearched: true });
+    const prepared = prepareCheck(job, defaultRequest, new Supervisor({ ...idle, now: () => now }, { maxTime: 10 }));
+    const walks = new WalksInSearch(prepared);
+    now = 1000 * seconds;
+    await walks.beforeTimeLimit.meanwhile?.(statistics);
+    const searched = { machine: prepared.machine, verdict: { findings: [], properties: [], statistics, limit } };
+    const { verdict } = await walks.addTo(resultOfSearch(job, searched));
     expect(verdict.findings).toHaveLength(findings);
   },
 );

@@ -1,14 +1,15 @@
 /** Temporal properties are still searched for violations when a limit stops a search, and after random walks. */
 import { describe, expect, it } from "vitest";
+import { callerOf } from "../../../../src/api/caller.ts";
+import { jobOf } from "../../../../src/api/model-file.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import type { Verdict } from "../../../../src/checker/counterexample/index.ts";
-import { defaultRequest } from "../../../../src/checker/driver/index.ts";
-import { withLivenessAtLimit } from "../../../../src/checker/driver/liveness-at-limit.ts";
+import { defaultRequest, prepareCheck } from "../../../../src/checker/driver/index.ts";
+import { resultOfSearch } from "../../../../src/checker/driver/job-result.ts";
+import { LassoSearch } from "../../../../src/checker/driver/liveness-at-limit.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { standardSample } from "../../../sample.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
-import { machineOf } from "../../../unit/checker/interpreter/spec.ts";
 import { partialGraphTests } from "./liveness-at-limit.suite.ts";
 
 partialGraphTests(standardSample);
@@ -106,18 +107,16 @@ it.each([
 ] as const)("looks for lassos in a pause before the time limit: %j", async ({ seconds, limit, findings }) => {
   let now = 0;
   const statistics = { states: 1000, transitions: 1000, depth: 3, cut: 0, seconds: 10 };
-  const { verdict } = await withLivenessAtLimit(
-    machineOf(deep),
-    { ...defaultRequest, deadlock: true, maxStates: 1000 },
-    new Supervisor({ ...idle, now: () => now }, { maxTime: 10 }),
-    async (watch): Promise<{ verdict: Verdict }> => {
-      for (const at of seconds) {
-        now = 1000 * at;
-        await watch.pause();
-      }
-      return { verdict: { findings: [], properties: [], statistics, limit } };
-    },
-  );
+  const job = jobOf({ file: "test.spec", text: deep }, {}, callerOf(run), { isSearched: true });
+  const watch = new Supervisor({ ...idle, now: () => now }, { maxTime: 10 });
+  const prepared = prepareCheck(job, { ...defaultRequest, maxStates: 1000 }, watch);
+  const lassos = new LassoSearch(prepared);
+  for (const at of seconds) {
+    now = 1000 * at;
+    await lassos.watch.pause();
+  }
+  const searched = { machine: prepared.machine, verdict: { findings: [], properties: [], statistics, limit } };
+  const { verdict } = await lassos.addTo(resultOfSearch(job, searched));
   expect(verdict.findings).toHaveLength(findings);
 });
 
