@@ -18,6 +18,7 @@ import {
   layOut,
   pageBytes,
   viewLayoutOf,
+  withCapacityForWalks,
   withSufficientCapacity,
 } from "../engine/index.ts";
 import {
@@ -202,7 +203,7 @@ async function takeWalks(
   const { job, walks, depth } = request;
   let smaller: SmallerConfigurations | undefined;
   watch.enter(request.guided ? "guided walks" : "random walks");
-  const result = await withSufficientCapacity(model, (layout) => {
+  const result = await (request.guided ? withCapacityForWalks : withSufficientCapacity)(model, (layout) => {
     smaller = request.guided && job?.modelWith ? new SmallerConfigurations(job, depth, watch) : undefined;
     const compiled = watch.cancellable(() => walkable(layout, request.guided));
     const options = {

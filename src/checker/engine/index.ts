@@ -25,6 +25,7 @@ export { type Layout, layOut, type PlainState, withDoubledCapacity, withSufficie
 export { occupancyOf } from "./layout/occupancy.ts";
 export type { PlainCase, PlainValue } from "./layout/plain-values.ts";
 export { type ViewLayout, viewLayoutOf } from "./layout/views.ts";
+export { withCapacityForWalks } from "./layout/walk-layout.ts";
 export { canEvaluate, limitsOf } from "./limits.ts";
 export { assembleProbe, deadDataRemover, liveDataHasher, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
 export { candidateFields } from "./search/candidates.ts";

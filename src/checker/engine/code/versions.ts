@@ -43,6 +43,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   extraRoom: version >= 7,
   /** A step that changes only the marks or the count of duplicates stutters. */
   hiddenDuplicates: version >= 7,
+  /** `sent` and sending narrow many sorted slots by a binary search. */
+  narrowedMatches: version >= 7,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A step that would block is not cut, and a redelivery must change something. This is a correction too. */

@@ -116,12 +116,12 @@ interface Pattern {
   readonly to?: Value;
 }
 
-/** Tests whether some envelope matches. Bitsets and narrow slots are tested without branches. */
+/** Tests whether some envelope matches. Bitsets and most slots are tested without decoding. */
 function isInNetwork(wanted: Pattern, plan: NetworkPlan, scope: Scope): Code {
   const { routine } = scope;
   const { message, fields, from, to } = wanted;
   if (plan.kind === "bits") return queryBitset(wanted, plan, scope, someBitIsSet);
-  if (plan.kind === "slots" && canMatch(plan)) {
+  if (plan.kind === "slots" && canMatch(routine, plan)) {
     const held = fields.map((field) => field && hold(routine, field));
     const known = {
       message,
@@ -129,7 +129,7 @@ function isInNetwork(wanted: Pattern, plan: NetworkPlan, scope: Scope): Code {
       from: from && cellOf(from),
       to: to && cellOf(to),
     };
-    return [held.map((field) => field?.before ?? []), someSlotMatches(scope, plan, ...knownBits(routine, plan, known))];
+    return [held.map((field) => field?.before ?? []), someSlotMatches(scope, plan, knownBits(routine, plan, known))];
   }
   const done = new Label("sent");
   return block(done, [searchNetwork(wanted, plan, scope, [i32.const(1), jump(done)]), i32.const(0)], "i32");

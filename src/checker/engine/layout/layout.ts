@@ -8,7 +8,15 @@ import type { Abstraction, Message, Model, Property, Type } from "../../../langu
 import { type CapacityOverflow, capacityList } from "./capacities.ts";
 import type { Leaf } from "./leaves.ts";
 import { PlainCells, type PlainValue } from "./plain-values.ts";
-import { type CodeField, contentType, makePlan, type NetworkPlan, type Plan, type SlotsPlan } from "./plan.ts";
+import {
+  type CodeField,
+  contentType,
+  makePlan,
+  type NetworkPlan,
+  type Plan,
+  type PlanOptions,
+  type SlotsPlan,
+} from "./plan.ts";
 
 interface PlainEnvelope {
   readonly message: Message;
@@ -29,11 +37,6 @@ export interface PlainState {
    * sending order.
    */
   readonly networks: readonly (readonly PlainEnvelope[])[];
-}
-
-interface LayoutOptions {
-  /** The `slots` of an earlier layout, with larger values for the capacities that overflowed. */
-  readonly slots?: readonly (number | undefined)[];
 }
 
 export interface Layout {
@@ -61,8 +64,8 @@ export interface Layout {
   zero(type: Type): PlainValue;
 }
 
-export function layOut(model: Model, options: LayoutOptions = {}): Layout {
-  const plan = makePlan(model, options.slots);
+export function layOut(model: Model, options: PlanOptions = {}): Layout {
+  const plan = makePlan(model, options);
   const codec = new Codec(plan);
   const plain = new PlainCells(plan.shapes);
   return {

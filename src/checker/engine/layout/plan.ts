@@ -134,12 +134,19 @@ export function contentType(message: Message): Extract<Type, { kind: "record" }>
   return type;
 }
 
-const maxEnvelopeBits = 4096;
-const guessedSlots = 8;
+export interface PlanOptions {
+  /** The `slots` of an earlier layout, with larger values for the capacities that overflowed. */
+  readonly slots?: readonly (number | undefined)[];
+  /** The most possible envelopes with which a `set` network is stored as a bitset. */
+  readonly maxEnvelopeBits?: number;
+  /** The first estimate of a network's slots. */
+  readonly guessedSlots?: number;
+}
+
 const maxCertainSlots = 16;
 
-export function makePlan(model: Model, slots: readonly (number | undefined)[] = []): Plan {
-  const capacities = makeCapacities(model, slots);
+export function makePlan(model: Model, options: PlanOptions = {}): Plan {
+  const capacities = makeCapacities(model, options.slots ?? []);
   const shapes = new Shapes(model, capacities.items);
   const variables = new Map<Variable, VariableLocation>();
   let next = 0;
@@ -170,7 +177,7 @@ export function makePlan(model: Model, slots: readonly (number | undefined)[] = 
     next += stride * kind.members.length;
   }
   const networks = model.networks.map((network): NetworkPlan => {
-    const plan = planNetwork(shapes, network, next, slots[network.id]);
+    const plan = planNetwork(shapes, network, next, options);
     next = placeNetwork(shapes, plan, leaves);
     return plan;
   });
@@ -228,7 +235,8 @@ function pack(leaves: readonly Leaf[]): readonly BitField[] {
   });
 }
 
-function planNetwork(shapes: Shapes, network: Network, cell: number, given: number | undefined): NetworkPlan {
+function planNetwork(shapes: Shapes, network: Network, cell: number, options: PlanOptions): NetworkPlan {
+  const { slots, maxEnvelopeBits = 4096, guessedSlots = 8 } = options;
   const messages = shapes.model.messages.filter((message) => message.network === network.id);
   const ends = (message: Message): number => shapes.space(message.from) * shapes.space(message.to);
   if (network.discipline === "synchronous") {
@@ -260,7 +268,7 @@ function planNetwork(shapes: Shapes, network: Network, cell: number, given: numb
   const certain =
     room === undefined ? Number.POSITIVE_INFINITY : (network.each ? room * channels : room) + network.maxDuplicates;
   const guessed = network.each || certain > maxCertainSlots * 4;
-  const count = given ?? (guessed ? Math.min(certain, guessedSlots) : certain);
+  const count = slots?.[network.id] ?? (guessed ? Math.min(certain, guessedSlots) : certain);
   return { kind: "slots", network, messages, cell, slots: count, guessed, ...planCodes(shapes, network, messages) };
 }
 

@@ -63,7 +63,8 @@ export function containsEnvelope(scope: Scope, { envelope, cells }: EncodedEnvel
     return testBit(at, bit);
   }
   assert(plan.kind === "slots", "the network is not synchronous");
-  if (canMatch(plan)) return someSlotMatches(scope, plan, -1, local.get(cells[0] ?? 0));
+  const whole = cells.map((cell) => ({ mask: -1, pattern: local.get(cell) }));
+  if (canMatch(routine, plan)) return someSlotMatches(scope, plan, whole);
   const found = routine.local();
   return [
     local.set(found, i32.const(0)),
