@@ -12,6 +12,7 @@ import {
   type Method,
   Positions,
   ProgramRunner,
+  requireAnswers,
   SetupError,
   statisticsOf,
   TooManyCandidates,
@@ -40,6 +41,8 @@ export function prepareSystemComparison(
     const program = isProgramSystem(given) ? new ProgramRunner(given, job.model, runner.cancellable) : undefined;
     const system = program?.system ?? (given as System);
     const binding = bindSystem(job.model, system, declaredFaults(job, files));
+    // A saved test repeats a known failure, which needs no more than its definition compared then.
+    if (!request.replay) requireAnswers(job.model, system, binding);
     const limit = settings.maxMatchStates ?? defaultMaxCandidates;
     const positions = runner.runBriefly(() => new Positions(createMachine(job.model), binding, limit));
     if ("stop" in positions) return positions.stop;

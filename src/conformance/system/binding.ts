@@ -7,8 +7,10 @@ import {
   assigns,
   canHoldEvents,
   declaredVariables,
+  looksLikeAnswer,
   needsOwner,
   qualifiedName,
+  shortestName,
   undrivableConstruct,
 } from "./model-interface.ts";
 
@@ -116,6 +118,22 @@ export function bindSystem(model: Model, system: System, declaredFaults: readonl
       shown[0].span,
     );
   return { handled, automatic, compared: shown.flatMap(slotsOf), uncompared, answers, events, timers };
+}
+
+/** Throws `SetupError` if the model seems to have answers, and the definition does not say which. */
+export function requireAnswers(model: Model, system: System, { handled, uncompared, events }: Binding): void {
+  if (system.answers) return;
+  const [variables, called] = [declaredVariables(model), handled.map(({ action }) => action)];
+  const found = variables.filter(
+    (one) => ![events, ...uncompared].includes(one) && looksLikeAnswer(one, called, model),
+  );
+  if (!found[0]) return;
+  const names = found.map((one) => JSON.stringify(shortestName(one, variables))).join(", ");
+  throw new SetupError(
+    `\`answers\` is missing, but the model's actions assign ${quoted(found)}`,
+    `to compare what the handlers return, write \`answers: [${names}]\`; if no ghost is an answer, write \`answers: []\``,
+    found[0].span,
+  );
 }
 
 const quoted = (items: readonly { readonly name: string }[]): string =>

@@ -51,6 +51,8 @@ export interface SystemOutcome {
   readonly unfinished?: Unfinished | undefined;
   /** Whether the definition asks for the guarantee of `complete`. */
   readonly asksComplete?: boolean;
+  /** Whether the definition has `identify: false`. */
+  readonly skipsIdentification?: boolean;
   /** Whether the system is a program, whose calls cannot overlap. */
   readonly isProgram?: boolean;
   /** The timers that `uncompared` lists. */
@@ -66,8 +68,6 @@ export interface SystemOutcome {
 const defaultRandomCalls = 2000;
 /** With `overlap`, one walk in this many is a long one without overlaps. */
 const walksPerPlainWalk = 8;
-/** The share of a time limit after which no more hidden state is identified by default. */
-const identificationDeadline = 0.75;
 
 /** Throws `SetupError`. */
 export const checkSystem = (input: SystemCheckInput): Promise<SystemOutcome> => new SystemCheck(input).run();
@@ -114,6 +114,7 @@ class SystemCheck {
         unfinished: ending,
         isProgram: isProgramSystem(system),
         asksComplete: system.complete === true,
+        skipsIdentification: system.identify === false,
         timers: positions.binding.timers.map(qualifiedName),
         partlySeen: this.#phases.tours?.partlySeen,
         leftovers: this.#driver.leftovers,
@@ -134,7 +135,7 @@ class SystemCheck {
   }
 
   async #tour(maxPositions = Infinity): Promise<FailedRun | Unfinished | undefined> {
-    const { positions, system, supervisor } = this.#input;
+    const { positions, supervisor } = this.#input;
     const random = createRandom(this.#seed);
     const tours = new Tours(positions, this.#calls, this.#tally, random);
     this.#phases.tours = tours;
@@ -146,35 +147,30 @@ class SystemCheck {
     }
     const walks = (maxLength: number): Script => walkScript(positions, this.#calls, random, { maxLength });
     const failed = await this.#randomCalls(walks, random);
-    // The default at most doubles the calls and the starts so far.
-    const budget = system.complete ? undefined : { calls: this.#tally.calls, runs: this.#tally.runs };
     const overlaps = this.#overlaps;
     return (
       failed ??
       (overlaps && (await this.#randomCalls(() => overlaps.script(random), random))) ??
-      (await this.#identify(new Identification(positions, tours.graph, budget)))
+      (await this.#identify(tours, random))
     );
   }
 
-  async #identify(identification: Identification): Promise<FailedRun | undefined> {
-    const { system, guard, supervisor } = this.#input;
-    // What the default leaves out is only a note, so it must not use up the time for the check of the design.
-    const hasTime = (): boolean => system.complete === true || !supervisor.hasUsed(identificationDeadline);
+  async #identify({ graph }: Tours, random: Random): Promise<FailedRun | Unfinished | undefined> {
+    const { system, positions, guard, supervisor } = this.#input;
+    if (system.identify === false) return undefined;
+    const identification = new Identification(positions, graph, random, system.complete === true);
     this.#phases.identification = identification;
     let pausedAt = guard.now();
-    for (const plan = identification.plan(); hasTime() && !plan.next().done; ) {
+    for (const plan = identification.plan(); !plan.next().done; ) {
       if (guard.now() - pausedAt < millisecondsBetweenPauses) continue;
+      if (supervisor.memory?.exceeded()) return { kind: "stop", stop: { limit: "memory", isForced: false } };
       supervisor.show("planning how to identify hidden state");
       await guard.wait(1, new Promise(() => {}));
       supervisor.throwIfStopped();
       pausedAt = guard.now();
     }
-    const whileInTime: Script = function* (start) {
-      const moves = identification.script(start);
-      for (let next = moves.next(); !next.done && hasTime(); ) next = moves.next(yield next.value);
-    };
-    while (hasTime() && identification.needsRun) {
-      const failed = await this.#run(whileInTime);
+    while (identification.needsRun) {
+      const failed = await this.#run(identification.script);
       if (failed) return failed;
     }
     return undefined;

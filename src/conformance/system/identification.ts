@@ -9,12 +9,15 @@
 import { cached, groupBy } from "../../base/support/index.ts";
 import { sampledParameters } from "../compare/index.ts";
 import type { SystemCoverage } from "../protocol/definition/index.ts";
+import type { Random } from "../simulation/index.ts";
 import type { Call } from "./calls.ts";
 import type { Reached, Script } from "./driver.ts";
 import { IdentifyingSequences, isPrefix, type Sequence } from "./identifying-sequences.ts";
 import { qualifiedName } from "./model-interface.ts";
 import { type Node, onlyEdge, type PositionGraph } from "./position-graph.ts";
-import type { Positions } from "./positions.ts";
+import type { Move, Positions } from "./positions.ts";
+import { shuffled } from "./tours.ts";
+import { WrongValues } from "./wrong-values.ts";
 
 /** A call, and where it must lead for the rest to apply. */
 interface Leg {
@@ -26,58 +29,55 @@ interface Test {
   /** It is absent in the test of the start itself. */
   readonly leg: Leg | undefined;
   readonly sequence: Sequence;
-  tries: number;
+  /** How often an unknown outcome has ended it. */
+  unknowns: number;
 }
 
 /** For each position that a search has reached, the last call of the route to it. */
 type Routes = Map<Node, (Leg & { readonly from: Node }) | undefined>;
 
-/** The calls and the starts that the default may use. */
-export interface Budget {
-  readonly calls: number;
-  readonly runs: number;
-}
-
-const callsPerRun = 200;
-/** A test is given up if the system leaves its route this often, by a choice or with an unknown outcome. */
-const maxTries = 8;
-const maxIdleRuns = 200;
+/** A chained run ends after this many calls. A longer one saves starts, but is slower to shrink. */
+const callsPerRun = 1000;
+/** A test is given up if it meets an unknown outcome this often. */
+const maxUnknowns = 8;
+/** How often in a row the system may choose to leave a route before a run ends, and how many runs may achieve nothing. */
+const [maxDetours, maxIdleRuns] = [50, 200];
+/** Up to this many random calls follow a detour. */
+const maxStrayCalls = 8;
 /** Within a run, the next test is sought among this many nearest positions. */
 const maxNearby = 2000;
-/** By default, the search for sequences may look at each edge this often, which costs less than the tours did. */
-const workPerEdge = 200;
 
 export class Identification {
   readonly #positions: Positions;
   readonly #graph: PositionGraph;
   readonly #identifiers: IdentifyingSequences;
-  /** It is undefined with `complete`. */
-  readonly #budget: Budget | undefined;
+  readonly #random: Random;
+  readonly #asksComplete: boolean;
+  /** With choices, `complete` gives no guarantee, so runs of their own would gain nothing. */
+  readonly #isChained: boolean;
   readonly #tests = new Map<Node, Test[]>();
   readonly #ofStarts = new Map<Node, { readonly tests: Test[]; readonly routes: Routes; readonly open: Node[] }>();
-  readonly #counts = { sequences: 0, made: 0, givenUp: 0, calls: 0, runs: 0, idleRuns: 0 };
-  #isSearched = false;
+  readonly #counts = { sequences: 0, made: 0, givenUp: 0, idleRuns: 0 };
+  #isPlanned = false;
 
-  constructor(positions: Positions, graph: PositionGraph, budget: Budget | undefined) {
+  constructor(positions: Positions, graph: PositionGraph, random: Random, asksComplete: boolean) {
     this.#positions = positions;
     this.#graph = graph;
-    this.#budget = budget;
+    this.#random = random;
+    this.#asksComplete = asksComplete;
+    this.#isChained = !asksComplete || graph.hasChoices;
     this.#identifiers = new IdentifyingSequences(graph.reached);
   }
 
   /** Yields often, so that the caller can look for an interrupt. */
   *plan(): Generator<void> {
     const { reached, starts } = this.#graph;
-    const maxWork = this.#budget ? workPerEdge * reached.reduce((sum, { moves }) => sum + moves.size, 1000) : Infinity;
-    const search = this.#identifiers.search();
-    while (!this.#isSearched && this.#identifiers.work < maxWork) {
-      this.#isSearched = search.next().done === true;
-      yield;
-    }
+    yield* this.#identifiers.search();
+    yield* new WrongValues(this.#positions, this.#graph).search(this.#identifiers);
     for (const start of starts) {
       const routes = routesFrom(start, () => false);
       const sequences = this.#identifiers.of(start).filter((sequence) => !this.#isCovered(start, sequence));
-      const tests = sequences.map((sequence) => ({ leg: undefined, sequence, tries: 0 }));
+      const tests = sequences.map((sequence) => ({ leg: undefined, sequence, unknowns: 0 }));
       this.#ofStarts.set(start, { tests, routes, open: [...routes.keys()].reverse() });
       this.#counts.sequences += tests.length;
     }
@@ -85,53 +85,59 @@ export class Identification {
       this.#counts.sequences += this.#listTests(node).length;
       yield;
     }
+    this.#isPlanned = true;
   }
 
   get needsRun(): boolean {
-    const { sequences, made, givenUp, calls, runs, idleRuns } = this.#counts;
-    const { calls: maxCalls = Infinity, runs: maxRuns = Infinity } = this.#budget ?? {};
-    return made + givenUp < sequences && calls < maxCalls && runs < maxRuns && idleRuns < maxIdleRuns;
+    const { sequences, made, givenUp, idleRuns } = this.#counts;
+    return made + givenUp < sequences && idleRuns < maxIdleRuns;
   }
 
   /** Undefined if there was nothing to identify, and no guarantee was asked for. */
   get coverage(): SystemCoverage["identification"] {
     const { sequences, made } = this.#counts;
-    const isPlanned = this.#isSearched;
+    const isPlanned = this.#isPlanned;
     const unrevealed = isPlanned && !this.#graph.hasChoices ? this.#unrevealed() : [];
-    if (this.#budget && isPlanned && sequences + unrevealed.length === 0) return undefined;
-    return { sequences, made, isPlanned, unrevealed, ...(!this.#budget && isPlanned && this.#guarantee()) };
+    if (!this.#asksComplete && isPlanned && sequences + unrevealed.length === 0) return undefined;
+    return { sequences, made, isPlanned, unrevealed, ...(this.#asksComplete && isPlanned && this.#guarantee()) };
   }
 
   readonly script: Script = (start) => this.#run(start);
 
   *#run(start: Reached): ReturnType<Script> {
     const counts = this.#counts;
-    counts.runs++;
     counts.idleRuns++;
-    const end = counts.calls + callsPerRun;
-    let position = start;
-    for (let next = this.#firstTests(this.#graph.nodeOf(start)); next; ) {
-      const test = next.tests.pop()!;
-      const legs: readonly Leg[] = [
-        ...next.route,
-        ...(test.leg ? [test.leg] : []),
-        ...test.sequence.map((call) => ({ call })),
-      ];
-      let isOnRoute = true;
+    let [position, calls, detours] = [start, 0, 0];
+    const [positions, graph] = [this.#positions, this.#graph];
+    /** Returns whether the system has followed the legs. */
+    function* follow(legs: readonly Leg[]): Generator<Move, boolean, Reached> {
       for (const { call, to } of legs) {
-        if (counts.calls >= (this.#budget?.calls ?? Infinity)) return;
-        const move = this.#positions.move(position, call);
-        if ("call" in move) position = yield move;
-        counts.calls++;
-        isOnRoute = "call" in move && !position.isUnknown && (!to || to === this.#graph.nodeOf(position));
-        if (!isOnRoute) break;
+        const move = positions.move(position, call);
+        if (!("call" in move)) return false;
+        position = yield move;
+        calls++;
+        if (position.isUnknown || (to && to !== graph.nodeOf(position))) return false;
       }
-      if (isOnRoute) counts.made++;
-      else if (++test.tries < maxTries) next.tests.push(test);
-      else counts.givenUp++;
-      if (isOnRoute) counts.idleRuns = 0;
-      if (!this.#budget || position.isUnknown || counts.calls >= end) return;
-      next = this.#nearestTests(this.#graph.nodeOf(position));
+      return true;
+    }
+    for (let next = this.#firstTests(graph.nodeOf(start)); next; next = this.#nearestTests(graph.nodeOf(position))) {
+      const test = next.tests.pop()!;
+      if (yield* follow([...next.route, ...(test.leg ? [test.leg] : []), ...test.sequence.map((call) => ({ call }))])) {
+        counts.made++;
+        [counts.idleRuns, detours] = [0, 0];
+      } else if (position.isUnknown && ++test.unknowns >= maxUnknowns) {
+        counts.givenUp++;
+        counts.idleRuns = 0;
+      } else {
+        next.tests.unshift(test);
+        // A choice may depend on history that the model lacks, as when a system takes the oldest member of a set.
+        const strayCalls = this.#random.between(0, Math.min(detours++, maxStrayCalls));
+        for (let left = strayCalls; left > 0 && !position.isUnknown; left--) {
+          const possible = [...graph.nodeOf(position).moves.keys()];
+          if (possible.length > 0) yield* follow([{ call: this.#random.pick(possible) }]);
+        }
+      }
+      if (!this.#isChained || position.isUnknown || calls >= callsPerRun || detours >= maxDetours) return;
     }
   }
 
@@ -153,13 +159,14 @@ export class Identification {
     return found && { route: routeTo(found, routes), tests: this.#testsAt(found) };
   }
 
+  /** If the tests of one call came in a row, each could start from the damage of the last, and undo it. */
   #testsAt(node: Node): Test[] {
-    return cached(this.#tests, node, () => this.#listTests(node));
+    return cached(this.#tests, node, () => shuffled(this.#listTests(node), this.#random));
   }
 
   #listTests(node: Node): Test[] {
     // The tours have made each call here, but perhaps only in a wrong state that looks the same.
-    const alone: readonly Sequence[] = !this.#budget && this.#identifiers.of(node).length > 0 ? [[]] : [];
+    const alone: readonly Sequence[] = !this.#isChained && this.#identifiers.of(node).length > 0 ? [[]] : [];
     const routes = this.#ofStarts.size === 1 ? [...this.#ofStarts.values()][0]!.routes : undefined;
     return [...node.moves].flatMap(([call, edges]) =>
       edges.flatMap(({ to, isSeen }) => {
@@ -168,14 +175,14 @@ export class Identification {
         const isRoute = routes?.get(to)?.from === node && routes.get(to)!.call === call;
         return sequences
           .filter((sequence) => !(isRoute && this.#isCovered(to, sequence)))
-          .map((sequence) => ({ leg: { call, to }, sequence, tries: 0 }));
+          .map((sequence) => ({ leg: { call, to }, sequence, unknowns: 0 }));
       }),
     );
   }
 
   /** With `complete`, whether a test of `node` begins with this sequence, so that it follows the route to there anyway. */
   #isCovered(node: Node, [first, ...rest]: Sequence): boolean {
-    const next = !this.#budget && first && onlyEdge(node, first)?.to;
+    const next = !this.#isChained && first && onlyEdge(node, first)?.to;
     return Boolean(next && (rest.length === 0 || this.#identifiers.of(next).some((one) => isPrefix(rest, one))));
   }
 

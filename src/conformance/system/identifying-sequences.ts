@@ -41,8 +41,6 @@ const including = (sequences: readonly Sequence[], added: Sequence): readonly Se
 const pairKey = (one: Node, other: Node): number => Math.min(one.id, other.id) * 2 ** 26 + Math.max(one.id, other.id);
 
 export class IdentifyingSequences {
-  /** The number of edges that the search has looked at. */
-  work = 0;
   readonly #nodes: readonly Node[];
   readonly #leaves = new Map<Node, Block>();
   readonly #sequences = new Map<Node, readonly Sequence[]>();
@@ -61,7 +59,11 @@ export class IdentifyingSequences {
     return this.#sequences.get(node) ?? [];
   }
 
-  /** Yields often, so that the caller can stop it. The sequences found until then are valid. */
+  add(node: Node, sequence: Sequence): void {
+    this.#sequences.set(node, including(this.of(node), sequence));
+  }
+
+  /** Yields often, so that the caller can stop it. */
   *search(): Generator<void> {
     const roots = [...groupBy(this.#nodes, ({ look }) => look).values()];
     const blocks = roots.map((members) => this.#leaf(members, undefined));
@@ -69,7 +71,7 @@ export class IdentifyingSequences {
     yield* this.#findUniform(open);
     for (const [one, other] of this.#undecidedPairs(open)) {
       const sequence = yield* this.#tell(one, other);
-      for (const node of sequence ? [one, other] : []) this.#sequences.set(node, including(this.of(node), sequence!));
+      for (const node of sequence ? [one, other] : []) this.add(node, sequence!);
     }
   }
 
@@ -150,7 +152,6 @@ export class IdentifyingSequences {
 
   /** Splits by the output of a call, or else by the sequence that has split the positions to which it leads. */
   #splitBy(call: Call, members: readonly Node[], mayOmit: boolean): Split | undefined {
-    this.work += members.length;
     let nodes = members.filter((node) => onlyEdge(node, call));
     if (nodes.length < (mayOmit ? 2 : members.length)) return undefined;
     const leafAfter = (node: Node): Block => this.#leaves.get(onlyEdge(node, call)!.to)!;
@@ -162,7 +163,7 @@ export class IdentifyingSequences {
       const common = leaves.reduce(commonAncestor);
       const branches = new Map(leaves.map((leaf) => [leaf, ancestorAt(leaf, common.depth + 1)]));
       const groups = groupBy(nodes, (node) => branches.get(leafAfter(node)));
-      if (groups.delete(common.rest)) this.work += nodes.length;
+      groups.delete(common.rest);
       [sequence, parts] = [[call, ...common.split!], [...groups.values()]];
     }
     return { sequence, parts, omitted: parts.reduce((left, part) => left - part.length, members.length) };
@@ -183,7 +184,6 @@ export class IdentifyingSequences {
   /** Keeps the leaves in which each call has a common output, and leads to one position or into one such leaf. */
   *#findUniform(leaves: readonly Block[]): Generator<void> {
     const isUniform = (members: readonly Node[], call: Call): boolean => {
-      this.work += members.length;
       const outputs = new Set(members.flatMap(({ moves }) => moves.get(call)?.[0]?.output ?? []));
       const targets = members.flatMap((node) => onlyEdge(node, call)?.to ?? []);
       return outputs.size < 2 && targets.every((to) => this.#areAlike(targets[0]!, to));
@@ -221,7 +221,6 @@ export class IdentifyingSequences {
     for (const { one, other, calls } of pairs.values()) {
       const split = this.#splitBetween(one, other);
       if (split) return [...calls, ...split];
-      this.work += one.moves.size + 1;
       yield;
       for (const [call, edges] of one.moves) {
         const others = other.moves.get(call);

@@ -1,7 +1,7 @@
 /** What a model asks of a real system, whatever its definition says: the actions to handle, and the variables to show. */
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { Slot } from "../../checker/interpreter/index.ts";
-import { type Action, allCodeIn, type Model, type Variable } from "../../language/ir/index.ts";
+import { type Action, allCodeIn, isFixed, type Model, type Variable } from "../../language/ir/index.ts";
 
 /** Returns an error for the first construct that handlers cannot drive, if there is one. */
 export function undrivableConstruct({ messages, actions, faults }: Model): Diagnostic | undefined {
@@ -30,6 +30,10 @@ export const declaredVariables = ({ variables }: Model): readonly Variable[] =>
 export const qualifiedName = ({ name, process }: Action | Variable): string =>
   process ? `${process.name}.${name}` : name;
 
+/** The name, qualified only if another process has it too. */
+export const shortestName = <T extends Action | Variable>(item: T, all: readonly T[]): string =>
+  all.some(({ name, process }) => name === item.name && process !== item.process) ? qualifiedName(item) : item.name;
+
 /** Whether a name alone does not identify the process. A handler then gets `self`, and `shows` nests the variable. */
 export const needsOwner = <T extends Action | Variable>({ name, process }: T, all: readonly T[]): boolean =>
   process !== undefined && (!process.single || all.some((one) => one.name === name && one.process !== process));
@@ -42,3 +46,16 @@ export const canHoldEvents = ({ storage, process, type }: Variable): boolean =>
 
 export const assigns = ({ body }: Action, variable: Variable): boolean =>
   allCodeIn(body).some((code) => code.kind === "assign" && code.place.root.variable === variable);
+
+/**
+ * Whether a variable looks like the answer of one of these actions: a ghost with a constant initial value, which no other
+ * action assigns. A ghost that its own updates read, as in `total += 1`, is history instead.
+ */
+export function looksLikeAnswer(variable: Variable, called: readonly Action[], { actions }: Model): boolean {
+  const { storage, initial } = variable;
+  if (storage !== "ghost" || initial.mode !== "value" || !isFixed(initial.value)) return false;
+  const writers = actions.filter((action) => action.kind === "action" && assigns(action, variable));
+  const updates = allCodeIn(writers).filter((one) => one.kind === "assign" && one.place.root.variable === variable);
+  const isHistory = allCodeIn(updates).some((one) => one.kind === "read" && one.variable === variable);
+  return writers.length > 0 && writers.every((action) => called.includes(action)) && !isHistory;
+}

@@ -46,10 +46,6 @@ export function outlineOf(model: Model, declaredFaults: readonly string[]): Outl
 export const canAnswer = (actions: readonly Action[], variable: Variable): boolean =>
   actions.some((action) => action.kind === "action" && assigns(action, variable));
 
-/** The name, qualified only if another process has it too. */
-export const shortestName = <T extends Action | Variable>(item: T, all: readonly T[]): string =>
-  all.some(({ name, process }) => name === item.name && process !== item.process) ? qualifiedName(item) : item.name;
-
 /** The actions that a key of `actions` stands for. */
 export function actionsOfKey(key: string, { actions }: Model): readonly Action[] {
   const exact = actions.filter((action) => qualifiedName(action) === key);

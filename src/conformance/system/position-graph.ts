@@ -1,10 +1,14 @@
-/** The positions that the tours have reached, and where each call leads from them. It holds no model states. */
+/** The positions that the tours have reached, and where each call leads from them. */
 import { cached } from "../../base/support/index.ts";
+import type { Slot, State } from "../../checker/interpreter/index.ts";
 import type { Call } from "./calls.ts";
 import type { Move, Outcome, Position, Positions } from "./positions.ts";
 
 export interface Node {
   readonly id: number;
+  readonly key: string;
+  /** The states of the position. They are kept only if some variable is hidden. */
+  readonly states: readonly State[];
   /** Positions that look the same have the same number. */
   readonly look: number;
   /** The outcomes of each call that can be made here. It is empty until the system has been here. */
@@ -32,6 +36,8 @@ export class PositionGraph {
   /** The reached positions, and those among them at which the system has started. */
   readonly reached: Node[] = [];
   readonly starts = new Set<Node>();
+  /** The uncompared variables and the timers. */
+  readonly hidden: readonly Slot[];
   /** Whether the model leaves the system a choice anywhere. */
   hasChoices: boolean;
   /** Whether a compared variable is not shown somewhere, because its process is down or paused. */
@@ -42,6 +48,9 @@ export class PositionGraph {
 
   constructor(positions: Positions) {
     this.#positions = positions;
+    this.hidden = positions.transitions.relevant.filter(
+      ({ variable }) => variable.role === "timer" || positions.binding.uncompared.includes(variable),
+    );
     this.hasChoices = positions.initial.length > 1;
   }
 
@@ -54,7 +63,8 @@ export class PositionGraph {
         return this.#numberOf(transitions.textOf(others.map(({ variable, owner }) => state.get(variable, owner))));
       });
       const look = this.#numberOf(transitions.textOf(position.view));
-      return { id: this.#nodes.size, look, moves: new Map(), isReached: false, apartFrom };
+      const states = this.hidden.length > 0 ? position.candidates.map(({ state }) => state) : [];
+      return { id: this.#nodes.size, key: position.key, states, look, moves: new Map(), isReached: false, apartFrom };
     });
   }
 
@@ -66,15 +76,19 @@ export class PositionGraph {
     this.hasUnshownViews ||= position.view.includes(undefined);
     for (const { call, outcomes } of moves) {
       const isSeen = outcomes.length === 1;
-      const edges = outcomes.map((one) => ({ output: this.#numberOf(one.appearance), to: this.nodeOf(one), isSeen }));
+      const edges = outcomes.map((one) => ({ output: this.outputOf(one), to: this.nodeOf(one), isSeen }));
       node.moves.set(call, edges);
     }
   }
 
   /** Records that the system has chosen this one of a call's outcomes. */
-  see(from: Position, call: Call, { appearance }: Outcome): void {
-    const output = this.#numberOf(appearance);
+  see(from: Position, call: Call, outcome: Outcome): void {
+    const output = this.outputOf(outcome);
     for (const edge of this.nodeOf(from).moves.get(call) ?? []) edge.isSeen ||= edge.output === output;
+  }
+
+  outputOf({ appearance }: Outcome): number {
+    return this.#numberOf(appearance);
   }
 
   #numberOf(text: string): number {

@@ -97,6 +97,11 @@ export class Positions {
     this.initial = start;
   }
 
+  /** The position of states that look the same, whether or not the model can reach them. */
+  positionOf(states: readonly State[]): Position {
+    return this.outcomesOf(states.map((state) => ({ state, steps: [], effects: [], pending: [] })))[0]!;
+  }
+
   move(position: Position, call: Call): Move | NoMove {
     if (position.bound) return { cut: position.bound };
     const isAlone = !call.partners && pendingCalls(position) === 0;

@@ -1,16 +1,18 @@
 /** Writes a definition with `system` for a model. Each function throws until the user has filled it in. */
 import type { Model, Type, Variable } from "../../language/ir/index.ts";
 import { propertyKey, quoted, TypeText, union } from "../compare/index.ts";
-import { canHoldEvents, declaredVariables } from "./model-interface.ts";
-import { actionsOfKey, argumentFields, type Outline, outlineOf, shortestName } from "./outline.ts";
+import { canHoldEvents, declaredVariables, looksLikeAnswer, shortestName } from "./model-interface.ts";
+import { actionsOfKey, argumentFields, type Outline, outlineOf } from "./outline.ts";
 
 /** `path` leads from the definition to the model, which must be drivable. */
 export function systemSkeleton(model: Model, declaredFaults: readonly string[], path: string): string {
   const outline = outlineOf(model, declaredFaults);
   const keys = new Set(model.actions.map((action) => shortestName(action, model.actions)));
   const parameters = model.parameters.map(({ name }) => name).join(", ");
+  const called = model.actions.filter(({ urgent }) => !urgent);
   const answers = outline.answers.map(
-    (one) => `// ${quoted(shortestName(one, declaredVariables(model)))}, // ${typeComment(one.type)}`,
+    (one) =>
+      `${looksLikeAnswer(one, called, model) ? "" : "// "}${quoted(shortestName(one, declaredVariables(model)))}, // ${typeComment(one.type)}`,
   );
   const lines = [
     `// Returns a new system for each run.${parameters && ` parameters: ${parameters}`}`,
@@ -37,7 +39,7 @@ export function systemSkeleton(model: Model, declaredFaults: readonly string[], 
     "// Reading can repair a system, as lazy expiry does. Remove this only if `shows` waits for an effect.",
     "skipShows: true,",
     "",
-    "// The handler of an action that assigns one of these variables must return its value.",
+    "// The handler of an action that assigns one of these variables must return its value. Remove any that is no answer.",
     ...(answers.length > 0 ? ["answers: [", ...indented(answers), "],"] : ["answers: [],"]),
     ...declaredVariables(model)
       .filter(canHoldEvents)

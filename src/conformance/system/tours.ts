@@ -168,7 +168,7 @@ export class Tours {
       const call = retryOf(visit);
       return call && { calls: [call], pairs: [] };
     }
-    const sweep = this.#shuffled(visit.keeping);
+    const sweep = shuffled(visit.keeping, this.#random);
     // The first sweep is made twice, so that each of its calls comes after each other.
     const calls = [...sweep, ...(visit.isSwept ? [] : sweep), ...last];
     [visit.isSwept, arrival.needsSweep] = [true, false];
@@ -189,7 +189,11 @@ export class Tours {
     const visit = cached(this.#visits, position.key, () => this.#survey(position));
     return cached(visit.arrivals, by, () => {
       this.#addPairs(visit.leaving.size + visit.keeping.length);
-      return { visit, untried: this.#shuffled([...visit.leaving.keys()]), needsSweep: visit.keeping.length > 0 };
+      return {
+        visit,
+        untried: shuffled([...visit.leaving.keys()], this.#random),
+        needsSweep: visit.keeping.length > 0,
+      };
     });
   }
 
@@ -212,7 +216,7 @@ export class Tours {
       this.#counts.unseenOutcomes += outcomes;
     }
     this.graph.add(position, moves);
-    const oneOfEachAction = new Map(this.#shuffled(leaving).map((call) => [call.handled, call]));
+    const oneOfEachAction = new Map(shuffled(leaving, this.#random).map((call) => [call.handled, call]));
     const afterSweep = keeping.length > 0 ? [...oneOfEachAction.values()] : [];
     this.#addPairs(afterSweep.length);
     return {
@@ -239,14 +243,13 @@ export class Tours {
     if (isStart) this.#searches.set(visit, search);
     return search.next().value ?? [];
   }
-
-  #shuffled(calls: readonly Call[]): Call[] {
-    return calls
-      .map((call) => ({ call, rank: this.#random.fraction() }))
-      .sort((one, other) => one.rank - other.rank)
-      .map(({ call }) => call);
-  }
 }
+
+export const shuffled = <T>(items: readonly T[], random: Random): T[] =>
+  items
+    .map((item) => ({ item, rank: random.fraction() }))
+    .sort((one, other) => one.rank - other.rank)
+    .map(({ item }) => item);
 
 function retryOf({ choices }: Visit): Call | undefined {
   for (const [call, { outcomes, seen, tries }] of choices)

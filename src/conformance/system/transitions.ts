@@ -252,6 +252,10 @@ export class Transitions {
     return steps.map((step, at) => ({ ...step, events: itemsIn(emitting[at]!.target) }));
   }
 
+  withValue(state: State, changed: Slot, value: Value): State {
+    return this.#replaced(state, (slot) => (slot === changed ? value : undefined));
+  }
+
   #replaced(state: State, replacement: (slot: Slot) => Value | undefined): State {
     const values = this.#slots.map((slot) => replacement(slot) ?? state.get(slot.variable, slot.owner));
     return this.machine.assemble(

@@ -3,8 +3,14 @@ import { cached } from "../../base/support/index.ts";
 import type { Action, Model, Type, Variable } from "../../language/ir/index.ts";
 import { type Declarations, parametersOf, property, quoted, TypeText, union } from "../compare/index.ts";
 import { isTime } from "./binding.ts";
-import { canHoldEvents, declaredVariables, qualifiedName, undrivableConstruct } from "./model-interface.ts";
-import { actionsOfKey, argumentFields, canAnswer, type Outline, outlineOf, shortestName } from "./outline.ts";
+import {
+  canHoldEvents,
+  declaredVariables,
+  qualifiedName,
+  shortestName,
+  undrivableConstruct,
+} from "./model-interface.ts";
+import { actionsOfKey, argumentFields, canAnswer, type Outline, outlineOf } from "./outline.ts";
 
 /** Returns undefined for a model that handlers cannot drive. */
 export const systemTypes = (model: Model, declaredFaults: readonly string[]): Declarations | undefined =>

@@ -3,14 +3,21 @@ import { expect, it } from "vitest";
 import { createRandom } from "../../../src/conformance/simulation/index.ts";
 import type { Call } from "../../../src/conformance/system/calls.ts";
 import { IdentifyingSequences, type Sequence } from "../../../src/conformance/system/identifying-sequences.ts";
-import type { Node } from "../../../src/conformance/system/position-graph.ts";
+import type { Edge, Node } from "../../../src/conformance/system/position-graph.ts";
 
 const calls = [{}, {}, {}] as Call[];
 
 /** All positions look the same. `step` gives the target and the output of a call, unless it is cut. */
 function searched(size: number, step: (n: number, call: number) => readonly [number, number] | undefined) {
+  let lookups = 0;
+  class CountedMoves extends Map<Call, readonly Edge[]> {
+    override get(call: Call) {
+      lookups++;
+      return super.get(call);
+    }
+  }
   const nodes: Node[] = Array.from({ length: size }, (_, id) => ({
-    ...{ id, look: 0, moves: new Map(), isReached: true, apartFrom: [] },
+    ...{ id, key: `${id}`, states: [], look: 0, moves: new CountedMoves(), isReached: true, apartFrom: [] },
   }));
   for (const node of nodes)
     for (const [at, call] of calls.entries()) {
@@ -19,7 +26,7 @@ function searched(size: number, step: (n: number, call: number) => readonly [num
     }
   const identifiers = new IdentifyingSequences(nodes);
   Array.from(identifiers.search());
-  return { nodes, identifiers };
+  return { nodes, identifiers, lookups };
 }
 
 function differ(first: Node, second: Node): boolean {
@@ -62,15 +69,15 @@ it("gives a common sequence to exactly the pairs that calls tell apart, and coun
 
 it("does not compare all pairs of a stack whose `push` and `pop` are both cut somewhere", () => {
   // After its leading 1, the bits of n + 1 are the items.
-  const { identifiers } = searched(1023, (n, call) => {
+  const { lookups } = searched(1023, (n, call) => {
     if (call < 2) return n < 511 ? [2 * n + 1 + call, 0] : undefined;
     return n > 0 ? [(n - 1) >> 1, n % 2] : undefined;
   });
-  expect(identifiers.work).toBeLessThan(200 * 1023);
+  expect(lookups).toBeLessThan(1023 ** 2 / 2);
 });
 
 it("does not compare all pairs of a counter that nothing reveals", () => {
-  const { nodes, identifiers } = searched(1000, (n, call) => (n + call < 1000 ? [n + call, 0] : undefined));
+  const { nodes, identifiers, lookups } = searched(1000, (n, call) => (n + call < 1000 ? [n + call, 0] : undefined));
   expect([identifiers.areAllAlike(nodes), identifiers.countStates()]).toEqual([true, 1]);
-  expect(identifiers.work).toBeLessThan(20 * 1000);
+  expect(lookups).toBeLessThan(100 * 1000);
 });

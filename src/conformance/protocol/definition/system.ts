@@ -36,7 +36,8 @@ export interface System<Instance = any> {
   readonly uncompared?: readonly string[];
   /**
    * The variables that hold answers. The handler of an action that assigns one must return the assigned value, or the
-   * variable's initial value if the action is disabled or skips the assignment.
+   * variable's initial value if the action is disabled or skips the assignment. It is required if an action assigns a
+   * ghost that could be an answer. `[]` says that there is none.
    */
   readonly answers?: readonly string[];
   /**
@@ -46,9 +47,11 @@ export interface System<Instance = any> {
   readonly events?: string;
   /** Whether to leave out `shows` after half of the random calls, because reading may repair the system. */
   readonly skipShows?: boolean;
+  /** Whether `compare` follows each call by the sequences of calls that identify hidden state (default `true`). */
+  readonly identify?: boolean;
   /**
-   * Whether `compare` starts the system again for each sequence that identifies hidden state, and makes all of them. A
-   * deterministic system with no more states than its model then cannot differ unnoticed.
+   * Whether `compare` starts the system again for each sequence that identifies hidden state. A deterministic system
+   * with no more states than its model then cannot differ unnoticed.
    */
   readonly complete?: boolean;
   /** The actions to call only when they are enabled. */
@@ -132,12 +135,12 @@ export interface SystemCoverage {
     /** The outcomes that the model allows, but that the system never chose. */
     readonly unseenOutcomes: number;
   };
-  /** Set if some positions look the same, or with `complete`. */
+  /** Set if there is hidden state to identify, or with `complete`. */
   readonly identification?: {
     /** How many sequences of calls identify the state that a call leads to, and how many of them were made. */
     readonly sequences: number;
     readonly made: number;
-    /** False if the search for such sequences was cut short. */
+    /** False if a limit has ended the search for such sequences. */
     readonly isPlanned: boolean;
     /** The uncompared variables that no calls reveal. */
     readonly unrevealed: readonly string[];

@@ -116,24 +116,97 @@ for (const seed of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]) {
   });
 }
 
-it("at most doubles the calls and the starts, after the same first calls, and names what is left", async () => {
+it("makes all sequences in few runs, after the same first calls as with `identify: false`", async () => {
   const text =
-    "state n: 0..40 = 0\nstate shown: Bool = False\naction a { n := min(n + 1, 40); shown := n = 40 }\naction b { }\naction c { }";
-  const table = Array.from({ length: 41 }, (_, n) => [Math.min(n + 1, 40), n, n]);
+    "state n: 0..40 = 0\nstate shown: Bool = False\naction a { n := min(n + 1, 40); shown := n = 40 }\naction b { }\naction c { n := 0; shown := False }";
+  const table = Array.from({ length: 41 }, (_, n) => [Math.min(n + 1, 40), n, 0]);
   const run = async (others) => {
     const runs = [];
     const system = { ...systemOf(table, others, runs), shows: ({ n }) => ({ shown: n === 40 }) };
     return { result: await toured(text, system), runs };
   };
-  const [chained, complete] = [await run({}), await run({ complete: true })];
-  const before = complete.runs.slice(0, -complete.result.system.identification.made);
-  expect(chained.runs.slice(0, before.length)).toEqual(before);
-  expect(chained.runs.length).toBeLessThanOrEqual(2 * before.length);
-  expect(chained.runs.flat().length).toBeLessThanOrEqual(2 * before.flat().length);
-  expect(reasons(chained.result)).toMatch(
-    /hidden state after some calls: made \d+ of \d+ .*`complete: true` makes all/,
-  );
-  expect(complete.result.system.identification.states).toBe(41);
+  const [chained, toursOnly] = [await run({}), await run({ identify: false })];
+  const { sequences, made } = chained.result.system.identification;
+  expect([made, sequences > 120]).toEqual([sequences, true]);
+  expect(chained.runs.slice(0, toursOnly.runs.length)).toEqual(toursOnly.runs);
+  expect(chained.runs.length - toursOnly.runs.length).toBeLessThan(sequences / 10);
+  expect(reasons(chained.result)).not.toContain("hidden state");
+  expect(reasons(toursOnly.result)).toContain("hidden state after each call: `identify` is false");
+  expect((await rejectionOf(run({ identify: false, complete: true }))).text).toContain("remove one of them");
+});
+
+const breakerModel = `state isTripped: Bool = False
+state failures: 0..4 = 0
+action fail when not isTripped { isTripped := failures = 3; failures := (failures + 1) mod 4 }
+action succeed when not isTripped { failures := 0 }
+action trip { isTripped := True; failures := 0 }
+action reset { isTripped := False }`;
+
+/** `damage` is what the named call leaves in the count of a tripped breaker. */
+const breaker = (damage: Record<string, number> = {}) => {
+  const closed = {
+    fail: (s) => Object.assign(s, { isTripped: s.failures === 3, failures: (s.failures + 1) % 4 }),
+    succeed: (s) => (s.failures = 0),
+    trip: (s) => Object.assign(s, { isTripped: true, failures: 0 }),
+  };
+  const handlers = Object.entries(closed).map(([name, work]) => [
+    name,
+    (s) => (s.isTripped ? Object.assign(s, { failures: damage[name] ?? s.failures }) : work(s)),
+  ]);
+  return {
+    start: () => ({ isTripped: false, failures: 0 }),
+    actions: { ...Object.fromEntries(handlers), reset: (s) => (s.isTripped = false) },
+    shows: ({ isTripped }) => ({ isTripped }),
+    uncompared: ["failures"],
+  };
+};
+
+it.each([1, 2, 3])("finds a wrong value where the model holds a variable constant, on seed %i", async (seed) => {
+  const check = (damage) => lockstep(definitionOf(breakerModel, breaker(damage)), {}, { seed });
+  await check({});
+  for (const name of ["fail", "succeed", "trip"])
+    expect((await rejectionOf(check({ [name]: 1 }))).checks[0].verdict).toBe("violated");
+});
+
+it.each([
+  ["never ends an urgent action", "urgent action spin when isTripped and failures > 0 { }"],
+  ["fails", "urgent action spill when isTripped and failures > 0 { failures += 4 }"],
+])("passes if the model %s only in a state that it never reaches", async (_, action) => {
+  const { sequences, made } = (await toured(`${breakerModel}\n${action}`, breaker())).system.identification;
+  expect([made, sequences > 0]).toEqual([sequences, true]);
+});
+
+const dieModel = `state face: 0..5 = 0
+state marked: Bool = False
+ghost wasMarked: Bool = False
+action roll { pick n in 0..5 { face := n } }
+action mark { wasMarked := marked; marked := not marked }`;
+
+const die = (roll: (s) => number) => ({
+  start: () => ({ face: 0, marks: 0 }),
+  actions: { roll: (s) => (s.face = roll(s)), mark: (s) => s.marks++ % 2 === 1 },
+  shows: ({ face }) => ({ face }),
+  uncompared: ["marked"],
+  answers: ["wasMarked"],
+});
+
+it("makes all sequences if the system chooses at random, or by history that the model lacks", async () => {
+  const random = createRandom(1);
+  for (const roll of [() => random.between(0, 5), ({ marks }) => marks % 6])
+    for (const complete of [false, true]) {
+      const { sequences, made } = (await toured(dieModel, { ...die(roll), complete })).system.identification;
+      expect([made, sequences > 0]).toEqual([sequences, true]);
+    }
+});
+
+it("is undecided if the system does not repeat a choice that a sequence needs", async () => {
+  let rolls = 0;
+  const system = die(() => Number(rolls++ === 0));
+  const [{ verdict, reason }] = (await failureOf(dieModel, system)).checks;
+  expect(verdict).toBe("undecided");
+  expect(reason).toMatch(/\d+ of \d+ sequences that identify hidden state left.*write `identify: false`$/);
+  rolls = 0;
+  await toured(dieModel, { ...system, identify: false });
 });
 
 const flag = { start: () => ({ on: false }), shows: ({ on }) => ({ on }), complete: true };
@@ -174,22 +247,15 @@ it("states no guarantee if invalid arguments are only sampled", async () => {
   expect([identification.obstacle, identification.states]).toEqual(["sampled", undefined]);
 });
 
-it("ends a run of the default before the time limit, and passes", { tags: ["slow", "clock"] }, async () => {
+it("is undecided if the time limit ends the sequences", { tags: ["slow", "clock"] }, async () => {
   const { table, text } = randomMachine(1, 12);
-  const total = (await toured(text, systemOf(table, { complete: true, randomCalls: 300 }))).system;
+  const before = (await toured(text, systemOf(table, { identify: false }))).system.runs;
   const runs = [];
-  const base = systemOf(table, { randomCalls: 300 }, runs);
-  const isIdentifying = () => runs.length > total.runs - total.identification.made;
-  const slowed = Object.entries(base.actions).map(([name, work]) => [
-    name,
-    (s) => (isIdentifying() ? setTimeout(300).then(() => work(s)) : work(s)),
-  ]);
-  const result = await lockstep(
-    definitionOf(text, { ...base, actions: Object.fromEntries(slowed) }),
-    {},
-    { maxTime: 20 },
-  );
-  expect(reasons(result)).toContain("hidden state after some calls");
+  const base = systemOf(table, {}, runs);
+  const shows = (s) => (runs.length > before ? setTimeout(300).then(() => base.shows(s)) : base.shows(s));
+  const { checks } = await rejectionOf(lockstep(definitionOf(text, { ...base, shows }), {}, { maxTime: 10 }));
+  expect(checks[0].verdict).toBe("undecided");
+  expect(checks[0].reason).toMatch(/time limit.*write `identify: false`$/);
 });
 
 it("is inconclusive with `complete` if it is not finished", async () => {

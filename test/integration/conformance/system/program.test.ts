@@ -225,7 +225,7 @@ it.each([
   ["a misspelt option", tankProgram(), { answer: answers }, "did you mean `answers`?"],
   ["a missing answer", tankProgram((data) => void delete data.accepted), { answers }, "does not show `accepted`"],
   ["a missing variable", tankProgram((data) => void delete data.level), { answers }, "no `level`"],
-  ["a shown ghost that is not listed", tankProgram(), {}, "`accepted`, which is a ghost"],
+  ["a shown ghost that is not listed", tankProgram(), { answers: [] }, "`accepted`, which is a ghost"],
   ["a timer", tankProgram(() => ({ later: { type: "x", after: 1 } })), { answers }, "the effect `later`"],
   ["a message", tankProgram(() => ({ send: { type: "X", to: "y" } })), { answers }, "the effect `send`"],
 ])("reports %s as a mistake, not as a finding", async (_what, program, options, words) => {

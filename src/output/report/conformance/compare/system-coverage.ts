@@ -13,20 +13,19 @@ const obstacles = {
   bounds: "some positions differ only in calls that are not made, because of a bound or `assumeValid`",
 };
 
-export function tourOmissions({ coverage, unfinished, asksComplete }: SystemOutcome): readonly Omission[] {
+export function tourOmissions({
+  coverage,
+  unfinished,
+  asksComplete,
+  skipsIdentification,
+}: SystemOutcome): readonly Omission[] {
   const { method, tours, unknown, identification } = coverage;
-  const { sequences = 0, made = 0, isPlanned = true, unrevealed = [], obstacle } = identification ?? {};
-  const remedy = asksComplete
-    ? "the system did not repeat the choices that lead to the others"
-    : "`complete: true` makes all";
-  const share = isPlanned
-    ? `${count(made)} of ${plural(sequences, "identifying sequence")}`
-    : "only some identifying sequences";
+  const { unrevealed = [], obstacle } = identification ?? {};
   return [
     !unfinished &&
       !!tours?.untried && [plural(tours.untried, "pair"), "the system did not repeat the choices that lead there"],
     !!unknown?.pairs && [plural(unknown.pairs, "pair"), "the outcome of the call stayed unknown"],
-    !unfinished && (made < sequences || !isPlanned) && ["hidden state after some calls", `made ${share}; ${remedy}`],
+    skipsIdentification && method === "tours" && ["hidden state after each call", "`identify` is false"],
     unrevealed.length > 0 && [
       `some wrong values of ${unrevealed.join(", ")}`,
       "they change nothing that the calls show within the bounds",
@@ -34,6 +33,15 @@ export function tourOmissions({ coverage, unfinished, asksComplete }: SystemOutc
     obstacle && [guarantee, obstacles[obstacle]],
     asksComplete && method === "walks" && [guarantee, "only `compare` gives it"],
   ];
+}
+
+/** Says what a check has left of the identification of hidden state, and how to do without it. */
+export function sequencesLeft({ coverage: { identification }, asksComplete }: SystemOutcome): string | undefined {
+  const { sequences = 0, made = 0, isPlanned = true } = identification ?? {};
+  if (isPlanned && made === sequences) return undefined;
+  const left = isPlanned ? `${count(sequences - made)} of ${plural(sequences, "sequence")}` : "the sequences";
+  const remedy = `${asksComplete ? "replace `complete` by" : "write"} \`identify: false\``;
+  return `${left} that identify hidden state left; to do without them, ${remedy}`;
 }
 
 export function identificationNotes(

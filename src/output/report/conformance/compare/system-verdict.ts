@@ -9,7 +9,7 @@ import { undecidedByStop } from "../../verdict/verdict-line.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
 import { claimNotes, cutNotes, extentOf } from "./search-extent.ts";
-import { identificationNotes, raceOmissions, timingNotes, tourOmissions } from "./system-coverage.ts";
+import { identificationNotes, raceOmissions, sequencesLeft, timingNotes, tourOmissions } from "./system-coverage.ts";
 
 export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome): readonly Checked[] {
   const { code, file, search, statistics } = facts;
@@ -47,14 +47,10 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
   const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
   const { tours, identification } = coverage;
   const untried = plural(tours?.untried ?? 0, "untried pair");
-  const left = identification ? identification.sequences - identification.made : 0;
-  const sequencesLeft = `${plural(left, "identifying sequence")} left`;
+  const left = sequencesLeft(system);
   switch (unfinished?.kind) {
     case "stop":
-      return undecidedByStop(
-        unfinished.stop,
-        tours?.untried ? `with at least ${untried}` : left > 0 ? `with ${sequencesLeft}` : "",
-      );
+      return undecidedByStop(unfinished.stop, tours?.untried ? `with at least ${untried}` : left ? `with ${left}` : "");
     case "maxStates":
       return undecided(`the ${optionNamer("compare", asked.syntax)("maxStates")} limit on positions was reached`);
     case "maxMatchStates":
@@ -73,8 +69,9 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
     return undecided(
       "no two calls overlapped; `overlap` needs handlers that return before their call has ended, and `randomCalls` above 0",
     );
-  if (identification?.states !== undefined && left + tours!.untried + (coverage.unknown?.pairs ?? 0) > 0)
+  if (identification?.states !== undefined && (left || tours!.untried || coverage.unknown?.pairs))
     return undecided("`complete` is set, but unknown outcomes kept some calls from being checked");
+  if (left) return undecided(`the system did not repeat its earlier outcomes, with ${left}`);
   const blocked = tours && [...tally.cutActions].find(([action]) => !tally.taken.has(action));
   if (blocked) return undecided(`every enabled call of ${blocked[0].name} was cut by ${blocked[1].text}`);
   return tally.hasSeenEffect
