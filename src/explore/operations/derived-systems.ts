@@ -149,6 +149,7 @@ export class DerivedSystems {
       onLeftOut,
       starts: this.#starts,
       serverNeeds: isShared ? structuredClone(this.#caseNeeds) : this.#caseNeeds,
+      replayed: this.#input.saved,
       onPrepared: () => {
         this.#preparationNeeds ??= structuredClone(this.#caseNeeds);
       },

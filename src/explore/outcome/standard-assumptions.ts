@@ -9,6 +9,6 @@ export const standardAssumptions = {
   rows: "a request was interrupted only at a lock, around each row that it writes, and before its commit",
   mergedServers:
     "a server's behaviour depends only on its data and on what its open sessions have done and seen; `reduce: false`, or `exact: true` for one store, runs every order",
-  redisReplies: "unordered replies are sorted, and a scan has one page",
+  redisReplies: "unordered replies are sorted, and a scan returns no item twice",
   startUp: "before the first operation, steps happen in one order and without faults",
 } as const;

@@ -1,5 +1,5 @@
 /** How a system that was derived from `operations` differs from an ordinary one. `stages.ts` applies it to the search. */
-import type { ExploreBounds, Violation } from "../outcome/outcome.ts";
+import type { ExploreBounds, SavedFailure, Violation } from "../outcome/outcome.ts";
 import type { Runtime, StartCounts } from "../runtime/index.ts";
 import type { ServerNeeds } from "../servers/index.ts";
 
@@ -114,6 +114,8 @@ export interface Staging {
   readonly starts: StartCounts;
   /** By store. The search adds to it. */
   readonly serverNeeds: Map<string, ServerNeeds>;
+  /** The failure that the suite replays. Its format also applies to the serial runs with which it is compared. */
+  readonly replayed: SavedFailure | undefined;
   /** Called whenever a run is about to start its first operation. */
   onPrepared(): void;
   /** Called once for each distinct end. What it throws ends the search. */

@@ -24,7 +24,7 @@ import { type StartTime, startTimesOf } from "../scenario/start-time.ts";
 import { type CodeSource, UserCode } from "../scenario/user-code.ts";
 import { sharedConnection, sharedWithCheck } from "../sharing/shared-state.ts";
 import { isUnexplorable, keepsIterationFunction } from "../stores/index.ts";
-import { elapseLabel } from "../trace/saved-failure.ts";
+import { elapseLabel, precedesFifthFormat } from "../trace/saved-failure.ts";
 import { Counts } from "./findings.ts";
 import { clientTimeNotes } from "./omissions.ts";
 import { SearchAttempt, type Verdict } from "./search-attempt.ts";
@@ -87,6 +87,8 @@ class Exploration {
     this.#mode = saved ? "replay" : searchModeOf(settings);
     this.#code = new UserCode(runtime, settings, source);
     this.#plan = firstPlan(settings, this.#code.servers.size > 0);
+    for (const server of this.#code.servers.values())
+      server.hasWholeScans = precedesFifthFormat(settings.staging?.replayed ?? saved);
     for (const kind of saved?.predicates ?? []) this.#learned.predicates.add(kind);
     this.#follower =
       input.machine && new ModelFollower(input.machine, settings.sequences ?? [], () => runtime.realNow());

@@ -16,6 +16,7 @@ import { repetitionIn } from "../trace/repetition.ts";
 import { Run } from "../trace/run.ts";
 import {
   format,
+  fourthFormat,
   hasPlainHttpCalls,
   isFirstFormat,
   precedesFourthFormat,
@@ -256,8 +257,9 @@ export class SearchAttempt {
 
   *#violated({ failure: { thrown, ...violation }, run, seed, isShortest = false }: Violated): Pausable<Verdict> {
     const { inspector } = this.#runtime;
-    const { saved, start, learned } = this.#input;
+    const { saved, start, learned, code } = this.#input;
     const { now, dataTime } = start;
+    const hasPages = [...code.servers.values()].some((one) => one.server.kind === "redis" && !one.hasWholeScans);
     const predicates = [...learned.predicates].filter((kind) => learned.silentConditions.has(kind));
     this.thrown = thrown;
     yield* settleStatementLines(run);
@@ -274,7 +276,7 @@ export class SearchAttempt {
               now,
               dataTime,
               predicates: predicates.length > 0 ? predicates : undefined,
-              format: run.checked.system.connectsForFail ? format : undefined,
+              format: hasPages ? format : run.checked.system.connectsForFail ? fourthFormat : undefined,
             }),
     };
     return { verdict: "violated", counterexample };

@@ -55,6 +55,8 @@ export class ServerSearch {
   startTime = Number.NaN;
   /** See `ServerRequest`. It is set before the first step. */
   listsPublished = false;
+  /** See `ServerRequest`. It is set before the first step. */
+  hasWholeScans = false;
   #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
   /** By state and request. A step that draws random values is also kept by seed. */
   readonly #steps = new Map<string, ServerStep>();
@@ -117,6 +119,7 @@ export class ServerSearch {
           tracked: this.needs.tracked,
           hasCoarseClock: this.hasCoarseClock,
           listsPublished: this.listsPublished,
+          hasWholeScans: this.hasWholeScans,
         }),
       ),
     );

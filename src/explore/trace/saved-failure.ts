@@ -4,15 +4,19 @@ import type { SavedFailure } from "../outcome/outcome.ts";
 import { conditionNames } from "../scenario/options.ts";
 import type { TimerShift } from "../system/moves.ts";
 
-/** Increase it when the labels change, and keep reading the older ones. */
-const version = 4;
+/** Increase it when the labels or the answers of a server change, and keep reading the older ones. */
+const version = 5;
 export const format = `lockstep/explore/${version}`;
+export const fourthFormat = "lockstep/explore/4";
 
 /** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
 export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved?.format === "lockstep/explore/1";
 
 /** Before format 4, connecting is a call only with `outage`, and `fail` always resets a connection. */
 export const precedesFourthFormat = (saved: SavedFailure | undefined): boolean => /\/[123]$/.test(saved?.format ?? "");
+
+/** Before format 5, a scan of Redis returns everything in its first page. */
+export const precedesFifthFormat = (saved: SavedFailure | undefined): boolean => /\/[1-4]$/.test(saved?.format ?? "");
 
 /** Whether a label runs a request to a server only until its next pause. Format 3 adds these labels. */
 export const isPause = (label: string): boolean => label.startsWith("pause ");
@@ -69,7 +73,7 @@ const fourthFormatLabels: readonly RegExp[] = [
 
 /** The oldest format that can hold the steps, so that more versions can read it. */
 function oldestFormat(steps: readonly string[], predicates: SavedFailure["predicates"]): string {
-  if (steps.some((label) => fourthFormatLabels.some((pattern) => pattern.test(label)))) return format;
+  if (steps.some((label) => fourthFormatLabels.some((pattern) => pattern.test(label)))) return fourthFormat;
   return `lockstep/explore/${steps.some(needsThirdFormat) || predicates?.includes("atUntil") ? 3 : 2}`;
 }
 

@@ -68,7 +68,7 @@ describe("a saved failure", () => {
   });
 
   it.each([
-    [{ format: "lockstep/explore/5", steps: [] }, "by a newer version of Lockstep"],
+    [{ format: "lockstep/explore/6", steps: [] }, "by a newer version of Lockstep"],
     [{ steps: [] }, "is not a saved failure"],
     [{ format: "lockstep/explore/1", steps: [1] }, "is damaged"],
     ["missing.json", "cannot read the saved failure `missing.json`"],

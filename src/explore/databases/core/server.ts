@@ -94,6 +94,8 @@ export interface ServerRequest {
   readonly tracked?: readonly Counter[];
   /** Whether transactions see the virtual time itself, without microseconds. Only a replay asks for that. */
   readonly hasCoarseClock?: boolean;
+  /** Whether a scan of Redis returns everything in its first page. Only a replay asks for that. */
+  readonly hasWholeScans?: boolean;
   /** Whether the reply must list what the request has published. */
   readonly listsPublished?: boolean;
 }

@@ -14,15 +14,15 @@ const plain = names(`APPEND BITCOUNT BITFIELD BITFIELD_RO BITOP BITPOS COPY DBSI
   PUBSUB|NUMPAT PUBSUB|NUMSUB PUBSUB|SHARDNUMSUB READONLY READWRITE RENAME RENAMENX RPOP RPOPLPUSH RPUSH RPUSHX SADD SCARD
   SDIFFSTORE SELECT SETBIT SETNX SETRANGE SINTERCARD SINTERSTORE SISMEMBER SMISMEMBER SMOVE SPUBLISH SREM STRLEN SUBSTR
   SUNIONSTORE TOUCH TYPE UNLINK UNWATCH WATCH XACK XACKDEL XDEL XDELEX XGROUP|CREATE XGROUP|CREATECONSUMER XGROUP|DELCONSUMER
-  XGROUP|DESTROY XGROUP|SETID XINFO|GROUPS XINFO|STREAM XLEN XPENDING XRANGE XREVRANGE XSETID XTRIM ZADD ZCARD ZCOUNT ZDIFF
+  XGROUP|DESTROY XGROUP|SETID XINFO|GROUPS XLEN XRANGE XREVRANGE XSETID XTRIM ZADD ZCARD ZCOUNT ZDIFF
   ZDIFFSTORE ZINCRBY ZINTER ZINTERCARD ZINTERSTORE ZLEXCOUNT ZMPOP ZMSCORE ZPOPMAX ZPOPMIN ZRANGE ZRANGEBYLEX ZRANGEBYSCORE
   ZRANGESTORE ZRANK ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK ZREMRANGEBYSCORE ZREVRANGE ZREVRANGEBYLEX ZREVRANGEBYSCORE ZREVRANK
-  ZSCAN ZSCORE ZUNION ZUNIONSTORE`);
+  ZSCORE ZUNION ZUNIONSTORE`);
 
 /** The Lua prelude has a handler for each of these. */
 const handled = names(`EXPIRE EXPIREAT EXPIRETIME GETEX HRANDFIELD KEYS MSETEX PEXPIRE PEXPIREAT PEXPIRETIME PSETEX PTTL
   PUBSUB|CHANNELS PUBSUB|SHARDCHANNELS RANDOMKEY SCAN SDIFF SET SETEX SINTER SMEMBERS SORT SORT_RO SPOP SRANDMEMBER SSCAN
-  SUNION TIME TTL XADD XAUTOCLAIM XCLAIM ZRANDMEMBER
+  SUNION TIME TTL XADD XAUTOCLAIM XCLAIM ZRANDMEMBER ZSCAN
   HEXPIRE HEXPIREAT HEXPIRETIME HGETEX HPEXPIRE HPEXPIREAT HPEXPIRETIME HPTTL HSETEX HTTL HGETALL HKEYS HSCAN HVALS`);
 
 const scripting = names("EVAL EVAL_RO EVALSHA EVALSHA_RO SCRIPT|EXISTS SCRIPT|FLUSH SCRIPT|LOAD");
@@ -30,8 +30,13 @@ const blocking = names("BLMOVE BLMPOP BLPOP BRPOP BRPOPLPUSH BZMPOP BZPOPMAX BZP
 export const subscribing = names("PSUBSCRIBE PUNSUBSCRIBE SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE");
 const containers = names("CLIENT CONFIG FUNCTION MEMORY OBJECT PUBSUB SCRIPT XGROUP XINFO");
 
-export const isAllowed = (name: string): boolean =>
-  [plain, handled, scripting, blocking, subscribing].some((group) => group.has(name));
+/** They are plain unless they have more than three words. The prelude must then check them. */
+const checkedIfLong = names("XINFO|STREAM XPENDING");
+
+/** The commands that may not reach the server as the client has sent them. */
+export const translated = new Set([...handled, ...checkedIfLong, ...scripting, ...blocking, ...subscribing]);
+
+export const isAllowed = (name: string): boolean => plain.has(name) || translated.has(name);
 
 /** Such as `GET` or `SCRIPT LOAD`. */
 export function nameOf([first = "", second]: Words): string {
@@ -42,7 +47,7 @@ export function nameOf([first = "", second]: Words): string {
 /** Whether a command must run through the Lua prelude, which translates or refuses it. */
 export function needsPrelude(words: Words): boolean {
   const name = nameOf(words);
-  if (name === "SET" || name === "XPENDING" || name === "XINFO STREAM") return words.length > 3;
+  if (name === "SET" || checkedIfLong.has(name)) return words.length > 3;
   if (name === "XREADGROUP") return streamOptionAt(words, "CLAIM") !== undefined;
   return handled.has(name);
 }
@@ -59,15 +64,17 @@ function streamOptionAt(words: Words, option: string): number | undefined {
   return found;
 }
 
-/** Undefined if the command cannot block, which includes a timeout that the server rejects. */
-export function timeoutOf(words: Words): { readonly at: number; readonly ms: number } | undefined {
+/** `endless` is the command without its timeout. Undefined if it cannot block, which includes a malformed timeout. */
+export function timeoutOf(words: Words): { readonly endless: Words; readonly ms: number } | undefined {
   const name = nameOf(words);
   if (!blocking.has(name)) return undefined;
   const isStream = name.startsWith("X");
   const at = isStream ? streamOptionAt(words, "BLOCK") : name.endsWith("MPOP") ? 1 : words.length - 1;
   if (at === undefined || !(isStream ? /^(?:0|[1-9]\d*)$/ : /^(?!0[bo])\S+$/i).test(words[at] ?? "")) return undefined;
   const ms = Math.ceil(Number((Number(words[at]) * (isStream ? 1 : 1000)).toPrecision(15)));
-  return ms >= 0 && ms < 2 ** 63 ? { at, ms: ms || Number.POSITIVE_INFINITY } : undefined;
+  // Servers differ in how long a timeout may be.
+  if (ms > Number.MAX_SAFE_INTEGER) return { endless: words, ms: Number.POSITIVE_INFINITY };
+  return ms >= 0 ? { endless: words.with(at, "0"), ms: ms || Number.POSITIVE_INFINITY } : undefined;
 }
 
 const reasons: readonly (readonly [RegExp, string])[] = [
@@ -78,7 +85,6 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   ],
   [/^(?:FCALL|FUNCTION)/, "functions see the server's real clock; use EVAL"],
   [/^SORT/, "the order of a set is arbitrary; sort a list or a sorted set"],
-  [/SCAN/, "a scan returns everything at once; start at the cursor 0"],
 ];
 
 export function refusalOf(what: string): string {

@@ -42,7 +42,8 @@ const time = `
     local function inUnit(at) return at < 0 and at or (at - ${expiryOffset} - units[unit][2]) / units[unit][1] end
     handlers[name] = function(a) return #a ~= 2 and run(a) or round(inUnit(run{'PEXPIRETIME', a[2]})) end
     handlers['H' .. name] = function(a)
-      local reply = run{'HPEXPIRETIME', unpack(a, 2)}
+      a[1] = 'HPEXPIRETIME'
+      local reply = run(a)
       for i, at in ipairs(reply) do reply[i] = (isValkey and round or math.ceil)(inUnit(at)) end
       return reply
     end
@@ -61,7 +62,7 @@ const time = `
     for _, place in ipairs(at and places or {}) do a[place], a[place + 1] = 'PXAT', at end
     local reply = run(a)
     -- A key that has expired at once would count in DBSIZE until something reads it.
-    if at == '1' then run{'EXISTS', unpack(a, 2)} end
+    if at == '1' then a[1] = 'EXISTS' run(a) end
     return reply
   end
   function handlers.SET(a) return withExpiryOption(a, 4, 1) end
@@ -107,19 +108,6 @@ const order = `
   end
   function handlers.KEYS(a) return sorted(run(a)) end
   function handlers.PUBSUB(a) return upper(a[2]):find('CHANNELS') and sorted(run(a)) or run(a) end
-  for name, cursor in pairs{SCAN = 2, SSCAN = 3} do
-    checks[name] = function(a) return (tonumber(a[cursor] or 0) or 0) ~= 0 and ' with a cursor' end
-    handlers[name] = function(a)
-      local seen, all = {}, {}
-      repeat
-        local page = run(a)
-        if failed(page) then return page end
-        for _, item in ipairs(page[2]) do if not seen[item] then seen[item], all[#all + 1] = true, item end end
-        a[cursor] = page[1]
-      until page[1] == '0'
-      return {'0', sorted(all)}
-    end
-  end
   -- Valkey turns a hash into a hash table when one of its fields gets an expiry time.
   local function isHashTable(key) return real.pcall('OBJECT', 'ENCODING', key) == 'hashtable' end
   local function withValues(key, fields, keepsFields)
@@ -144,16 +132,54 @@ const order = `
       return {map = map}
     end
   end
-  checks.HSCAN = checks.SSCAN
-  function handlers.HSCAN(a)
-    local reply = run(a)
-    if failed(reply) or not isHashTable(a[2]) then return reply end
-    a[#a + 1] = 'NOVALUES'
-    reply = handlers.SSCAN(a)
-    return position(a, 'NOVALUES', 4) < #a and reply or {'0', withValues(a[2], reply[2], true)}
-  end
   function checks.SORT(a) return position(a, 'BY', 3) < #a and real.call('TYPE', a[2]).ok == 'set' and ' of a set with BY' end
   checks.SORT_RO = checks.SORT`;
+
+/**
+ * Items are scanned in the order of their ranks, which are hashes of their names, and a cursor is the least rank that is
+ * left. So it survives any change, and the server holds no state for it. A small collection has pages too: a real server
+ * returns it whole only while it is compactly encoded, which depends on its settings, and on all that the key has held.
+ */
+const scans = `
+  local ranks = setmetatable({}, {__index = function(known, item)
+    known[item] = tonumber(real.sha1hex(item):sub(1, 7), 16)
+    return known[item]
+  end})
+  -- Every width-th item of the list is a name. The result is 0 after the last page.
+  local function cursorAfter(list, width, from, count)
+    local left = {}
+    for i = 1, #list, width do if ranks[list[i]] >= from then left[#left + 1] = ranks[list[i]] end end
+    table.sort(left)
+    return count < #left and left[count] < left[#left] and left[count] + 1 or 0
+  end
+  for name, cursor in pairs{SCAN = 2, SSCAN = 3, HSCAN = 3, ZSCAN = 3} do
+    local function everything(a)
+      a[cursor], a[#a + 1], a[#a + 2] = 0, 'COUNT', '1000000000'
+      return run(a)[2]
+    end
+    handlers[name] = function(a)
+      local reply = run(a)
+      if failed(reply) or (cursor == 3 and real.call('EXISTS', a[2]) == 0) then return reply end
+      local fullWidth = (name == 'HSCAN' or name == 'ZSCAN') and 2 or 1
+      local from, count, width, i = tonumber(a[cursor]) or 0, 10, fullWidth, cursor + 1
+      while i <= #a do
+        if upper(a[i]) == 'COUNT' then count = tonumber(a[i + 1]) end
+        if upper(a[i]):find('^NO') then width, i = 1, i + 1 else i = i + 2 end
+      end
+      local to = hasWholeScans and 0 or cursorAfter(everything{unpack(a, 1, cursor)}, fullWidth, from, count)
+      local matches, items, values, page = everything(a), {}, {}, {}
+      for j = 1, #matches, width do
+        local item = matches[j]
+        if ranks[item] >= from and (to == 0 or ranks[item] < to) then items[#items + 1], values[item] = item, matches[j + 1] end
+      end
+      if fullWidth == 1 or isHashTable(a[2]) then sorted(items) end
+      for _, item in ipairs(items) do
+        page[#page + 1] = item
+        if width == 2 then page[#page + 1] = values[item] end
+      end
+      return {digits(to), page}
+    end
+  end`;
 
 const random = `
   local function draw(list, count)
@@ -190,14 +216,31 @@ const random = `
     end
   end`;
 
-/** The result is one line, so a script keeps its line numbers. It takes the time and the seed from the end of ARGV. */
+/** `spread` is `unpack` without its limit of 8,000 items. A call can add only a fixed number of items before `...`. */
+const chunk = 50;
+const spread = `
+  local function prepend(a, n, ...)
+    if n < 0 then return ... end
+    return prepend(a, n - ${chunk}, ${Array.from({ length: chunk }, (_, at) => `a[n+${at + 1}]`)}, ...)
+  end
+  local function spread(a)
+    local n = #a - #a % ${chunk}
+    return prepend(a, n - ${chunk}, unpack(a, n + 1))
+  end`;
+
+/**
+ * The result is one line, so a script keeps its line numbers. It takes the kind of scans, the time and the seed from the
+ * end of ARGV.
+ */
 export const preludeFor = (refusedNames: readonly string[]): string =>
   `local redis, server, pcall, xpcall, os = (function()
   math.randomseed(tonumber(table.remove(ARGV)))
   local now, real, resp, handlers, checks = tonumber(table.remove(ARGV)), redis, 2, {}, {}
+  local hasWholeScans = table.remove(ARGV) == 'whole'
   local isValkey = pcall(function() return server end)
   local call, refusal
-  local function run(a) return call(unpack(a)) end
+  ${spread}
+  local function run(a) return call(spread(a)) end
   local function failed(reply) return type(reply) == 'table' and reply.err end
   local function upper(word) return tostring(word):upper() end
   local function digits(number) return string.format('%.0f', number) end
@@ -213,7 +256,7 @@ export const preludeFor = (refusedNames: readonly string[]): string =>
   local function unlessRefused(...) if refusal then error(refusal, 0) end return ... end
   local function refuse(what) refusal = 'Lockstep does not support \`' .. what .. '\`' unlessRefused() end
   local function refuseIfListed(name) if (',${refusedNames},'):find(',' .. name .. ',', 1, true) then refuse(name) end end
-  ${time}${streams}${order}${random}
+  ${time}${streams}${order}${scans}${random}
   local function translating(realCall) return function(...)
     local a = {...}
     local name = upper(a[1])
@@ -228,10 +271,11 @@ export const preludeFor = (refusedNames: readonly string[]): string =>
     real.setresp(2)
     local reply = handlers[name](a)
     real.setresp(resp)
-    if reply == false and resp == 3 then return nil end
-    return reply
+    if resp == 2 then return reply end
+    for i = type(reply) == 'table' and #reply or 0, 1, -1 do reply[i] = reply[i] or nil end
+    return reply or nil
   end end
-  local shadow = setmetatable({call = translating(real.call), pcall = translating(real.pcall)}, {__index = real})
+  local shadow = setmetatable({call = translating(real.call), pcall = translating(real.pcall), spread = spread}, {__index = real})
   function shadow.setresp(version) real.setresp(version) resp = tonumber(version) end
   return shadow, isValkey and shadow or nil,
     function(...) return unlessRefused(pcall(...)) end,

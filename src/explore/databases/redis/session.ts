@@ -82,8 +82,8 @@ export class Session {
     return digest(settings, output, wait, isPending, this.#database, this.#queue, isDirty || watched, subscriptions);
   }
 
-  async run(words: Words, { now, seed }: ServerRequest): Promise<void> {
-    const context = { now, seed, protocol: this.#protocol };
+  async run(words: Words, { now, seed, hasWholeScans }: ServerRequest): Promise<void> {
+    const context = { now, seed, hasWholeScans, protocol: this.#protocol };
     const name = this.#translator.isValid(words) ? nameOf(words) : "";
     const isRestricted = this.listens && this.#protocol === "2";
     const timeout = name && !needsPrelude(words) && timeoutOf(words);
@@ -95,7 +95,7 @@ export class Session {
     else if (name === "MULTI") {
       this.#queue = [];
       this.output += ok;
-    } else if (timeout) await this.#block(words.with(timeout.at, "0"), now + timeout.ms);
+    } else if (timeout) await this.#block(timeout.endless, now + timeout.ms);
     else {
       await this.#send(this.#translator.translate(words, context));
       if (name === "WATCH") for (const key of words.slice(1)) this.#watched.add(`${this.#database} ${key}`);

@@ -9,6 +9,8 @@ export interface Context {
   readonly now: number;
   readonly seed: number;
   readonly protocol: string;
+  /** See `ServerRequest`. */
+  readonly hasWholeScans?: boolean | undefined;
 }
 
 export interface Translation {
@@ -66,10 +68,11 @@ export class Translator {
     if (name === "SCRIPT EXISTS")
       return { words: ["EVAL", `return {${words.slice(2).map((sha) => +this.scripts.has(sha.toLowerCase()))}}`, "0"] };
     if (!needsPrelude(words)) return { words };
-    // A RESP3 set or map would lose its order in Lua.
+    // In Lua, RESP3 would lose the order of a set or a map, and all that follows a null in a list. These two need its pairs.
+    const protocol = /^(?:HRANDFIELD|ZRANDMEMBER)$/.test(name) ? context.protocol : "2";
     const isFlattened = /^(?:SMEMBERS|SINTER|SUNION|SDIFF|SPOP|HGETALL)$/.test(name) && context.protocol === "3";
     const header = (_: string, count: string) => (name === "HGETALL" ? `%${Number(count) / 2}` : `~${count}`);
-    const script = `${this.#prelude} redis.setresp(${isFlattened ? 2 : context.protocol}) return redis.pcall(unpack(ARGV))`;
+    const script = `${this.#prelude} redis.setresp(${protocol}) return redis.pcall(redis.spread(ARGV))`;
     return {
       words: ["EVAL", script, "0", ...words, ...this.#preludeArguments([name], context)],
       restore: ({ bytes }) => (isFlattened ? bytes.replace(/^\*(\d+)/, header) : bytes),
@@ -100,8 +103,9 @@ export class Translator {
   }
 
   /** Only code that names a source of random values gets a new seed, because each draw makes a new state. */
-  #preludeArguments(code: Words, { now, seed }: Context): Words {
+  #preludeArguments(code: Words, { now, seed, hasWholeScans }: Context): Words {
     const isRandom = code.some((text) => randomPattern.test(text));
-    return [String(Math.floor(now)), isRandom ? `0x${shaOf(`${seed} ${this.draws++}`).slice(0, 7)}` : "0"];
+    const draw = isRandom ? `0x${shaOf(`${seed} ${this.draws++}`).slice(0, 7)}` : "0";
+    return [hasWholeScans ? "whole" : "pages", String(Math.floor(now)), draw];
   }
 }

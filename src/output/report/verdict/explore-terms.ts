@@ -86,7 +86,6 @@ export const exploreTerms: Readonly<Record<string, Term>> = {
       "`XPENDING` with a range, `XREADGROUP … CLAIM`, `XINFO CONSUMERS`, `XINFO STREAM FULL`: these use idle times too. Leave them out.",
       "`FCALL`, `FUNCTION`: use `EVAL`.",
       "`SORT … BY` on a set: sort a list or a sorted set.",
-      "A scan with a cursor: start at the cursor 0, which returns everything.",
       "Subscribing inside `MULTI`: send the command on its own.",
       "Blocking on a subscribed connection: use a second client.",
       "`CONFIG`, `OBJECT`, `MEMORY`, `DUMP`, `RESTORE`, `WAIT`, `RESET`, most of `CLIENT`, and any command of the server that Lockstep does not know: leave it out of the explored code. This also rules out keyspace notifications and client-side caching.",

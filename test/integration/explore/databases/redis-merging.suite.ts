@@ -26,7 +26,7 @@ const themes = Object.entries({
   databases: ["SELECT 1; HLEN h", "HSET h p 1", "HSET h q 1; HKEYS h", "MOVE h 1"],
 });
 
-/** In each, two orders lead to the same data, and differ only in the sessions. */
+/** In each, two orders lead to the same data, and differ only in the sessions or their replies. */
 const fixedCases = Object.entries({
   "a watched key gets its old value": [["WATCH k", 1, "MULTI", "EXEC"], ["SET k 0 KEEPTTL"]],
   "the order of waiters": [["BLPOP l 1"], ["BRPOP l 1"], [1, "RPUSH l 1"]],
@@ -34,6 +34,10 @@ const fixedCases = Object.entries({
     ["SUBSCRIBE c", 2],
     [1, "PUBLISH c 1"],
     [1, "PUBLISH c 2"],
+  ],
+  "the keys at the time of a page": [
+    ["SCAN 0 COUNT 1", "SSCAN s 0 COUNT 1"],
+    ["DEL k", "SET k 0", "SREM s a", "SADD s a"],
   ],
 }).map(([name, scripts]) => ({ name, scripts, faults: {} }));
 

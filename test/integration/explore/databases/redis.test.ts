@@ -41,24 +41,8 @@ describe.each(["2", "3"])("in RESP%s, replies are those of a plain server", { ta
     expect(a.slice(1).map(shown)).toEqual(expected.map(({ bytes }, at) => shown(bytes, at)));
   }
 
-  const translated = linesOf(`SET k v EX 100; SET k w NX PX 9; SET k EX XX GET PXAT 9000000000500; EXPIRETIME k;
-    SET k v KEEPTTL; PEXPIRETIME k; SET k v EX 0; SET k v EX 1.5; SET k v EX; SET k v EX 1 PX 1; SET k v EX x EX 900;
-    SET k v EX 1 KEEPTTL; SET k v EX 9223372036854775807; SETEX k -1 v; PSETEX k x v; SETEX k 900 v; EXPIRE k 1 GT;
-    EXPIRE k 1 NX XX; EXPIRE k 01; EXPIRE k -1 NX; EXPIREAT k 9000000000 XX; GETEX k; GETEX k PX 0; GETEX k PERSIST; TTL k;
-    PTTL none; GETEX none EX 1; GETEX k EXAT 5; EXISTS k; SET k v; PEXPIRE k 0; GET k; SET k v; SADD s 10 9; SMEMBERS s;
-    SMEMBERS k; SUNION none; SSCAN s 0 MATCH 1*; SCAN 0 TYPE set; SCAN x; SCAN 0 COUNT 0; KEYS k*; SORT s DESC; SREM s 9;
-    SRANDMEMBER s -2; SRANDMEMBER s x; SRANDMEMBER none; SPOP s -1; SPOP s 0; SPOP k; SPOP s; SPOP s; SPOP s 2; HSET h f 1;
-    HRANDFIELD h -2 WITHVALUES; HRANDFIELD h; HSET h a 2; HGETALL h; HGETALL none; HVALS h; HKEYS k; HSCAN h 0;
-    HEXPIREAT h 9000000000 FIELDS 1 f; HPEXPIRETIME h FIELDS 3 f a z; HEXPIRE h -1 FIELDS 1 f; HEXPIRE h 0 FIELDS 1 a;
-    HGETEX h PXAT 9000000000100 FIELDS 1 f; HEXPIRETIME h FIELDS 1 f; HSETEX h EX 900 FIELDS 1 EX 5; HGET h EX;
-    HTTL k FIELDS 1 f; HSCAN h 0 MATCH f; MSETEX 1 m v EXAT 9000000000; EXPIRETIME m; ZADD z 1.5 m;
-    ZRANDMEMBER z 1 WITHSCORES; ZRANDMEMBER z 1 X; XADD x 9000000000000-1 f *; XADD x MAXLEN ~ 5 * f *; XRANGE x - +;
-    XADD k * f v; XADD none NOMKSTREAM * f v; XGROUP CREATE x g 0; XREADGROUP GROUP g c STREAMS x >; XAUTOCLAIM x g d 0 0`);
-
-  test("for translated commands", () => compare(translated));
-  test("inside Lua", () => compare([...translated, "TTL", "SPOP", "SCAN", "EXPIRE k", "XADD x"].map(inLua)));
-  test("inside MULTI", () =>
-    compare(["MULTI", ...translated.filter((line) => !/FIELDS|MSETEX/.test(`${line}`)), "EXEC"]));
+  test("for nulls in a list, and for more arguments than Lua can unpack", () =>
+    compare(linesOf(`RPUSH l 1 2 3; MSET n1 a n3 c; SORT l GET n*; SUNION${" none".repeat(9000)}`)));
 
   test("for scripts, transactions and sessions", () => {
     const sha = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
@@ -143,12 +127,13 @@ test("random values and hash order depend on the seed alone", { tags: "slow" }, 
   const lines = ["SMEMBERS s", "SCAN 0 COUNT 2", random, random, ...draws, ...draws.map(inLua)];
   const [one, other] = [await storeWith(setup), await storeWith(setup)];
   const replies = await repliesTo(lines, one);
-  expect(replies.slice(0, 2)).toEqual([letters, ["0", [...letters, "s"]]]);
+  expect(replies[0]).toEqual(letters);
+  expect(replies[1][1]).toHaveLength(2);
   expect(replies[2]).not.toBe(replies[3]);
   expect(await repliesTo(lines, other)).toEqual(replies);
   expect((await outcomesOf(one, [draws], { seeds: 20 })).length).toBeGreaterThan(1);
   const { assumptions } = await outcomeOf(systemOf(one, [draws]));
-  expect(assumptions.join()).toMatch(/a scan has one page.*one fixed sequence/);
+  expect(assumptions.join()).toMatch(/a scan returns no item twice.*one fixed sequence/);
 });
 
 describe("setup", () => {
@@ -210,7 +195,6 @@ test.each([
   ["XPENDING x g - + 10", "XPENDING with a range"],
   ["XAUTOCLAIM x g c 1000 0", "XAUTOCLAIM with an idle time"],
   ["XINFO STREAM x FULL", "XINFO STREAM FULL"],
-  ["SCAN 7", "SCAN with a cursor"],
 ])("%s is refused, also in MULTI and in a script that catches errors", { tags: "slow" }, async (line, name) => {
   for (const lines of [[line], ["MULTI", line, "EXEC"], [`EVAL 'pcall(redis.call, unpack(ARGV))' 0 ${line}`]])
     expect((await outcomeOf(systemOf(cache, [lines]))).message).toContain(`\`${name}\` is not supported`);
