@@ -39,5 +39,5 @@ it("gives the serial runs of `operations` the scans of the saved failure", { tag
   };
   const [{ race, outcome }] = (await outcomeOf({ ...system, operations: { count }, replay })).operations.cases;
   expect(outcome.counterexample.replay).toEqual(replay);
-  expect(JSON.stringify(race.differences)).toMatch(/cache\.total.*25.*50/);
+  expect(race.differences).toMatchObject([{ path: "cache.total", actual: '"25"', serial: '"50"' }]);
 });
