@@ -42,10 +42,8 @@ export const actorsOf = ({ action }: HandledAction): readonly (string | undefine
 export const callKey = ({ handled, self, args }: Call, machine: Machine): string =>
   `${handled.action.id} ${self} ${args.map((value) => machine.show(value)).join(" ")}`;
 
-export const argumentsOf = ({ handled, self, args }: Call, values: Values): object => ({
-  ...values.writeFields(fieldsOf(handled), args),
-  ...(handled.passesSelf && { self }),
-});
+export const argumentsOf = ({ handled, self, args }: Call, values: Values): object =>
+  Object.assign(values.writeFields(fieldsOf(handled), args), handled.passesSelf ? { self } : undefined);
 
 export function callText({ handled, args }: Call, machine: Machine): string {
   const texts = fieldsOf(handled).map(({ type }, at) => valueFormatter(machine)(args[at]!, type));

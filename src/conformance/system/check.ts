@@ -293,7 +293,7 @@ class SystemCheck {
         const states = [candidate.previous!.state, ...candidate.steps.map(({ target }) => target)];
         const includesStart = !candidate.previous!.previous && property.kind !== "step invariant";
         for (let at = includesStart ? 0 : 1; at < states.length; at++) {
-          const result = positions.machine.property(property, states[at]!, states[at - 1]);
+          const result = positions.transitions.evaluate(property, states[at]!, states[at - 1]);
           if (("value" in result && result.value) || isOutsideModel(candidate)) continue;
           if ("failure" in result) return { kind: "model", failure: result.failure };
           return { kind: "property", property, candidate };

@@ -51,14 +51,23 @@ export const itemTypeOf = ({ type }: Variable): Type => (type as Extract<Type, {
 export class ObservationReader {
   readonly #values: Values;
   readonly #binding: Binding;
-  readonly #variables: readonly Variable[];
   readonly #nested: ReadonlySet<Variable>;
+  /** The variables at the top level of the result of `shows`, and those under each member of a process. */
+  readonly #flat: readonly Variable[];
+  readonly #byOwner: ReadonlyMap<string, readonly Variable[]>;
+  readonly #owners: readonly string[];
 
   constructor(model: Model, binding: Binding, values: Values) {
     this.#values = values;
     this.#binding = binding;
-    this.#variables = declaredVariables(model);
-    this.#nested = new Set(this.#variables.filter((one) => needsOwner(one, this.#variables)));
+    const variables = declaredVariables(model);
+    const nested = variables.filter((one) => needsOwner(one, variables));
+    this.#nested = new Set(nested);
+    this.#flat = variables.filter((one) => !nested.includes(one));
+    this.#owners = [...new Set(nested.flatMap(({ process }) => process!.members))];
+    this.#byOwner = new Map(
+      this.#owners.map((owner) => [owner, nested.filter(({ process }) => process!.members.includes(owner))]),
+    );
   }
 
   value(type: Type, data: unknown): Observed {
@@ -74,19 +83,8 @@ export class ObservationReader {
   view(shown: unknown, expected: View): readonly Observed[] {
     if (!isRecord(shown))
       throw new SetupError("`shows` must return an object", "an arrow function needs parentheses: `() => ({ … })`");
-    const nested = [...this.#nested];
-    const owners = [...new Set(nested.flatMap(({ process }) => process!.members))];
-    this.#validateNames(
-      shown,
-      this.#variables.filter((one) => !this.#nested.has(one)),
-      owners,
-    );
-    for (const owner of owners)
-      this.#validateNames(
-        shown[owner],
-        nested.filter(({ process }) => process!.members.includes(owner)),
-        [],
-      );
+    this.#validateNames(shown, this.#flat, this.#owners);
+    for (const [owner, variables] of this.#byOwner) this.#validateNames(shown[owner], variables, []);
     return this.#binding.compared.map(({ variable, owner }, at) => {
       if (expected[at] === undefined) return undefined;
       const { name, type, span } = variable;

@@ -62,7 +62,7 @@ export class PositionGraph {
         const { state } = position.candidates[0]!;
         return this.#numberOf(transitions.textOf(others.map(({ variable, owner }) => state.get(variable, owner))));
       });
-      const look = this.#numberOf(transitions.textOf(position.view));
+      const look = this.#numberOf(transitions.describe(position.candidates[0]!.state).viewText);
       const states = this.hidden.length > 0 ? position.candidates.map(({ state }) => state) : [];
       return { id: this.#nodes.size, key: position.key, states, look, moves: new Map(), isReached: false, apartFrom };
     });

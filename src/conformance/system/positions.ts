@@ -191,29 +191,34 @@ export class Positions {
   }
 
   #grouped(finals: readonly Final[], answerOf: (candidate: Candidate) => Value | undefined): readonly Outcome[] {
-    const { transitions, binding } = this;
-    const viewOf = ({ state }: Candidate): View =>
-      binding.compared.map(({ variable, owner }) =>
-        transitions.isRunning(state, variable, owner) ? state.get(variable, owner) : undefined,
-      );
-    const seen = finals.map((one) => ({
-      ...one,
-      view: viewOf(one.candidate),
-      answer: answerOf(one.candidate),
-      events: transitions.eventsOf(one.candidate),
-    }));
-    const groups = groupBy(seen, ({ view, answer, events }) => transitions.textOf([...view, answer, ...events]));
-    return Array.from(groups, ([appearance, group]) => {
-      const members = group.length === 1 ? group : distinct(group, ({ key }) => key);
-      const [candidates, keys] = [members.map(({ candidate }) => candidate), members.map(({ key }) => key)];
-      const { view, answer, events } = group[0]!;
-      return {
-        ...{ candidates, view, answer, events, appearance },
-        key: keys.sort().join("\n"),
-        bound: transitions.constraintOf(candidates),
-        explanations: group.map(({ candidate }) => candidate),
-      };
+    const { transitions } = this;
+    const groups = groupBy(finals, ({ candidate }) => {
+      const outputs = transitions.textOf([answerOf(candidate), ...transitions.eventsOf(candidate)]);
+      return `${transitions.describe(candidate.state).viewText};${outputs}`;
     });
+    const outcomes: Outcome[] = [];
+    for (const [appearance, group] of groups) {
+      const members = group.length === 1 ? group : distinct(group, ({ key }) => key);
+      const candidates = members.map(({ candidate }) => candidate);
+      const { key, candidate: first } = group[0]!;
+      outcomes.push({
+        candidates,
+        key:
+          members.length === 1
+            ? key
+            : members
+                .map((one) => one.key)
+                .sort()
+                .join("\n"),
+        view: transitions.describe(first.state).view,
+        bound: transitions.constraintOf(candidates),
+        answer: answerOf(first),
+        events: transitions.eventsOf(first),
+        appearance,
+        explanations: members === group ? candidates : group.map(({ candidate }) => candidate),
+      });
+    }
+    return outcomes;
   }
 
   #endlessActions(state: State): SetupError {

@@ -34,8 +34,7 @@ export class Predictions {
   }
 
   nodeOf(state: State): Node {
-    const { relevant } = this.#transitions;
-    const key = this.#transitions.textOf(relevant.map(({ variable, owner }) => state.get(variable, owner)));
+    const { key } = this.#transitions.describe(state);
     return cached(this.#nodes, key, () => ({ state, key, edges: new Map() }));
   }
 

@@ -120,7 +120,7 @@ export class Tours {
       let done = task?.pairs.length ?? 0;
       for (const [at, call] of (task?.calls ?? [leg!.call]).entries()) {
         const from = position;
-        position = yield { ...(this.#positions.move(position, call) as Move), mustLast: !visit.leaving.get(call) };
+        position = yield { mustLast: !visit.leaving.get(call), ...(this.#positions.move(position, call) as Move) };
         length++;
         if (position.isUnknown) done = task ? this.#interrupt(here, task, at) : 0;
         else this.#countOutcome(visit, call, position);

@@ -2,6 +2,7 @@
 import { cached } from "../../base/support/index.ts";
 import {
   type Attempt,
+  type Evaluation,
   equal,
   type Failure,
   type Machine,
@@ -21,13 +22,15 @@ import {
   expressionsOf,
   type Model,
   observingAssertionsOf,
+  type Property,
   type Variable,
 } from "../../language/ir/index.ts";
 import { variablesOf } from "../../traces/matching/index.ts";
 import { type Binding, slotsOf } from "./binding.ts";
 import { type Call, callKey } from "./calls.ts";
+import { KnownStates } from "./known-states.ts";
 import { assigns } from "./model-interface.ts";
-import { type Observed, Unreadable } from "./observation.ts";
+import { type Observed, Unreadable, type View } from "./observation.ts";
 
 /** A step of the model, with what it assigns to the ghost in `events`. */
 export type EmittingStep = Step & { readonly events?: readonly Value[] };
@@ -60,10 +63,28 @@ export interface NoMove {
 
 export type Obstacle = NoMove | { readonly failure: Failure };
 
+/** What depends only on a state. All but the first three are computed when they are needed. */
+interface Facts {
+  /** The text of the relevant variables. */
+  readonly key: string;
+  readonly view: View;
+  readonly viewText: string;
+  /** By the key of the call. */
+  readonly effects: Map<string, readonly Effect[] | Obstacle>;
+  readonly invariants: Map<Property, Evaluation>;
+  automatic: readonly EmittingStep[] | Obstacle | undefined;
+}
+
 export class TooManyCandidates extends Error {}
 
 /** The candidate from which the next call starts. */
-export const continuing = (previous: Candidate): Candidate => ({ ...previous, steps: [], effects: [], previous });
+export const continuing = (previous: Candidate): Candidate => ({
+  state: previous.state,
+  steps: [],
+  previous,
+  effects: [],
+  pending: previous.pending,
+});
 
 /** The candidates at the start and after each step of a run. */
 export function pathTo(last: Candidate): readonly Candidate[] {
@@ -81,6 +102,8 @@ export class Transitions {
   readonly #slots: readonly Slot[];
   /** The flags `up` and `paused` of all process types. */
   readonly #flags: readonly Variable[];
+  readonly #constraints: readonly Expr[];
+  readonly #known: KnownStates<Facts>;
   readonly #volatileUsers = new Map<Action, boolean>();
 
   constructor(machine: Machine, binding: Binding) {
@@ -95,6 +118,30 @@ export class Transitions {
       ({ variable }) =>
         ![binding.events, ...binding.answers].includes(variable) && (keepsGhosts || variable.storage !== "ghost"),
     );
+    this.#constraints = model.constraints.flatMap(conjunctsOf);
+    this.#known = new KnownStates(
+      (state) => this.#textOfSlots(state, this.#slots),
+      (state) => this.#factsOf(state),
+    );
+  }
+
+  #factsOf(state: State): Facts {
+    const view = this.binding.compared.map(({ variable, owner }) =>
+      this.isRunning(state, variable, owner) ? state.get(variable, owner) : undefined,
+    );
+    const [key, viewText] = [this.#textOfSlots(state, this.relevant), this.textOf(view)];
+    return { key, view, viewText, effects: new Map(), invariants: new Map(), automatic: undefined };
+  }
+
+  /** What the system must show in a state, and a key that states share if they differ in no relevant variable. */
+  describe(state: State): Pick<Facts, "key" | "view" | "viewText"> {
+    return this.#known.of(state);
+  }
+
+  /** Evaluates a property in a state, or on the step to it from `old`. */
+  evaluate(property: Property, state: State, old: State | undefined): Evaluation {
+    const evaluate = (): Evaluation => this.machine.property(property, state, old);
+    return property.kind === "invariant" ? cached(this.#known.of(state).invariants, property, evaluate) : evaluate();
   }
 
   take(state: State, { handled: { action }, self, args }: Call): Attempt {
@@ -104,6 +151,16 @@ export class Transitions {
 
   /** Returns an effect for each step of an enabled call, one for a disabled call, and none for an impossible call. */
   effectsOf(state: State, call: Call): readonly Effect[] | Obstacle {
+    const key = callKey(call, this.machine);
+    const known = cached(this.#known.of(state).effects, key, () => {
+      this.#known.count(key);
+      return this.#effectsOf(state, call);
+    });
+    // Equal calls of an overlap differ by identity.
+    return "length" in known ? known.map(({ step, answer }) => ({ call, step, answer })) : known;
+  }
+
+  #effectsOf(state: State, call: Call): readonly Effect[] | Obstacle {
     const attempt = this.take(state, call);
     const obstacle = this.#obstacleOf(attempt, call.handled.action);
     if (obstacle) return obstacle;
@@ -137,6 +194,12 @@ export class Transitions {
 
   /** The steps of the urgent actions that have no handler. */
   automaticSteps(state: State): readonly EmittingStep[] | Obstacle {
+    const facts = this.#known.of(state);
+    facts.automatic ??= this.#automaticSteps(state);
+    return facts.automatic;
+  }
+
+  #automaticSteps(state: State): readonly EmittingStep[] | Obstacle {
     const steps: EmittingStep[] = [];
     for (const action of this.binding.automatic) {
       const attempt = this.machine.take(state, { action });
@@ -166,16 +229,14 @@ export class Transitions {
 
   /** The first `constraint` that one of the states violates. */
   constraintOf(candidates: readonly Candidate[]): Bound | undefined {
-    const violated = this.machine.model.constraints
-      .flatMap(conjunctsOf)
-      .find((conjunct) => candidates.some(({ state }) => !this.machine.value(conjunct, state)));
+    const violated = this.#constraints.find((one) => candidates.some(({ state }) => !this.machine.value(one, state)));
     return violated && this.#names.ofExpression(violated);
   }
 
   /** Candidates with the same key allow the same runs. */
   keyOf({ state, pending }: Candidate): string {
-    const text = this.textOf(this.relevant.map(({ variable, owner }) => state.get(variable, owner)));
-    return [text, ...pending.map((call) => callKey(call, this.machine)).sort()].join("?");
+    const { key } = this.#known.of(state);
+    return pending.length === 0 ? key : [key, ...pending.map((call) => callKey(call, this.machine)).sort()].join("?");
   }
 
   /** What the steps of a candidate emit, in a form that is equal for two lists that agree. */
@@ -196,6 +257,10 @@ export class Transitions {
 
   textOf(values: readonly (Value | undefined)[]): string {
     return values.map((value) => (value === undefined ? "" : this.machine.show(value))).join(";");
+  }
+
+  #textOfSlots(state: State, slots: readonly Slot[]): string {
+    return this.textOf(slots.map(({ variable, owner }) => state.get(variable, owner)));
   }
 
   #usesVolatile(action: Action): boolean {
@@ -249,7 +314,7 @@ export class Transitions {
         variable === ghost ? this.machine.value(ghost.initial.value, state) : undefined,
       );
     const emitting = itemsIn(state).length === 0 ? steps : retake(emptied()).steps;
-    return steps.map((step, at) => ({ ...step, events: itemsIn(emitting[at]!.target) }));
+    return steps.map((step, at) => ({ events: itemsIn(emitting[at]!.target), ...step }));
   }
 
   withValue(state: State, changed: Slot, value: Value): State {

@@ -36,6 +36,7 @@ export class Values {
   readonly #given: Options["values"];
   readonly #generated: GeneratedIds | undefined;
   readonly #resolver: NameResolver;
+  readonly #exactResolver: NameResolver;
 
   constructor(given: Options["values"] = {}, views: Projections = {}, generated?: GeneratedIds) {
     this.#generated = generated;
@@ -53,6 +54,7 @@ export class Values {
       },
       absentIsNone: true,
     };
+    this.#exactResolver = { ...this.#resolver, refusesRepeats: true, refusesHugeCollections: true };
   }
 
   /** Throws `ConversionError` if the data is not a value of the type. */
@@ -62,7 +64,7 @@ export class Values {
 
   /** Like `read`, but a list with a repeated item is no set, and a huge collection is not read. */
   readExactly(type: Type, data: unknown): Value {
-    return toModelValue(type, data, { ...this.#resolver, refusesRepeats: true, refusesHugeCollections: true });
+    return toModelValue(type, data, this.#exactResolver);
   }
 
   readFields(fields: readonly Field[], data: object): List<Value> {
