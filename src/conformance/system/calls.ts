@@ -55,6 +55,8 @@ export class Calls {
   /** Those that are not faults. */
   readonly actions: readonly HandledAction[];
   readonly #machine: Machine;
+  /** The values of the domains that are the same in every state. The others have `false`. */
+  readonly #fixedDomains = new Map<Binder, readonly Value[] | false>();
   readonly #interned = new Map<string, Call>();
 
   constructor(machine: Machine, handled: readonly HandledAction[]) {
@@ -119,8 +121,13 @@ export class Calls {
     return [...included, ...excludedArguments(handled.action, parameter, included, scope)];
   }
 
+  #domain(parameter: Binder, scope: DomainScope): readonly Value[] {
+    const list = (): readonly Value[] => this.#itemsOf(parameter, scope);
+    return cached(this.#fixedDomains, parameter, () => isFixed(parameter.domain) && list()) || list();
+  }
+
   /** A domain may fail where the guard is false, as `head(queue)` does. */
-  #domain(parameter: Binder, { machine, state, locals, self }: DomainScope): readonly Value[] {
+  #itemsOf(parameter: Binder, { machine, state, locals, self }: DomainScope): readonly Value[] {
     const items = machine.items(parameter.domain, state, undefined, locals, self);
     if (!items && isEvaluatorLimit(machine.itemsFailure(parameter.domain, state, locals, self)!))
       throw tooManyArguments(parameter);

@@ -1,5 +1,5 @@
 /** Converts what a system shows and answers to values of the model. */
-import { isRecord } from "../../base/support/index.ts";
+import { cached, isRecord } from "../../base/support/index.ts";
 import { valueFormatter } from "../../checker/counterexample/index.ts";
 import { equal, type Machine, type Value } from "../../checker/interpreter/index.ts";
 import type { Model, Type, Variable } from "../../language/ir/index.ts";
@@ -7,6 +7,7 @@ import { ConversionError, dataText } from "../../traces/logs/index.ts";
 import type { Values } from "../compare/index.ts";
 import { type Binding, SetupError, suggestion } from "./binding.ts";
 import { declaredVariables, needsOwner } from "./model-interface.ts";
+import { plainText } from "./plain-text.ts";
 
 /** The value of each compared variable. It is undefined while its process is down or paused. */
 export type View = readonly (Value | undefined)[];
@@ -48,6 +49,9 @@ export function eventsText(events: readonly Observed[], { events: ghost }: Bindi
 
 export const itemTypeOf = ({ type }: Variable): Type => (type as Extract<Type, { kind: "seq" | "set" }>).item;
 
+/** The reader remembers this many values of each type. */
+const maxKnownValues = 2000;
+
 export class ObservationReader {
   readonly #values: Values;
   readonly #binding: Binding;
@@ -56,6 +60,8 @@ export class ObservationReader {
   readonly #flat: readonly Variable[];
   readonly #byOwner: ReadonlyMap<string, readonly Variable[]>;
   readonly #owners: readonly string[];
+  /** By the text of their data. Most calls change few variables, and writing that text is cheaper than converting. */
+  readonly #known = new Map<Type, Map<string, Observed>>();
 
   constructor(model: Model, binding: Binding, values: Values) {
     this.#values = values;
@@ -71,6 +77,14 @@ export class ObservationReader {
   }
 
   value(type: Type, data: unknown): Observed {
+    const text = typeof data === "object" ? plainText(data) : undefined;
+    if (text === undefined) return this.#converted(type, data);
+    const known = cached(this.#known, type, () => new Map());
+    if (known.size >= maxKnownValues) known.clear();
+    return cached(known, text, () => this.#converted(type, data));
+  }
+
+  #converted(type: Type, data: unknown): Observed {
     try {
       return this.#values.readExactly(type, data);
     } catch (error) {
