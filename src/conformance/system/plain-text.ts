@@ -1,4 +1,5 @@
 /** Writes small plain data as a key for a cache. */
+import { isNativeMap, isNativeSet, isPlainObject } from "../../base/support/index.ts";
 
 const maxDepth = 8;
 const maxLength = 2000;
@@ -11,11 +12,11 @@ export function plainText(data: unknown, depth = 0): string | undefined {
   if (typeof data === "string") return data.length > maxLength ? undefined : `${data.length}"${data}`;
   if (typeof data === "number" || typeof data === "boolean" || data === null || data === undefined) return `${data}`;
   if (typeof data !== "object" || depth > maxDepth) return undefined;
-  const prototype = Object.getPrototypeOf(data);
-  if (prototype === Array.prototype) return listText("a", data as unknown[], depth);
-  if (prototype === Set.prototype) return listText("s", data as Set<unknown>, depth);
-  if (prototype === Map.prototype) return listText("m", data as Map<unknown, unknown>, depth);
-  if (prototype !== Object.prototype) return undefined;
+  if (Array.isArray(data)) return listText("a", data, depth);
+  // A subclass may have more state than its items.
+  if (isNativeSet(data) && data.constructor.name === "Set") return listText("s", data, depth);
+  if (isNativeMap(data) && data.constructor.name === "Map") return listText("m", data, depth);
+  if (!isPlainObject(data)) return undefined;
   // A field of a record is also read if it is not enumerable.
   const entries = Object.entries(data);
   return entries.length < Object.getOwnPropertyNames(data).length ? undefined : listText("o", entries, depth);
