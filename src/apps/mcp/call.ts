@@ -14,7 +14,8 @@ import { reportLines, type ToolAnswer } from "./answer.ts";
 export interface ToolCall {
   readonly args: readonly string[];
   readonly seconds: number;
-  readonly suggestSeconds: number;
+  /** Absent for a tool that makes no suggestions. */
+  readonly suggestSeconds?: number;
   /** The parameter and fault overrides in `args`, such as `N=3`. */
   readonly settings: readonly string[];
   /** Errors about arguments that `args` leaves out. */
@@ -99,7 +100,7 @@ async function answerInChildProcess(
       const draft = message as AnswerDraft;
       if (!answer) {
         clearTimeout(timer);
-        timer = stopAfter(call.suggestSeconds);
+        timer = stopAfter(call.suggestSeconds ?? 0);
       }
       answer = draft.answer;
       if (draft.isFinal) stop.abort();

@@ -1,6 +1,6 @@
 /**
- * Runs in the child process of a tool call: executes the command, builds the answer from its results, and then searches
- * for edits to suggest.
+ * Runs in the child process of a tool call: executes the command, builds the answer from its results, and on request
+ * searches for edits to suggest.
  */
 
 import type { Fix } from "../../base/source/index.ts";
@@ -32,6 +32,8 @@ type Main = (
   errors: ToolCall["errors"],
 ) => Promise<ExitCode>;
 
+const howToAsk = "To search for small edits that fix it, call again with `suggestSeconds: 20`.";
+
 export async function answerCall(
   call: ToolCall,
   main: Main,
@@ -53,7 +55,8 @@ export async function answerCall(
     answer = { ...answer, places: [...(answer.places ?? []), ...implementation.places.map(answerLocation)] };
   const repair = implementation?.repair ?? (failure && repairOfModel(failure, call.settings, host));
   let latest = answer;
-  if (repair && call.suggestSeconds > 0) {
+  if (repair && call.suggestSeconds === 0) latest = { ...answer, next: `${answer.next} ${howToAsk}` };
+  else if (repair && call.suggestSeconds) {
     const line = createProgressLine(guardOutput(host.errors), "trying edits", host.now);
     const watch: RepairWatch = {
       supervisor: new Supervisor(host, { maxTime: call.suggestSeconds }),

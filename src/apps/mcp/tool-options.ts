@@ -2,7 +2,7 @@
 import * as z from "zod/v4";
 import { type CommandName, type OptionName, type OptionSpec, optionsOf } from "../../base/options/index.ts";
 
-/** With the default of `suggestSeconds`, this is less than one minute, the default timeout of MCP clients. */
+/** With 20 seconds for suggestions, this is still less than one minute, the default timeout of MCP clients. */
 export const defaultSeconds = 25;
 
 const maxTime = z

@@ -30,8 +30,8 @@ const suggestSeconds = z
   .number()
   .min(0)
   .max(3600)
-  .default(20)
-  .describe("time limit for finding verified edits; 0 disables suggestions");
+  .default(0)
+  .describe("after a failure, search this long for verified edits that fix it, such as 20");
 const set = z
   .record(z.string(), z.union([z.number(), z.boolean(), z.string()]))
   .default({})
@@ -51,7 +51,7 @@ interface Arguments {
 
 /** Passes on the arguments that are options of `command`. */
 function callOf(command: CommandName, operands: readonly string[], given: Arguments): ToolCall {
-  const { maxTime = defaultSeconds, suggestSeconds = 0 } = given;
+  const { maxTime = defaultSeconds, suggestSeconds } = given;
   const chosen = settingTexts(given.set ?? {});
   // In the form `--name=value`, a value cannot be mistaken for a flag.
   const flags = flagsFor(command, { ...given, ...chosen, maxTime }).map((words) => words.join("="));
@@ -78,7 +78,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   check: agentTool(
     {
       description:
-        "Checks every reachable state of a model. Returns the verdict and its bounds, errors with their fixes, or a counterexample with source locations and verified suggested edits.",
+        "Checks every reachable state of a model. Returns the verdict and its bounds, errors with their fixes, or a counterexample with source locations.",
       input: toolInput("check", ["config", "only", "all", "mutate", "grow", "maxStates", "maxMemory", "reduce"], {
         ...model,
         set,
@@ -130,7 +130,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   lockstep: agentTool(
     {
       description:
-        "Checks code against its model in every reachable product state, or tests a real `system` by tours of the model. Returns the first step that the model does not allow, the values that differ, source locations in the model and the code, and verified suggested edits to the code. Executes the code and edited copies of it.",
+        "Checks code against its model in every reachable product state, or tests a real `system` by tours of the model. Returns the first step that the model does not allow, the values that differ, and source locations in the model and the code. Executes the code, and with `suggestSeconds` edited copies of it.",
       runsCode: true,
       input: toolInput("compare", ["run", "model", "config", "grow", "maxStates", "maxMemory"], {
         protocol: z.string().min(1).describe(`${protocol}, or a .spec file if \`run\` is given`),
