@@ -6,7 +6,7 @@
  *     `--max-states 100000`     the first 100,000 states, and walks of 12,500 states
  *     depth, memory or disk     as many states as the search found, or as fit in memory
  *     time                      whatever a share of the time allows, shortly before the limit
- *     `--simulate`              only walks
+ *     `--simulate`              only walks, of a quarter as many states as those of the simulation had steps
  *
  * A round depends only on its size and the seed. So a run with that size as its state limit finds the same violation.
  */
@@ -20,15 +20,18 @@ import type { JobResult, PreparedCheck } from "./job-result.ts";
 import { needsGraph } from "./needs-graph.ts";
 import { searchPart } from "./partial-liveness.ts";
 import { type JobRequest, memoryFor, type SearchRequest } from "./request.ts";
-import { walkSettings } from "./simulate.ts";
+import { type Simulation, walkSettings } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
 
 type Request = JobRequest & SearchRequest;
 
 /** The size of the first round, by engine, and the factor from one round to the next. */
 const rounds = { first: { compiled: 20_000, interpreter: 1000 }, factor: 16 };
-/** The walks of a round visit one state for every `statesPerStep` of its size, but at most `maxLength`. */
-const walks = { statesPerStep: 8, maxLength: 40_000, depth: 300 };
+/**
+ * The walks of a round visit one state for every `statesPerStep` of its size, but at most `maxLength`. Each is expanded
+ * in full, which costs about `stepsPerState` steps of a simulation.
+ */
+const walks = { statesPerStep: 8, maxLength: 40_000, depth: 300, stepsPerState: 4 };
 /** The rounds start when `startsAt` of the time limit has passed, and get `time` of it, and `memory` of the memory limit. */
 const share = { startsAt: 0.6, time: 0.1, memory: 0.25 };
 /** The memory of a part and of its search for cycles, and the steps per state to assume before any part is known. */
@@ -86,7 +89,7 @@ export class LassoSearch {
     const started = watch.seconds;
     if (limit === "memory" || statistics.states >= statesWorthCollecting)
       watch.environment.computer?.collectGarbage?.();
-    const found = await refute(machine, search, { last }, watch);
+    const found = await refute(machine, search, { last, taken: result.simulation }, watch);
     const seconds = statistics.seconds + watch.seconds - started;
     const stopped = watch.limit === "interrupted" ? watch.limit : limit;
     return {
@@ -107,7 +110,7 @@ const isSampled = ({ model }: Machine, { simulate, sampleAbove = defaultSampleAb
 async function refute(
   machine: Machine,
   asked: Request,
-  { last, maxTime }: { readonly last: number; readonly maxTime?: number },
+  { last, maxTime, taken }: { readonly last: number; readonly maxTime?: number; readonly taken?: Simulation },
   parent: CheckerSupervisor,
 ): Promise<Refutation> {
   const watch = parent.child();
@@ -117,7 +120,8 @@ async function refute(
   const simulation = request.simulate ? walkSettings(request) : undefined;
   const { seed = 0, maxDepth = Infinity, renaming } = request;
   const plan = simulation ?? { seed, depth: Math.min(maxDepth, walks.depth), walks: Infinity };
-  const maxLength = Math.min(walks.maxLength, plan.walks * plan.depth);
+  const firstLength = rounds.first[engine] / walks.statesPerStep;
+  const maxLength = simulation ? lengthAfter(simulation, taken, firstLength) : walks.maxLength;
   const classes = stepClasses(machine.model);
   let [states, size, walked, stepsPerState] = [0, 0, 0, cost.stepsPerState];
   const sizeOf = (count: number): GraphPart["size"] => ({
@@ -147,7 +151,11 @@ async function refute(
         const { findings } = searched;
         states = Math.max(states, searched.states);
         if (findings.length > 0) {
-          const limit = simulation ? { walks: Math.ceil(length / plan.depth) } : { maxStates: size };
+          const enough =
+            length <= firstLength
+              ? Math.ceil(length / plan.depth)
+              : Math.min(taken?.walks ?? Infinity, walks.stepsPerState * length);
+          const limit = simulation ? { walks: enough } : { maxStates: size };
           return { states, findings, again: { ...limit, ...(engine === "interpreter" && { engine }) } };
         }
         if (searched.states < part.size.states && !part.walks) return { states, findings };
@@ -161,6 +169,16 @@ async function refute(
     watch.end();
   }
   return { states, findings: [] };
+}
+
+/**
+ * Returns the length of the last round's walks in a simulation. A few short walks still get the first round, as far as
+ * their depth allows. While the walks are running, a round must be whole, or no number of walks would repeat it.
+ */
+function lengthAfter(plan: Pick<Simulation, "walks" | "depth">, taken: Simulation | undefined, first: number): number {
+  const most = Math.min(walks.maxLength, plan.walks * plan.depth);
+  if (!taken) return most === walks.maxLength ? most : Math.min(most, first);
+  return Math.min(most, Math.max(first, Math.ceil(Math.max(taken.steps, taken.walks) / walks.stepsPerState)));
 }
 
 function combined(verdict: Verdict, { findings: found, states, again }: Refutation): Verdict {
