@@ -63,18 +63,16 @@ export const matchesEnvelope = (
   wanted: WantedEnvelope,
   envelope: Envelope | undefined,
   state: State,
-): boolean => envelope?.message.id === wanted.message.id && distance(machine, wanted, envelope, state) === 0;
+): boolean => envelope?.message.id === wanted.message.id && distanceFrom(machine, wanted, state)(envelope) === 0;
 
-/** Counts the specified parts (sender, receiver and fields) in which a message differs from the wanted one. */
-export function distance(machine: Machine, wanted: WantedEnvelope, envelope: Envelope, state: State): number {
-  const ends = [
-    wanted.from !== undefined && machine.value(wanted.from, state) !== envelope.from,
-    wanted.to !== undefined && machine.value(wanted.to, state) !== envelope.to,
-  ];
-  const fields = wanted.fields.map(
-    ({ index, value }) => !sameValue(machine.value(value, state), envelope.fields.get(index)),
-  );
-  return [...ends, ...fields].filter(Boolean).length;
+/** Returns a function that counts the specified parts (sender, receiver and fields) in which a message differs. */
+export function distanceFrom(machine: Machine, wanted: WantedEnvelope, state: State): (envelope: Envelope) => number {
+  const [from, to] = [wanted.from, wanted.to].map((end) => end && machine.value(end, state));
+  const fields = wanted.fields.map(({ index, value }) => ({ index, value: machine.value(value, state) }));
+  return (envelope) =>
+    Number(wanted.from !== undefined && from !== envelope.from) +
+    Number(wanted.to !== undefined && to !== envelope.to) +
+    fields.filter(({ index, value }) => !sameValue(value, envelope.fields.get(index))).length;
 }
 
 /** Whether the label has the wanted picks. Order matters only among the names that it has several times. */

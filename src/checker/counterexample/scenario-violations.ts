@@ -19,6 +19,8 @@ import type { Finding } from "./verdict.ts";
 
 /** What to check besides the properties of the model. */
 export interface ScenarioChecks {
+  /** Set if only the violations matter. To explain a step that is not enabled, a whole state must be expanded. */
+  readonly needsNoReason?: boolean;
   readonly deadlock: boolean;
 }
 

@@ -23,7 +23,7 @@ import {
 import { lastState, type Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { namedFullNetworks } from "./full-networks.ts";
-import { distance, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
+import { distanceFrom, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
 import { type Arrival, ScenarioPaths } from "./scenario-paths.ts";
 import { type FailedStep, type ScenarioChecks, type ScenarioViolation, violationsOf } from "./scenario-violations.ts";
 import { oneLine } from "./text/expressions.ts";
@@ -121,9 +121,7 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
     for (const state of candidates) {
       const invalid = argumentError(machine, run, step.target, state);
       if (invalid) return fail(invalid, state);
-      const expansion = machine.expand(state, step.target.actions, {
-        parameters: integerArguments(machine, step.target, state),
-      });
+      const expansion = machine.expand(state, step.target.actions, instancesOf(machine, step.target, state));
       const found = expansion.steps.filter((item) => matches(machine, step.target, item.label, state));
       // A step is not known to be disabled if it fails before the choices that the line names.
       const isNamed = step.kind === "disabled" ? matchesSoFar : matches;
@@ -155,6 +153,8 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
     if (cutIn) partlyCut ??= step.target;
     if (step.kind === "disabled") continue;
     if (next.length === 0 && partlyCut) return fail(cutProblem(run, partlyCut, true), candidates[0]);
+    if (next.length === 0 && checks?.needsNoReason)
+      return fail({ message: cannotHappen(run, step.target) }, candidates[0]);
     if (next.length === 0) return fail(disabledStepError(paths, run, step.target, candidates), candidates[0]);
     candidates = paths.extend(next);
     if (candidates.length > maxCandidates) {
@@ -203,6 +203,14 @@ function argumentError(
   };
 }
 
+/** Leaves out instances that cannot match the line. Their guards may be expensive, and forged messages are many. */
+function instancesOf(machine: Machine, target: RunTarget, state: State): Parameters<Machine["expand"]>[2] {
+  const parameters = integerArguments(machine, target, state);
+  if (!target.envelope) return { parameters, self: target.self && machine.value(target.self, state) };
+  const distance = distanceFrom(machine, target.envelope, state);
+  return { parameters, envelope: (one) => distance(one) === 0 };
+}
+
 /** The integers that a line gives for the parameters of its action. Their ranges then need not be enumerated. */
 function integerArguments(machine: Machine, { actions, arguments: given }: RunTarget, state: State) {
   const names = actions.length === 1 ? actions[0]!.parameters.map(({ local }) => local.name) : [];
@@ -243,6 +251,8 @@ function checkExpect(
   };
 }
 
+const cannotHappen = (run: Run, target: RunTarget): string => `run ${run.name}: ${text(target)} cannot happen here`;
+
 /** Builds the diagnostic for a step that is not enabled: why not, and which steps are. */
 function disabledStepError(paths: ScenarioPaths, run: Run, target: RunTarget, candidates: readonly State[]): Problem {
   const { machine } = paths;
@@ -261,7 +271,7 @@ function disabledStepError(paths: ScenarioPaths, run: Run, target: RunTarget, ca
   const reason = state && blockingReason(machine, target, paths.traceTo(state));
   return {
     span: target.span,
-    message: `run ${run.name}: ${text(target)} cannot happen here${reason === undefined ? "" : `: ${reason}`}`,
+    message: `${cannotHappen(run, target)}${reason === undefined ? "" : `: ${reason}`}`,
     found:
       enabled.size === 0
         ? "nothing is enabled"
@@ -318,7 +328,7 @@ function missingMessageReason(
     .envelopes(message.network)
     .map(({ envelope }) => envelope)
     .filter((envelope) => envelope.message === message && (to === undefined || envelope.to === to));
-  const distances = inFlight.map((envelope) => distance(machine, wanted, envelope, state));
+  const distances = inFlight.map(distanceFrom(machine, wanted, state));
   const minDistance = Math.min(...distances);
   if (minDistance === 0) return undefined;
   const nearest = inFlight[distances.indexOf(minDistance)];

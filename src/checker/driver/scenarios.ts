@@ -116,9 +116,10 @@ export function withScenarioViolation(
   verdict: Verdict,
   known: readonly RunResult[],
 ): Verdict {
+  const checks = { deadlock: checksProperty("deadlock", job), needsNoReason: true };
   const [shortest] = job.model.runs
     .flatMap((run) => {
-      const { violations = [] } = known.find((one) => one.run === run) ?? judgeScenario({ job, run }, machine);
+      const { violations = [] } = known.find((one) => one.run === run) ?? runScenario(machine, run, checks);
       return violations.filter((one) => one.isWithinConstraints).map((one) => ({ ...one, scenario: run.name }));
     })
     .sort((one, other) => one.step - other.step);

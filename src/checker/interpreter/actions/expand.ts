@@ -28,7 +28,7 @@ export function expand(
   locals: Map<number, Value>,
   memo: Memo,
   actions = plain.universe.model.actions,
-  { randoms = [], parameters, explainsCuts, reduced }: ExpansionOptions = {},
+  { randoms = [], parameters, self: actor, envelope, explainsCuts, reduced }: ExpansionOptions = {},
 ): Expansion {
   const { universe } = plain;
   const evaluator = universe.model.sampling
@@ -51,6 +51,7 @@ export function expand(
     );
   for (const action of actions) {
     for (const self of actors(action)) {
+      if (actor !== undefined && self !== actor) continue;
       const scope = new Scope(evaluator, state, { self, locals, memo });
       const visit: Visit = (found, status) => {
         if (status.kind === "refused") return;
@@ -78,7 +79,7 @@ export function expand(
           if (deadlocked && live && !isIdle(action, ending)) deadlocked = false;
         });
       };
-      eachInstance(action, self, scope, withTriedCuts(visit), parameters && { parameters });
+      eachInstance(action, self, scope, withTriedCuts(visit), (parameters || envelope) && { parameters, envelope });
     }
   }
   const expansion = { steps, failures, cuts, cut: cuts.length, obstacles, stopped, deadlocked };

@@ -130,6 +130,10 @@ export interface ExpansionOptions {
   readonly randoms?: readonly number[];
   /** Restricts the parameters with these names to one value. */
   readonly parameters?: ReadonlyMap<string, Value>;
+  /** Restricts the steps to those of this process. */
+  readonly self?: Value | undefined;
+  /** Restricts the steps that deliver, lose or duplicate a message to these envelopes. */
+  readonly envelope?: StepFilter["envelope"];
   /** Whether to return `obstacles` and `stopped`. */
   readonly explainsCuts?: boolean;
   /** The state that stands for `target`, for a search that does not tell all states apart. */
