@@ -16,6 +16,7 @@ import {
   isAboutUnusedPart,
   modelWarningRules,
   type RuleId,
+  type Span,
   severityOf,
   spanKey,
   spanText,
@@ -97,12 +98,12 @@ export class RunWarnings {
     const isUsed = (one: Diagnostic): boolean => mayBeUsedElsewhere(one, job) && used.has(spanKey(one.span!));
     const remaining = (): readonly Diagnostic[] => result.warnings.filter((one) => !isUsed(one));
     if (this.#isNarrowed(job)) return { ...result, warnings: withUnusedPartsAsNotes(remaining(), job) };
-    const failing = (): readonly string[] =>
+    const failing = (): readonly Span[] =>
       remaining()
         .filter((one) => mayBeUsedElsewhere(one, job) && !one.acceptance && severityOf(one) === "warning")
-        .map(({ span }) => spanKey(span!));
+        .map(({ span }) => span!);
     const sought = cached(this.#sought, job.model.name, () => new Map());
-    const parts = failing().filter((key) => !sought.has(key));
+    const parts = failing().filter((part) => !sought.has(spanKey(part)));
     const couldPass = !verdict.limit && (verdict.findings.length === 0 || expectsFailure(job.configuration));
     if (parts.length > 0 && couldPass) {
       const others = configurationsOfAll(job.program().models.get(job.model.name)!).filter(
@@ -111,10 +112,10 @@ export class RunWarnings {
       );
       watch.enter("unused parts");
       const limit = await searchForUses(job, others, parts, used, limits, watch).finally(() => watch.clear());
-      for (const key of parts) sought.set(key, limit);
+      for (const part of parts) sought.set(spanKey(part), limit);
     }
     const limit = failing()
-      .map((key) => sought.get(key))
+      .map((part) => sought.get(spanKey(part)))
       .find(Boolean);
     const unfinished = limit ? [{ task: "unused parts in other configurations", limit } as const] : [];
     return { ...result, warnings: remaining(), unfinished: [...result.unfinished, ...unfinished] };

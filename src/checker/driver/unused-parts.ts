@@ -3,13 +3,27 @@
  * that grows in each round, so a large configuration does not delay a small one, and none has to finish. They evaluate
  * only the properties that the parts belong to.
  */
-import { type Diagnostic, isAboutUnusedPart, type Span, spanKey } from "../../base/source/index.ts";
-import { type Configuration, coverageMarksOf, expectsFailure, type Model } from "../../language/ir/index.ts";
+import {
+  type Diagnostic,
+  isAboutUnusedPart,
+  type Span,
+  spanKey,
+  spanText,
+  wordsOfText,
+} from "../../base/source/index.ts";
+import {
+  type Configuration,
+  coverageMarksOf,
+  expectsFailure,
+  type Model,
+  settingName,
+} from "../../language/ir/index.ts";
 import { type Verdict, vacuityOf } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { UnfinishedTask } from "./job-result.ts";
+import { mayBeLarger, valuesOf } from "./own-configuration.ts";
 import { defaultRequest, type JobRequest } from "./request.ts";
 import { searchJob } from "./search-job.ts";
 import { isJob, type Job, restrict, selectModel } from "./selection.ts";
@@ -36,14 +50,14 @@ export function keysOfUsedParts(parts: readonly Span[], warnings: readonly Diagn
 export async function searchForUses(
   job: Job,
   configurations: readonly Configuration[],
-  parts: readonly string[],
+  parts: readonly Span[],
   used: Set<string>,
   limits: SearchLimits,
   watch: CheckerSupervisor,
 ): Promise<UnfinishedTask["limit"] | undefined> {
-  const missing = (): readonly string[] => parts.filter((key) => !used.has(key));
+  const missing = (): readonly string[] => parts.map(spanKey).filter((key) => !used.has(key));
   const { maxStates: mostStates = Infinity, maxDepth, maxMemory, exact = false, symmetry, reduce } = limits;
-  let open: Iterable<Job> = jobsOf(job, configurations, watch);
+  let open: Iterable<Job> = jobsOf(job, likeliestFirst(configurations, job, parts), watch);
   let reached: UnfinishedTask["limit"] | undefined;
   try {
     for (let states = rounds.firstStates; ; states *= rounds.growth) {
@@ -75,6 +89,25 @@ export async function searchForUses(
     if (limit === undefined) throw error;
     return limit;
   }
+}
+
+/**
+ * Orders configurations by their chance to use what `job` does not, since each costs a compilation. First come those that
+ * raise a parameter in the text of a part, then those with more processes, then those that raise anything else.
+ */
+function likeliestFirst(configurations: readonly Configuration[], job: Job, parts: readonly Span[]) {
+  const values = valuesOf(job);
+  const { declarations } = job.program().models.get(job.model.name)!;
+  const ranges = declarations.flatMap((node) => (node.kind === "process" && node.range?.span) || []);
+  const groups = [parts, ranges].map((spans) => new Set(spans.map(spanText).flatMap(wordsOfText)));
+  const rankOf = ({ settings }: Configuration): number => {
+    const raised = settings
+      .filter((one) => mayBeLarger(spanText(one.value.span), values.get(settingName(one)) ?? "0"))
+      .map(settingName);
+    const group = groups.findIndex((words) => raised.some((name) => words.has(name)));
+    return group >= 0 ? group : groups.length + (raised.length > 0 ? 0 : 1);
+  };
+  return configurations.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
 /** Lowers the configurations, and the members of families, as they are needed. */
