@@ -9,7 +9,13 @@ import {
   type Verdict,
   verdictKind,
 } from "../../checker/counterexample/index.ts";
-import { isResumable, type JobResult, linksProcesses, namedClaims } from "../../checker/driver/index.ts";
+import {
+  isResumable,
+  type JobResult,
+  linksProcesses,
+  namedClaims,
+  overriddenValues,
+} from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { type NoteDetail, omissionNotes } from "./checks/conclusion.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
@@ -69,6 +75,7 @@ export function footnotesOf(
     ...fallbackNotes(result).map(warning),
     ...(verdict.partialGraph ? [faint(partialGraphText(verdict.partialGraph))] : []),
     ...partialOrderNotes(result).map(faint),
+    ...ownConfigurationNotes(result).map(faint),
     ...memoryNotes(result, options),
     ...diskNotes(result),
     ...refused.map(({ type, reason }) =>
@@ -119,6 +126,15 @@ function claimNotes({ job, verdict, simulation }: JobResult): readonly Footnote[
     ...listNote("not reached so far:", simulation ? [] : claims.filter((name) => !isMet(name))),
     ...withoutWitness,
   ];
+}
+
+/** If a search was too large for a limit, names the file's configuration that the user's settings have enlarged. */
+export function ownConfigurationNotes({ job, verdict, simulation }: JobResult): readonly string[] {
+  const { findings, limit } = verdict;
+  const isTooLarge = findings.length === 0 && !simulation && isResumable(limit) && limit !== "interrupted";
+  const values = isTooLarge ? overriddenValues(job) : [];
+  if (values.length === 0) return [];
+  return [`the file's own configuration (${job.configuration.name}) has ${values.join(", ")}`];
 }
 
 /** Says why partial-order reduction did not decide a large model, unless it is unlikely to help with that model. */

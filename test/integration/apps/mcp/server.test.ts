@@ -87,6 +87,16 @@ it("pages an answer that is too long", async () => {
 });
 
 describe("suggested edits", () => {
+  it("are sought only on request, and `next` says how if the tool has them", async () => {
+    const text = lock.replace("durable holder", "volatile holder");
+    const answer = await agent.ask("check", { text, maxTime: seconds });
+    expect(answer).toMatchObject({ verdict: "violated", next: expect.stringContaining("`suggestSeconds: 20`") });
+    expect(answer.suggestions).toBeUndefined();
+    const walked = await agent.ask("simulate", { text, maxTime: seconds });
+    expect(walked).toMatchObject({ verdict: "violated", next: expect.not.stringContaining("suggestSeconds") });
+    expect((await agent.ask("check", { text: lock, maxTime: seconds })).next).not.toContain("suggestSeconds");
+  });
+
   it.each([
     [
       "syntax from other languages and a missing bracket",

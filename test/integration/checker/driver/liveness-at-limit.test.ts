@@ -134,3 +134,36 @@ it.each([
   expect(first.split("test.spec ").at(-1)).toBe(again);
   expect(await counterexample(again)).toBe(first);
 });
+
+/** Each walk has two steps, to one of a million states. */
+const shortWalks = `model Short
+state x: 0..999 = 0
+state y: 0..999 = 0
+action jump(a in 1..999) when x = 0 { x := a }
+action step_(b in 1..999) when x > 0 and y = 0 { y := b }
+terminal when True
+fair weak jump
+property Leaves: eventually x > 0`;
+
+it("sizes the part by the steps that the walks have taken, not by their depth", async () => {
+  const after = (walks: number) => run(shortWalks, `--simulate --walks ${walks} --depth 100`);
+  expect((await after(10)).partialGraph.states).toBe(1000);
+  expect((await after(1000)).partialGraph.states).toBe(2500);
+  const { partialGraph, transitions } = await after(8000);
+  expect(transitions).toBeLessThan(40_000);
+  expect(partialGraph.states).toBe(Math.ceil(transitions / 4));
+});
+
+it("repeats a lasso that only a later round after walks finds", { tags: "slow" }, async () => {
+  const text = `model Long
+state x: 0..3000 = 0
+action up when x < 3000 { x += 1 }
+terminal when True
+fair weak up
+property Exceeds: eventually x > 3000`;
+  expect(await run(text, "--simulate --walks 120 --depth 25")).toMatchObject({ verdict: "inconclusive" });
+  const found = await output(text, "--simulate --walks 500 --depth 25");
+  const again = /test\.spec (--.*)/.exec(found)![1]!;
+  expect(again).toContain("--walks 500");
+  expect(await run(text, again)).toMatchObject({ verdict: "violated", property: "Exceeds" });
+});

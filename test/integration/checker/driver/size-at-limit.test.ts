@@ -1,4 +1,4 @@
-/** What an inconclusive verdict says about the size of a model: its queue. */
+/** What an inconclusive verdict says about the size of a model: its queue, and the file's own configuration. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { checkResult as check } from "../../../check-result.ts";
@@ -33,6 +33,22 @@ it("gives the queue to the library", async () => {
   expect(result).toMatchObject({ queue: 792 });
 });
 
+it("names the file's own values that the user has raised", async () => {
+  const text = dials(
+    "fault restart { total: 1 }\ncheck default { } expect holds\ncheck few { N = 2, restart.total = 0 } expect holds",
+  );
+  const noteOf = async (flags: string) =>
+    /the file's own .*/.exec((await run(text, `${flags} --max-states 50`)).output)?.[0];
+  expect(await noteOf("--set N=7 --set Unused=2")).toBe("the file's own configuration (default) has N=6");
+  expect(await noteOf("--config few --set N=3 --fault restart.total=2")).toBe(
+    "the file's own configuration (few) has N=2, restart.total=0",
+  );
+  expect(await noteOf("--set N=5")).toBeUndefined();
+  expect(await noteOf("--config default")).toBeUndefined();
+  const { report } = await check({ file: "test.spec", text }, { maxStates: 50, set: { N: 7 }, workers: 1 });
+  expect(report).toContain("the file's own configuration (default) has N=6");
+});
+
 it("counts the rest of a level in the queue if memory runs out", { tags: "slow" }, async () => {
   const { limit, states, transitions, queue } = await resultOf(dials(), "--set N=8 --max-memory 4MiB --reduce off");
   expect(limit).toBe("memory");
@@ -43,11 +59,11 @@ it("counts the rest of a level in the queue if memory runs out", { tags: "slow" 
 
 it("says nothing about sizes after a pass, a violation or walks", async () => {
   for (const [text, flags] of [
-    [dials(), "--set N=2"],
-    [dials("invariant Low: d1.x < 3"), "--max-states 1500"],
-    [dials(), "--simulate --walks 5"],
+    [dials(), "--set N=2 --set Unused=65"],
+    [dials("invariant Low: d1.x < 3"), "--max-states 1500 --set N=7"],
+    [dials(), "--simulate --walks 5 --set N=7"],
   ] as const)
-    expect((await run(text, flags)).output).not.toMatch(/queue|smaller/);
+    expect((await run(text, flags)).output).not.toMatch(/queue|own configuration/);
 });
 
 it.each([
