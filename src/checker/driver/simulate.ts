@@ -17,7 +17,6 @@ import {
   type Layout,
   layOut,
   pageBytes,
-  viewLayoutOf,
   withCapacityForWalks,
   withSufficientCapacity,
 } from "../engine/index.ts";
@@ -216,12 +215,8 @@ async function takeWalks(
   return { ...result, smaller: smaller?.violation };
 }
 
-/** With `everyImage`, a walk fails whether or not its worker has met the same violation before. */
-const guidedProbe = { reportsActor: true, everyImage: true, maxMemoEntries: 2 ** 12 };
-
 const walkable = (layout: Layout, isGuided = false) => ({
-  views: isGuided ? viewLayoutOf(layout) : undefined,
-  probe: assembleProbe(layout, [...layout.model.properties.keys()], isGuided ? guidedProbe : {}),
+  probe: assembleProbe(layout, [...layout.model.properties.keys()], { isGuided }),
   encode: (state: State) => layout.encode(toPlain(layout, state)),
 });
 

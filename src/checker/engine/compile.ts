@@ -154,6 +154,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     features,
     sites: new Sites(),
     maxMemoEntries: options.maxMemoEntries,
+    maxMemoWords: options.maxMemoWords,
     evaluate: evaluateForm,
     someCompletes,
     cut: module.global("i64"),

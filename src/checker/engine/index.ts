@@ -10,6 +10,7 @@
  * | `values`, `network`, `expressions`, `actions` | generate code for the parts of a model |
  * | `memo` | caches the results of properties and definitions |
  * | `symmetry` | computes orbit representatives |
+ * | `walks` | the loop of guided walks |
  * | `search` | fingerprints and stores states |
  *
  * `compile.ts` compiles a whole model, and `assembly.ts` adds the search.
@@ -24,10 +25,17 @@ export type { CapacityOverflow } from "./layout/capacities.ts";
 export { type Layout, layOut, type PlainState, withDoubledCapacity, withSufficientCapacity } from "./layout/layout.ts";
 export { occupancyOf } from "./layout/occupancy.ts";
 export type { PlainCase, PlainValue } from "./layout/plain-values.ts";
-export { type ViewLayout, viewLayoutOf } from "./layout/views.ts";
 export { withCapacityForWalks } from "./layout/walk-layout.ts";
 export { canEvaluate, limitsOf } from "./limits.ts";
-export { assembleProbe, deadDataRemover, liveDataHasher, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
+export {
+  assembleProbe,
+  deadDataRemover,
+  liveDataHasher,
+  openProbe,
+  type Probe,
+  type ProbeAssembly,
+  type ProbeLoop,
+} from "./probe.ts";
 export { candidateFields } from "./search/candidates.ts";
 export { type Notice, notices, type RecordingOptions } from "./search/declared-runtime.ts";
 export { graphTableBytes } from "./search/graph-table.ts";
@@ -48,4 +56,6 @@ export {
   tablePages,
   wholeLines,
 } from "./search/table-layout.ts";
+export { type WalkImports, walkStatus } from "./walks/loop.ts";
+export { logEntry, recordEntry, viewEntry, walkFields } from "./walks/memory.ts";
 export { hasWebAssembly, pageBytes } from "./wasm/platform.ts";

@@ -4,8 +4,8 @@
  * not use it for exploration; it serves profiling and random walks. It is assembled once and can be opened on any
  * thread. Its memory is:
  *
- *     | 1 KiB: random numbers, actor | parent words | successor words | private area (cells, temporaries, tables) |
- *     | hash keys (with `sorts`) |
+ *     | 1 KiB: fields of walks, random numbers, actor | parent words | successor words | private area (cells, temporaries, tables) |
+ *     | hash keys (with `sorts`) | the memory of the loop (with `isGuided`) |
  */
 
 import { assert } from "../../base/support/index.ts";
@@ -17,11 +17,14 @@ import {
   type StepClasses,
   type StepLabel,
 } from "../../language/ir/index.ts";
-import type { CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
+import type { CompiledModel, CompileOptions } from "./code/compiled-model.ts";
 import { randomKeys } from "./code/keys.ts";
 import { compile } from "./compile.ts";
 import type { Layout } from "./layout/layout.ts";
+import { viewLayoutOf } from "./layout/views.ts";
 import { isStepProperty } from "./properties.ts";
+import { defineWalkLoop, importWalkFunctions, type WalkExports, type WalkImports } from "./walks/loop.ts";
+import { field, type WalkMemory } from "./walks/memory.ts";
 import { call, i32 } from "./wasm/instructions.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 import { hasWebAssembly, pageBytes } from "./wasm/platform.ts";
@@ -44,6 +47,8 @@ export interface ProbeAssembly {
   readonly observe: CompiledModel["observe"];
   readonly isConstrained: boolean;
   readonly pages: number;
+  /** Present if the module has the loop of guided walks. `groupCount` is that of their views. */
+  readonly loop?: { readonly memory: WalkMemory; readonly groupCount: number };
   /**
    * The addresses of the current state and its successor: as packed words (`parent`, `tail`) and as cells (`current`,
    * `next`).
@@ -73,6 +78,15 @@ interface ProbeListener {
   readonly cutStep?: () => void;
   /** A capacity overflowed, such as a network's slots. All results so far are invalid. */
   readonly crowded: (network: number) => void;
+  /** Required if the probe has the loop of guided walks. */
+  readonly walk?: WalkImports;
+}
+
+export interface ProbeLoop extends NonNullable<ProbeAssembly["loop"]> {
+  readonly exports: WalkExports;
+  /** The whole memory, and the words of the current state in it. */
+  readonly words: Int32Array;
+  readonly parent: Uint32Array;
 }
 
 export interface Probe {
@@ -86,8 +100,6 @@ export interface Probe {
   readonly properties: ReadonlyMap<number, () => void>;
   /** During `emit`: returns 1 if the successor satisfies the constraints, 0 if not, or 2 if evaluation fails. */
   inside(): number;
-  /** With `reportsActor`, during `emit`: returns the number of the acting process, or -1 if there is none. */
-  actor(): number;
   /** Sets the random numbers with which the steps of the current state sample large ranges. */
   setRandoms(randoms: readonly number[]): void;
   readonly successor: Uint32Array;
@@ -106,6 +118,7 @@ export interface Probe {
   readonly cells: Int32Array;
   /** Returns the number of branches cut off so far. */
   readonly cut: () => number;
+  readonly loop?: ProbeLoop;
 }
 
 /** The address of a step's two consecutive images, and the abstract engine that decides whether such a step exists. */
@@ -132,18 +145,21 @@ export const assembleImages = (compiled: CompiledModel, frame: number): Readonly
 const base = 1024;
 const actorAddress = base - 4;
 const randomsAddress = base / 2;
+/** Guided walks have larger bitsets than a search, so a definition that reads one has a longer key. */
+const memoOfWalks = { maxMemoEntries: 2 ** 12, maxMemoWords: 512 };
 
-interface ProbeOptions
-  extends Pick<CompileOptions, "observed" | "deadData" | "sorts" | "maxMemoEntries">,
-    Pick<Runtime, "everyImage"> {
+interface ProbeOptions extends Pick<CompileOptions, "observed" | "deadData" | "sorts"> {
   /** The step classes from which labels are computed. */
   readonly classes?: StepClasses;
-  readonly reportsActor?: boolean;
+  /** Call `image` even for pairs that were reported recently. */
+  readonly everyImage?: boolean;
+  /** Add the loop of guided walks. */
+  readonly isGuided?: boolean;
 }
 
 /** `checked` lists the indices of the properties to compile. */
 export function assembleProbe(layout: Layout, checked: readonly number[], options: ProbeOptions = {}): ProbeAssembly {
-  const { classes, observed, everyImage, deadData, sorts, maxMemoEntries } = options;
+  const { classes, observed, everyImage, deadData, sorts } = options;
   const { model, wordCount, cellCount } = layout;
   const module = new ModuleBuilder();
   const one = (name: string) => module.importFunction("probe", name, ["i32"], []);
@@ -160,22 +176,30 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
   };
   const stateBytes = (4 * wordCount + 63) & ~63;
   const [parent, tail, frame] = [base, base + stateBytes, base + 2 * stateBytes];
+  const guided = options.isGuided && {
+    imports: { ...importWalkFunctions(module), emit: functions.emit },
+    emit: module.function("collect", ["i32"]),
+    views: viewLayoutOf(layout),
+  };
+  const tailGlobal = module.global("i32", tail);
+  // A refused step is not cached, so that a walk fails whether or not its worker has met the same violation before.
+  const cachesImage = guided ? i32.eqz(field("isHalted")) : everyImage ? i32.const(0) : undefined;
   const compiled = compile(
     model,
     layout,
     module,
     {
       ...functions,
-      everyImage,
-      actor: options.reportsActor ? actorAddress : undefined,
+      ...(guided && { emit: guided.emit.index, actor: actorAddress }),
+      cachesImage,
       randoms: model.sampling && randomsAddress,
       frame,
-      tail: module.global("i32", tail),
+      tail: tailGlobal,
       parent: module.global("i32", parent),
       site: module.global("i32"),
       labels: classes && { classes, label: module.global("i32", 0, "label"), cut: functions.cutStep },
     },
-    { properties: checked, observed, deadData, sorts, maxMemoEntries },
+    { properties: checked, observed, deadData, sorts, ...(guided && memoOfWalks) },
   );
   module.exportFunction(compiled.unpack, "unpack");
   module.exportFunction(compiled.expand, "expand");
@@ -195,7 +219,11 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
     hashOrbit.body = i32.wrap(call(compiled.orbits.index, i32.const(keys.address)));
     module.exportFunction(hashOrbit.index, "hashOrbit");
   }
-  const pages = Math.ceil((keys.address + 4 * keys.values.length) / pageBytes);
+  const addresses = { parent, tail, current: frame + compiled.curOffset, next: frame + compiled.nextOffset };
+  const keysEnd = keys.address + 4 * keys.values.length;
+  const parts = { module, compiled, tail: tailGlobal, addresses: { ...addresses, actor: actorAddress } };
+  const loop = guided ? defineWalkLoop({ ...guided, ...parts }, guided.views, keysEnd) : undefined;
+  const pages = Math.ceil((loop?.end ?? keysEnd) / pageBytes);
   module.importMemory({ module: "probe", name: "memory", initial: pages, maximum: pages, shared: false });
   return {
     bytes: module.bytes(),
@@ -209,11 +237,16 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
     })),
     images: assembleImages(compiled, frame),
     labels: classes?.labels,
-    tables: [...compiled.tables.map(({ offset, values }) => ({ address: frame + offset, values })), keys],
+    tables: [
+      ...compiled.tables.map(({ offset, values }) => ({ address: frame + offset, values })),
+      keys,
+      ...(loop?.tables ?? []),
+    ],
     observe: compiled.observe,
     isConstrained: compiled.inside !== undefined,
     pages,
-    addresses: { parent, tail, current: frame + compiled.curOffset, next: frame + compiled.nextOffset },
+    addresses,
+    ...(guided && loop && { loop: { memory: loop.memory, groupCount: guided.views.groupCount } }),
   };
 }
 
@@ -234,7 +267,10 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
     fail: listener.fail ?? ignore,
     deadlock: listener.deadlock ?? ignore,
   };
-  const instance = new WebAssembly.Instance(new WebAssembly.Module(assembly.bytes), { probe: imports });
+  const instance = new WebAssembly.Instance(new WebAssembly.Module(assembly.bytes), {
+    probe: imports,
+    walk: { ...listener.walk },
+  });
   const exported = (name: string): ((value?: number) => number) => {
     const found = instance.exports[name];
     assert(typeof found === "function", `the module exports ${name}`);
@@ -247,7 +283,6 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
   const observed = assembly.observe && new Uint32Array(memory.buffer, assembly.observe.address, assembly.observe.cells);
   const cut = instance.exports.cut as WebAssembly.Global<"i64">;
   const input = new Uint32Array(memory.buffer, addresses.parent, wordCount);
-  const actor = new Int32Array(memory.buffer, actorAddress, 1);
   const randoms = new Uint32Array(memory.buffer, randomsAddress, 2 * assembly.randomCount);
   const label = instance.exports.label as WebAssembly.Global<"i32"> | undefined;
   for (const { address, values } of assembly.tables) new Int32Array(memory.buffer, address, values.length).set(values);
@@ -266,7 +301,6 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
     ),
     inside: () => (inside === undefined ? 1 : inside(addresses.next)),
     label: () => assembly.labels?.[label?.value ?? 0],
-    actor: () => actor[0]!,
     setRandoms(values) {
       for (const [at, value] of values.entries()) {
         randoms[2 * at] = value % 2 ** 32;
@@ -286,6 +320,12 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
     hashOrbit: instance.exports.hashOrbit as Probe["hashOrbit"],
     cells: new Int32Array(memory.buffer, addresses.current, cellCount),
     cut: () => Number(cut.value),
+    loop: assembly.loop && {
+      ...assembly.loop,
+      exports: instance.exports as unknown as WalkExports,
+      words: new Int32Array(memory.buffer),
+      parent: input,
+    },
   };
 }
 

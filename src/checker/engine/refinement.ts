@@ -52,6 +52,7 @@ export function refinementFunction(
   const after = offsetBy(before, 4 * wordCount);
   const entry = routine.local();
   const slot: Address = { base: local.get(entry), offset: routine.at(table).offset };
+  const [report, remember] = [call(runtime.image, i32.const(position)), copyCells(slot, before, 2 * wordCount)];
   const compared = () => [
     when(i32.eqz(global.get(known)), [image(past, before), global.set(known, i32.const(1))]),
     image(next, after),
@@ -61,8 +62,7 @@ export function refinementFunction(
         i32.mul(i32.and(hash(routine, before, 2 * wordCount), i32.const(pairs - 1)), i32.const(8 * wordCount)),
       ),
       when(i32.eqz(sameCells(routine, slot, before, 2 * wordCount)), [
-        runtime.everyImage ? [] : copyCells(slot, before, 2 * wordCount),
-        call(runtime.image, i32.const(position)),
+        runtime.cachesImage ? [report, when(runtime.cachesImage, remember)] : [remember, report],
         notPassed,
       ]),
     ]),

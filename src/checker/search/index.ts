@@ -63,6 +63,7 @@ export {
 export { type PartProfile, type Profile, profileStates } from "./profile/profile.ts";
 export { createTaskHandler, type StartWorker, type Task } from "./task.ts";
 export { createGenerator, type Generator } from "./walks/generator.ts";
+export type { WalkReport } from "./walks/messages.ts";
 export type { SmallerSearch } from "./walks/routed-walks.ts";
 export {
   randomWalks,
@@ -74,4 +75,3 @@ export {
 } from "./walks/simulate.ts";
 export type { WalkSource } from "./walks/walk-runner.ts";
 export { type PartWalks, walkedStates, walkedWords } from "./walks/walked-states.ts";
-export type { WalkReport } from "./walks/walker.ts";

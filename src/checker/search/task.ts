@@ -4,7 +4,8 @@ import { Helper, type SearchTask } from "./compiled/search-worker.ts";
 import { type ChunkRequest, createExpanderHandler, type ExpanderTask } from "./disk/expander.ts";
 import type { StartWorkerFor } from "./generic/worker.ts";
 import { type CasesTask, createCaseHandler, createGraphHandler, type GraphTask } from "./liveness/index.ts";
-import { Walker, type WalkRequest, type WalkTask } from "./walks/walker.ts";
+import type { WalkRequest, WalkTask } from "./walks/messages.ts";
+import { walkerFor } from "./walks/walk-runner.ts";
 
 export type Task = SearchTask | ExpanderTask | GraphTask | CasesTask | WalkTask;
 
@@ -33,7 +34,7 @@ export function createTaskHandler(task: Task): (request: unknown) => unknown {
       return (request) => search(request as Parameters<typeof search>[0]);
     }
     case "walks": {
-      const walker = new Walker(task.assignment);
+      const walker = walkerFor(task.assignment);
       return (request) => walker.run(request as WalkRequest);
     }
     default:

@@ -72,8 +72,8 @@ export interface Runtime {
    * the address in `images`.
    */
   readonly image: number;
-  /** Call `image` even for pairs that were reported recently. */
-  readonly everyImage?: boolean;
+  /** Code that says, after `image`, whether the pair may be cached (default: always). */
+  readonly cachesImage?: Code;
   /**
    * (capacityId: i32) → (). Called on a capacity overflow, of a network's slots or of another buffer (see
    * `layout/capacities.ts`). The branch is dropped, all results so far are invalid, and the model must be recompiled
@@ -110,6 +110,8 @@ export interface CompileOptions {
   readonly reportsRenaming?: boolean;
   /** The maximum number of cached results per property. If absent, nothing is memoized. */
   readonly maxMemoEntries?: number;
+  /** The maximum length of the key under which a definition's result is cached. */
+  readonly maxMemoWords?: number;
   /** Whether full states are compared instead of fingerprints. */
   readonly exact?: boolean;
   /** Whether each state needs two independent fingerprints. */

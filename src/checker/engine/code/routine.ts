@@ -87,6 +87,7 @@ export interface Compilation {
   readonly someCompletes: (actions: readonly Action[], process: Expr | undefined, scope: Scope) => Code;
   /** The maximum number of cached results per property, or undefined if memoization is off. */
   readonly maxMemoEntries: number | undefined;
+  readonly maxMemoWords?: number;
   readonly deadData?: DeadData;
   readonly features: Features;
   /** Absent if coverage is not recorded. */

@@ -98,6 +98,7 @@ export const i32 = {
   xor: binary(0x73),
   shl: binary(0x74),
   shrU: binary(0x76),
+  rotl: binary(0x77),
   wrap: unary(0xa7), // from i64
   atomicLoad: (address: Code, offset = 0): Code => [address, atomic(0x10, 2, offset)],
   atomicStore: (address: Code, value: Code, offset = 0): Code => [address, value, atomic(0x17, 2, offset)],

@@ -4,9 +4,8 @@
  * does not depend on which worker took which walk.
  */
 import { createGenerator, type Generator } from "./generator.ts";
-import { maxViews, type Sighting } from "./view-tracker.ts";
+import type { Sighting, WalkAssignment, WalkGuide, WalkReport } from "./messages.ts";
 import type { WalkRunner, WalkSource } from "./walk-runner.ts";
-import type { WalkAssignment, WalkGuide, WalkReport } from "./walker.ts";
 
 interface Entry {
   visits: number;
@@ -14,6 +13,8 @@ interface Entry {
   weights: WalkGuide["weights"];
 }
 
+/** Limits the memory of the archive. */
+const maxViews = 100_000;
 export const walksPerRound = 128;
 export const actionWeights = [1, 6, 36];
 /** A walk inherits from the least visited of this many random entries. */

@@ -9,8 +9,15 @@ export type Generator = (bound: number) => number;
 
 const warmUp = 15;
 
+/** The initial words of the generator for walk number `walk`. */
+export const seedWordsOf = (seed: number, walk: number): readonly [number, number, number] => [
+  seed,
+  Math.floor(seed / 2 ** 32) ^ 0x9e3779b9,
+  walk,
+];
+
 /** Creates the generator for walk number `walk`. */
 export function createGenerator(seed: number, walk: number): Generator {
-  const next = sfc32([seed, Math.floor(seed / 2 ** 32) ^ 0x9e3779b9, walk], warmUp);
+  const next = sfc32(seedWordsOf(seed, walk), warmUp);
   return (bound) => Math.floor((next() / 2 ** 32) * bound);
 }

@@ -8,8 +8,8 @@ import type { Generator } from "./generator.ts";
 /** Indices of actions. */
 export type Route = readonly number[];
 
-/** Draws a step of an action with these weights, and returns its index, if there is one. */
-type DrawStep = (weights: readonly number[]) => number | undefined;
+/** Draws a step of an action with these weights, and returns whether there is one. */
+type DrawStep = (weights: readonly number[]) => boolean;
 
 /** The chance in 16 that a walk repeats an action, by the action's weight. */
 const repetitions: Readonly<Record<number, number>> = { 1: 0, 6: 10, 36: 15 };
@@ -23,7 +23,7 @@ export function routeFollower(
   taken: readonly number[],
   draw: Generator,
   drawStep: DrawStep,
-): () => number | undefined {
+): () => boolean {
   const lookBack = draw(maxLookBack + 1);
   const drawAmong = (from: number, to: number) => {
     const allowed = new Array<number>(weights.length).fill(0);
@@ -36,16 +36,14 @@ export function routeFollower(
   let latest = -1;
   return () => {
     for (; place < route.length; place++) {
-      const step = drawAmong(place, place + 1);
-      if (step !== undefined) {
+      if (drawAmong(place, place + 1)) {
         latest = place;
         if (draw(16) >= repetitions[weights[route[place]!]!]!) place += 1;
-        return step;
+        return true;
       }
-      const earlier = route[latest] === route[place] ? undefined : drawAmong(place - lookBack, place);
-      if (earlier !== undefined) {
+      if (route[latest] !== route[place] && drawAmong(place - lookBack, place)) {
         latest = -1;
-        return earlier;
+        return true;
       }
     }
     return drawAmong(0, route.length);

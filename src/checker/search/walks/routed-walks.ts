@@ -8,9 +8,9 @@
  *     searches … until a route | attempt | searches | attempt, along the latest route | searches | …
  */
 import { GuidedWalks, walksPerRound } from "./archive.ts";
+import type { WalkAssignment, WalkReport } from "./messages.ts";
 import type { Route } from "./route.ts";
 import { WalkRunner, type WalkRunnerOptions } from "./walk-runner.ts";
-import type { WalkAssignment, WalkReport } from "./walker.ts";
 
 /** The search of one smaller configuration. */
 export interface SmallerSearch {

@@ -5,7 +5,7 @@
  */
 
 import { assert, type Supervisor } from "../../../base/support/index.ts";
-import type { CapacityOverflow, ProbeAssembly, ViewLayout } from "../../engine/index.ts";
+import type { CapacityOverflow, ProbeAssembly } from "../../engine/index.ts";
 import { confirmEvents, type Levels, namesOfProblems } from "../compiled/confirm-events.ts";
 import type { Engine } from "../compiled/engine.ts";
 import { Findings } from "../generic/findings.ts";
@@ -14,11 +14,12 @@ import type { Arrival } from "../generic/path.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { GuidedWalks } from "./archive.ts";
+import { GuidedWalker } from "./guided-walker.ts";
+import { originOf, type WalkAssignment, type WalkFailure, type WalkReport, type WalkTask } from "./messages.ts";
 import { randomsOf } from "./randoms.ts";
 import { RoutedWalks, type SmallerSearches } from "./routed-walks.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner, type WalkSource } from "./walk-runner.ts";
-import { originOf, type WalkAssignment, Walker, type WalkFailure, type WalkReport, type WalkTask } from "./walker.ts";
 
 export interface SimulationOptions {
   readonly walks: number;
@@ -69,16 +70,15 @@ export const walksPerBlock = 256;
 
 /** The model to walk: its probe, and the function that packs an interpreter state for it. */
 export interface WalkableModel<State> {
+  /** The walks are guided if it has their loop. */
   readonly probe: ProbeAssembly;
-  /** Present for guided walks. */
-  readonly views?: ViewLayout;
   readonly encode: Engine<State>["encode"];
 }
 
 /** Checks the initial states, and packs those that walks can start in. */
 function prepareWalks<State, Step extends Edge<State>, Label, Failure>(
   plain: Searchable<State, Step, Label, Failure>,
-  { probe, encode, views }: WalkableModel<State>,
+  { probe, encode }: WalkableModel<State>,
   options: SimulationOptions,
 ) {
   // The interpreter follows a failing walk with that walk's samples.
@@ -106,7 +106,6 @@ function prepareWalks<State, Step extends Edge<State>, Label, Failure>(
   }
   const assignment: WalkAssignment = {
     assembly: probe,
-    views,
     countsStates: options.countsStates,
     initial: starts.map(({ words }) => words),
     seed: options.seed,
@@ -143,16 +142,16 @@ export async function walkBlocks<State, Step extends Edge<State>, Label, Failure
 
 export async function randomWalks<State, Step extends Edge<State>, Label, Failure>(
   plain: Searchable<State, Step, Label, Failure>,
-  { probe, encode, views }: WalkableModel<State>,
+  { probe, encode }: WalkableModel<State>,
   options: SimulationOptions,
 ): Promise<SimulationResult<State, Step, Label, Failure>> {
   const { watch } = options;
   const started = watch.seconds;
-  const prepared = watch.cancellable(() => prepareWalks(plain, { probe, encode, views }, options));
+  const prepared = watch.cancellable(() => prepareWalks(plain, { probe, encode }, options));
   if (!("assignment" in prepared)) return prepared;
   const { findings, starts, assignment, machine, followed } = prepared;
   const local = () => new WalkRunner(assignment, options);
-  const runner = views ? new GuidedWalks(local(), assignment) : (options.source ?? local());
+  const runner = probe.loop ? new GuidedWalks(local(), assignment) : (options.source ?? local());
   const total = new Totals(probe.actionCount, new SeenStates(options.memoryBytes), () => watch.seconds - started);
   const routed = options.smaller && new RoutedWalks(options.smaller, assignment, options);
   let hasFailed = false;
@@ -194,7 +193,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   }));
   const replay = () => {
     const taken = walkFailure?.path ?? [];
-    const ordinals = walkFailure && views ? new Walker(assignment).ordinalsOf(taken) : taken;
+    const ordinals = walkFailure && probe.loop ? new GuidedWalker(assignment).ordinalsOf(taken) : taken;
     if ("crowded" in ordinals) return ordinals;
     const levels = new WalkPath([starts[origin.index]?.ordinal ?? 0, ...ordinals.slice(1)]);
     if (walkFailure) confirmEvents(machine, { encode }, findings, levels, events, options.deadlock);

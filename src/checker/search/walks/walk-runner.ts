@@ -6,14 +6,10 @@
 import { Cancelled, millisecondsBetweenPauses, type SlicedWork, type Supervisor } from "../../../base/support/index.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { WorkerPool } from "../generic/worker-pool.ts";
-import {
-  type WalkAssignment,
-  Walker,
-  type WalkGuide,
-  type WalkReport,
-  type WalkRequest,
-  type WalkTask,
-} from "./walker.ts";
+import { GuidedWalker } from "./guided-walker.ts";
+import type { WalkAssignment, WalkGuide, WalkReport, WalkRequest, WalkTask } from "./messages.ts";
+import { PlainWalker } from "./plain-walker.ts";
+import { Walker } from "./walker.ts";
 
 export interface WalkRunnerOptions {
   readonly workers: number;
@@ -23,9 +19,12 @@ export interface WalkRunnerOptions {
 
 /** The number of walks in one report of the current thread. It polls after each report, and during a slow one. */
 const walksPerReport = 8;
-const guidedWalksPerReport = 32;
+const guidedWalksPerReport = 128;
 /** Reading the clock can cost as much as a step, so it is read less often while steps take under a millisecond. */
 const maxStepsPerReading = 16;
+
+export const walkerFor = (assignment: WalkAssignment): Walker =>
+  assignment.assembly.loop ? new GuidedWalker(assignment) : new PlainWalker(assignment);
 
 type GuideOf = (walk: number) => WalkGuide;
 
@@ -55,7 +54,7 @@ export class WalkRunner implements WalkSource {
     this.#stop = new Int32Array(assignment.stop);
     this.#executor =
       workers < 2 || !startWorker
-        ? new Walker(assignment)
+        ? walkerFor(assignment)
         : new WorkerPool(workers, () => startWorker<WalkRequest, WalkReport>({ kind: "walks", assignment }));
   }
 
@@ -111,13 +110,15 @@ export class WalkRunner implements WalkSource {
     let lastReading = polled;
     let stepsPerReading = 1;
     let steps = 0;
-    for (const _ of walker.steps(request)) {
-      if (++steps < stepsPerReading) continue;
+    const isPauseDue = (): boolean => {
+      if (++steps < stepsPerReading) return false;
       const reading = now();
       stepsPerReading = reading - lastReading < 1 ? Math.min(maxStepsPerReading, 2 * stepsPerReading) : 1;
       steps = 0;
       lastReading = reading;
-      if (reading - polled < millisecondsBetweenPauses) continue;
+      return reading - polled >= millisecondsBetweenPauses;
+    };
+    for (const _ of walker.steps(request, isPauseDue)) {
       if (yield this.watch.pause) Atomics.store(this.#stop, 0, 1);
       polled = now();
     }

@@ -8,8 +8,7 @@ import type { Engine } from "../compiled/engine.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { GraphStart } from "../liveness/index.ts";
 import { actionWeights } from "./archive.ts";
-import { createGenerator } from "./generator.ts";
-import { drawWeighted } from "./walker.ts";
+import { createGenerator, type Generator } from "./generator.ts";
 
 export interface PartWalks {
   /** The number of states in all walks together, counting repeated ones. */
@@ -25,6 +24,16 @@ interface WalkSpace<Start, State> {
   stateOf(start: Start): State;
   /** Returns a function that lists an action's successors that differ from `state` and satisfy the constraints. */
   successorsOf(state: State): (action: number) => readonly State[];
+}
+
+/** Draws an index with a probability proportional to its weight. Returns undefined if all weights are 0. */
+function drawWeighted(weights: readonly number[], draw: Generator): number | undefined {
+  let total = 0;
+  for (let at = 0; at < weights.length; at++) total += weights[at]!;
+  if (total === 0) return undefined;
+  let index = 0;
+  for (let rest = draw(total); rest >= weights[index]!; index++) rest -= weights[index]!;
+  return index;
 }
 
 function walk<Start, State>(

@@ -24,7 +24,6 @@ export const maxNodes = 2000;
 /** The depth limit. The path to a state must be short enough to replay in the interpreter and draw as a run. */
 const maxLevels = 5000;
 const maxBytes = 256 * 2 ** 20;
-const maxImages = 20_000;
 /** The memory per state of the arrays below and of a chart. */
 const bytesPerState = 48;
 
@@ -138,9 +137,7 @@ export class ExploredGraph {
     const { properties, actions } = this.layout.model;
     const checked = [...properties.keys()].filter((at) => properties[at]!.kind !== "reachable");
     const assembly = assembleProbe(this.layout, checked, { everyImage: true });
-    const abstract = new Map(
-      [...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract, maxImages)]),
-    );
+    const abstract = new Map([...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract)]));
     const noteViolation = () => void this.#violationCount++;
     const crowded = (capacityId: number) => this.#search.noteOverflow(capacityId);
     const deadlock = () => {
