@@ -26,6 +26,7 @@ const emptyDurability: Durability = {
   sends: 0,
   persists: 0,
   excuses: [],
+  unknownWrites: [],
   unfollowed: [],
 };
 

@@ -36,6 +36,8 @@ export interface Durability {
   readonly persists: number;
   /** Changes annotated with `// not durable`. */
   readonly excuses: readonly { readonly span: Span; readonly reason: string }[];
+  /** The writes that would have to be awaited if they returned a promise, which their types do not tell. */
+  readonly unknownWrites: readonly { readonly name: string; readonly span: Span }[];
   /** The places at which the analysis loses track of a durable variable of the model, or has to guess. */
   readonly unfollowed: readonly { readonly variable: string; readonly span: Span; readonly reason: string }[];
 }
@@ -50,6 +52,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
   const sent = new Map<Node, Causes>();
   const left = new Map<Node, Causes>();
   const unawaited = new Set<Node>();
+  const unknownWrites = new Set<CallExpression>();
   const excuses = new Map<Node, string>();
   const seen = { sends: new Set<Node>(), persists: new Set<Node>(), changed: new Set<string>() };
   const unfollowed: Durability["unfollowed"][number][] = [];
@@ -74,6 +77,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     effects,
     send: (call: CallExpression, paths: PathStates) => keep(sent, call, paths),
     reportUnawaited: (call) => void unawaited.add(call),
+    reportUnknown: (call) => void unknownWrites.add(call),
     isExcused(node) {
       if (isRestoring(node)) return true;
       const reason = reasonAt(node);
@@ -127,6 +131,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     sends: seen.sends.size,
     persists: seen.persists.size,
     excuses: [...excuses].map(([node, reason]) => ({ span: code.spanOf(node), reason })),
+    unknownWrites: [...unknownWrites].map((call) => ({ name: calleeOf(call)!.name, span: code.spanOf(call) })),
     unfollowed,
   };
 

@@ -3,7 +3,7 @@
  * where they changed, the values of local boolean flags, and the path taken. Paths with equal abstract states are
  * merged, keeping the first.
  */
-import type { Node } from "ts-morph";
+import type { CallExpression, Node } from "ts-morph";
 
 /** A step of a path to show in a report, such as entering a function or taking a branch. */
 export interface Waypoint {
@@ -32,6 +32,8 @@ export interface PathState {
   /** Local variables that were set to `true` or `false`, keyed by the location of their declaration. */
   readonly flags: ReadonlyMap<string, boolean>;
   readonly steps: readonly Waypoint[];
+  /** The latest write, if its type is unknown and nothing has waited for it yet. */
+  readonly unknownWrite?: CallExpression | undefined;
 }
 
 export const initialPathState: PathState = { changed: new Map(), flags: new Map(), steps: [] };
@@ -41,12 +43,15 @@ export type PathStates = ReadonlyMap<string, PathState>;
 
 export const noPaths: PathStates = new Map();
 
+const placeOf = (node: Node): string => `${node.getSourceFile().getFilePath()}:${node.getPos()}`;
+
 export function pathKey(path: PathState): string {
   const changed = [...path.changed]
     .map(([cause, { isBeingWritten, promise = "" }]) => (isBeingWritten ? `${cause}…${promise}` : cause))
     .sort();
   const flags = [...path.flags].map(([name, value]) => `${name}=${value}`).sort();
-  return `${changed.join(" ")}|${flags.join(" ")}`;
+  const write = path.unknownWrite;
+  return `${changed.join(" ")}|${flags.join(" ")}|${write ? placeOf(write) : ""}`;
 }
 
 export const pathStatesOf = (paths: Iterable<PathState>): PathStates => {
@@ -90,7 +95,7 @@ export const mergeExits = (...all: readonly Exits[]): Exits => ({
 const maxChangesPerVariable = 4;
 
 export function withChange(path: PathState, name: string, node: Node): PathState {
-  const cause = `${name}@${node.getSourceFile().getFilePath()}:${node.getPos()}`;
+  const cause = `${name}@${placeOf(node)}`;
   const others = [...path.changed].filter(([other]) => other !== cause);
   const same = others.filter(([, change]) => change.name === name).map(([other]) => other);
   const forgotten = new Set(same.slice(0, Math.max(0, same.length + 1 - maxChangesPerVariable)));
@@ -115,6 +120,9 @@ export function withFinishedWrites(paths: PathStates, stored: Node): PathStates 
     changed: new Map([...path.changed].filter(([, one]) => !isFinished(one))),
   }));
 }
+
+export const withUnknownWrite = (paths: PathStates, unknownWrite: CallExpression | undefined): PathStates =>
+  mapPaths(paths, (path) => ({ ...path, unknownWrite }));
 
 export function withoutChanges(
   path: PathState,

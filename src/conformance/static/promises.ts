@@ -1,32 +1,95 @@
 /** Determines which calls return a promise, and whether their callers wait for it. */
-import { type CallExpression, Node, type Project, SyntaxKind } from "ts-morph";
+import { type CallExpression, Node, type Project, SyntaxKind, type Type, ts } from "ts-morph";
 import { calleeOf, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
 
+/** What a call or another expression gives. The types of packages are unknown, like `any`. */
+type ResultKind = "promise" | "value" | "unknown";
+
+/** The functions with which Node's `fs` writes synchronously. */
+const synchronousWrite = /^(?:writeFile|appendFile|writev?|fsync|fdatasync|rename|close)Sync$/;
+
 /**
- * Whether the callee is `async`, is declared to return a promise, or returns the result of such a call. A callee that
+ * It is a promise if the callee is `async`, is declared to return one, or returns the result of such a call. A callee that
  * is declared elsewhere counts if the code awaits it at any place. `active` holds the functions being examined.
  */
-export function returnsPromise(call: CallExpression, active: readonly Node[] = []): boolean {
+export function resultKindOf(call: CallExpression, active: readonly Node[] = []): ResultKind {
+  const kind = declaredKindOf(call, active);
+  // A cast can declare an unknown result: `disk.save() as void`.
+  return kind === "unknown" ? kindOfType(withWrappers(call).getType()) : kind;
+}
+
+function declaredKindOf(call: CallExpression, active: readonly Node[]): ResultKind {
   const target = unwrap(call.getExpression());
-  const fn = isFunction(target) ? target : calleeOf(call)?.declaration;
+  const callee = calleeOf(call);
+  const fn = isFunction(target) ? target : callee?.declaration;
   const signature = fn ?? signatureOf(target);
-  if (!signature)
-    return !call.getArguments().some(isClosure) && awaitedCallees(call.getProject()).has(target.getText());
-  if (Node.isAsyncable(signature) && signature.isAsync()) return true;
-  const type = Node.isReturnTyped(signature) ? signature.getReturnTypeNode() : undefined;
-  if (type) return /^Promise(Like)?\b/.test(type.getText());
+  if (Node.isAsyncable(signature) && signature.isAsync()) return "promise";
+  const declared = signature?.compilerNode;
+  const type = declared && ts.isFunctionLike(declared) ? (declared.type ?? ts.getJSDocReturnType(declared)) : undefined;
+  if (type && /(?:^|\|)\s*Promise(Like)?\b/.test(type.getText())) return "promise";
   const body = fn?.getBody();
-  if (!fn || !body || active.includes(fn)) return false;
+  if (type || !fn || !body) {
+    const kind = kindOfType(call.getType());
+    if (kind !== "unknown") return kind;
+    if (synchronousWrite.test(callee?.name ?? "")) return "value";
+    const isAwaitedElsewhere = awaitedCallees(call.getProject()).has(target.getText());
+    return isAwaitedElsewhere && !call.getArguments().some(isClosure) ? "promise" : "unknown";
+  }
+  if (active.includes(fn)) return "value";
   const results = Node.isBlock(body)
     ? body
         .getDescendantsOfKind(SyntaxKind.ReturnStatement)
         .flatMap((one) => (one.getFirstAncestor(isFunction) === fn ? (one.getExpression() ?? []) : []))
     : [body];
-  return results.map(unwrap).some((result) => {
-    if (Node.isNewExpression(result)) return result.getExpression().getText() === "Promise";
-    return Node.isCallExpression(result) && (isChained(result) || returnsPromise(result, [...active, fn]));
-  });
+  return combined(
+    results.map((one) => {
+      const result = unwrap(one);
+      if (Node.isNewExpression(result) && result.getExpression().getText() === "Promise") return "promise";
+      if (!Node.isCallExpression(result)) return kindOfType(one.getType());
+      return isChained(result) ? "promise" : resultKindOf(result, [...active, fn]);
+    }),
+  );
 }
+
+const combined = (kinds: readonly ResultKind[]): ResultKind =>
+  kinds.includes("promise") ? "promise" : kinds.includes("unknown") ? "unknown" : "value";
+
+function kindOfType(type: Type): ResultKind {
+  if (type.isUnion()) return combined(type.getUnionTypes().map(kindOfType));
+  if (type.isAny() || type.isUnknown() || type.isTypeParameter()) return "unknown";
+  // Without the standard library, the result of an `async` function has an empty object type.
+  if (type.isObject() && !type.getSymbol() && type.getProperties().length === 0) return "unknown";
+  return type.getProperty("then") ? "promise" : "value";
+}
+
+/** Returns the node together with the parentheses and casts around it. */
+function withWrappers(node: Node): Node {
+  const parent = node.getParentOrThrow();
+  return unwrap(parent) === parent ? node : withWrappers(parent);
+}
+
+/** Whether the call's result is that of the enclosing function. */
+export function isReturned(call: Node): boolean {
+  const user = userOf(call);
+  return Node.isReturnStatement(user) || isClosure(user);
+}
+
+/** Returns the node that receives a value, through parentheses, casts, and the branches of `?:`, `&&`, `||` and `??`. */
+function userOf(value: Node): Node {
+  const node = withWrappers(value);
+  const parent = node.getParentOrThrow();
+  const isBranch = Node.isConditionalExpression(parent)
+    ? parent.getCondition() !== node
+    : Node.isBinaryExpression(parent) &&
+      parent.getRight() === node &&
+      ["&&", "||", "??"].includes(parent.getOperatorToken().getText());
+  return isBranch ? userOf(parent) : parent;
+}
+
+/** Whether the call may report its end to a callback: it is passed a closure, or is inside `new Promise(…)`. */
+export const hasCallback = (call: CallExpression): boolean =>
+  call.getArguments().some(isClosure) ||
+  call.getFirstAncestor(isFunction)?.getParentIfKind(SyntaxKind.NewExpression)?.getExpression().getText() === "Promise";
 
 /** Returns the signature of a callee that has no body, such as a method of an interface. */
 function signatureOf(target: Node): Node | undefined {
@@ -75,9 +138,7 @@ function awaitedCallees(project: Project): ReadonlySet<string> {
 
 /** Whether the call's result is awaited, returned or chained with `then`. */
 export function isAwaited(call: Node): boolean {
-  const parent = call.getParent();
-  if (parent === undefined) return false;
-  if (Node.isParenthesizedExpression(parent)) return isAwaited(parent);
+  const parent = userOf(call);
   if (Node.isAwaitExpression(parent) || Node.isReturnStatement(parent)) return true;
   if (isClosure(parent)) return !isDiscarded(call);
   // A call inside `Promise.all([…])` is awaited if the outer call is.

@@ -15,8 +15,18 @@ import {
   withFinishedWrites,
   withoutChanges,
   withUnfinishedWrites,
+  withUnknownWrite,
 } from "./path-state.ts";
-import { dropsPromises, isAwaited, isChained, isPromiseArgument, returnsPromise, storedAs } from "./promises.ts";
+import {
+  dropsPromises,
+  hasCallback,
+  isAwaited,
+  isChained,
+  isPromiseArgument,
+  isReturned,
+  resultKindOf,
+  storedAs,
+} from "./promises.ts";
 import { isAssignedCopy, keepsIdentity, type SideEffects } from "./side-effects.ts";
 
 /** The services and callbacks that the expression walker needs. */
@@ -28,6 +38,8 @@ export interface WalkContext {
   send(call: CallExpression, paths: PathStates): void;
   /** Called at a persist call that is not awaited. */
   reportUnawaited(call: CallExpression): void;
+  /** Called at a persist call that would have to be awaited if it returned a promise, which is unknown. */
+  reportUnknown(call: CallExpression): void;
   /** Whether this change is exempt from the durability check, for example by an annotation. */
   isExcused(node: Node): boolean;
 }
@@ -69,6 +81,7 @@ export class ExpressionWalker {
         this.walk(node.getExpression(), paths),
       );
     const after = node.forEachChildAsArray().reduce((before, child) => this.walk(child, before), paths);
+    if (Node.isAwaitExpression(node)) return withUnknownWrite(after, undefined);
     // Any use of a stored promise is assumed to wait for it.
     if (Node.isIdentifier(node) || Node.isPropertyAccessExpression(node)) return withFinishedWrites(after, node);
     if (Node.isNewExpression(node) && node.getExpression().getText() === "Promise")
@@ -136,23 +149,16 @@ export class ExpressionWalker {
       const fn = isFunction(given) ? given : Node.isIdentifier(given) ? declarationOf(given) : undefined;
       return fn ? [fn] : [];
     });
+    if (isChained(call)) after = withUnknownWrite(after, undefined);
     switch (kind) {
       case "send":
+        for (const { unknownWrite } of after.values()) if (unknownWrite) this.#context.reportUnknown(unknownWrite);
         this.#context.send(call, after);
         return after;
       case "update":
         return this.#change(effects.updatedBy(call), call, this.#runCallbacks(closures, after));
-      case "persist": {
-        if (!isAwaited(call) && returnsPromise(call)) {
-          this.#context.reportUnawaited(call);
-          return after;
-        }
-        const written = effects.persistedBy(call);
-        return this.#runCallbacks(
-          closures,
-          mapPaths(after, (path) => withoutChanges(path, written)),
-        );
-      }
+      case "persist":
+        return this.#persist(call, closures, after);
       default:
     }
     const mutated = effects.mutatedBy(call);
@@ -163,8 +169,40 @@ export class ExpressionWalker {
     const given = mergePaths(this.#runCallbacks(closures, after), ...suspended);
     const fn = isFunction(target) ? target : callee?.declaration;
     if (!fn) return given;
-    if (isAwaited(call) || !returnsPromise(call)) return this.#context.enter(fn, given, call);
-    return this.#enterUnawaited(fn, given, call);
+    if (isAwaited(call)) return this.#context.enter(fn, given, call);
+    const result = resultKindOf(call);
+    if (result === "promise") return this.#enterUnawaited(fn, given, call);
+    return mapPaths(this.#context.enter(fn, given, call), (path) => {
+      const write = path.unknownWrite;
+      if (!write || !isReturned(write) || hasCallback(write)) return path;
+      // The function passes on the result of the write, so its return type can declare that.
+      if (
+        result === "value" &&
+        fn.containsRange(write.getPos(), write.getEnd()) &&
+        fn.getSourceFile() === write.getSourceFile()
+      )
+        return { ...path, unknownWrite: undefined };
+      if (isDiscarded(call)) this.#context.reportUnknown(write);
+      return path;
+    });
+  }
+
+  /**
+   * A write of unknown type is reported at once if its result is dropped. If the result is kept or returned, or a callback
+   * may get it, it is reported only at a send that comes before the next `await`.
+   */
+  #persist(call: CallExpression, closures: readonly FunctionNode[], paths: PathStates): PathStates {
+    const result = isAwaited(call) && !isReturned(call) ? "value" : resultKindOf(call);
+    if (result === "promise" && !isAwaited(call)) {
+      this.#context.reportUnawaited(call);
+      return paths;
+    }
+    const names = this.#context.effects.persistedBy(call);
+    const written = mapPaths(paths, (path) => withoutChanges(path, names));
+    if (result !== "unknown" || ![...paths.values()].some(({ changed }) => changed.size > 0))
+      return this.#runCallbacks(closures, written);
+    if (isDiscarded(call) && closures.length === 0 && !hasCallback(call)) this.#context.reportUnknown(call);
+    return withUnknownWrite(this.#runCallbacks(closures, withUnknownWrite(written, undefined)), call);
   }
 
   /** Analyses a chain such as `save().then(…)` that is not awaited. The statements after it run before it has written. */

@@ -15,7 +15,7 @@ export function checksOfCode(
   file: string,
   unchecked: readonly string[],
 ): readonly Checked[] {
-  const { diagnostics, unseen, changed, sends, unfollowed } = report.durability;
+  const { diagnostics, unseen, changed, sends, unknownWrites, unfollowed } = report.durability;
   const suite = { suite: `code of ${model.name}`, file };
   const item = (name: string, outcome: CheckOutcome): Checked => ({ ...suite, name, ...outcome });
   const checksFor = (name: string, findings: readonly Diagnostic[], otherwise: CheckOutcome): readonly Checked[] =>
@@ -30,13 +30,23 @@ export function checksOfCode(
   const tracePointFindings = report.findings.filter((finding) => !diagnostics.includes(finding));
   return [
     ...checksFor("trace points match the model's actions", tracePointFindings, { verdict: "holds" }),
-    ...checksFor(
-      "state is persisted before sending",
-      diagnostics,
-      lacksSends
-        ? { verdict: "undecided", reason: "no send calls were found; name them with `--send`" }
-        : { verdict: "holds" },
-    ),
+    ...(unknownWrites.length > 0 && diagnostics.length === 0 && !lacksSends
+      ? []
+      : checksFor(
+          "state is persisted before sending",
+          diagnostics,
+          lacksSends
+            ? { verdict: "undecided", reason: "no send calls were found; name them with `--send`" }
+            : { verdict: "holds" },
+        )),
+    ...unknownWrites.map(({ name, span }) => ({
+      ...item(`the write at ${lineOf(span)} ends before sending`, {
+        verdict: "undecided",
+        reason: `it is unknown whether \`${name}\` returns a promise; await it, or if it is synchronous, declare its return type or write \`${voidCast(name, span)}\``,
+      }),
+      file: span.source.path,
+      place: span,
+    })),
     ...unseen.map((name) =>
       item(
         `${name} is persisted before sending`,
@@ -54,5 +64,8 @@ export function checksOfCode(
     ...(report.findings.length > 0 ? [] : modelOmissions(model, suite)),
   ];
 }
+
+const voidCast = (name: string, { source }: Span): string =>
+  /\.[cm]?tsx?$/.test(source.path) ? `${name}(…) as void` : `/** @type {void} */ (${name}(…))`;
 
 export const lineOf = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;

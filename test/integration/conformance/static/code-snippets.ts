@@ -55,6 +55,18 @@ export function causes(code: string): readonly number[] {
   return [...new Set(lines)].sort((one, other) => one - other);
 }
 
+/** Returns the rules of the durability findings, and `unknown` for each write whose type decides the verdict. */
+export function writeVerdicts(code: string, path = "snippet.ts", names: Partial<CodeNames> = {}): readonly string[] {
+  const { errors, durability } = checkCode([{ source: { path, text: code }, isChecked: true }], model, {
+    ...defaultNames,
+    ...names,
+  });
+  return [
+    ...[...errors, ...durability.diagnostics].map(({ rule }) => rule),
+    ...durability.unknownWrites.map(() => "unknown"),
+  ];
+}
+
 /** Returns what the analysis could not follow, as `variable: reason`. */
 export function unfollowed(code: string): readonly string[] {
   const { durability } = checkCode(

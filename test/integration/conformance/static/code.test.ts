@@ -83,6 +83,22 @@ describe("a user's project", () => {
     expect(code).toBe(0);
   });
 
+  it("is undecided in every report if a write has no type and no `await`", async () => {
+    const files = planted("voter.ts", "if (changed) await this.keep();", "if (changed) disk.save();");
+    const {
+      code,
+      output,
+      files: saved,
+    } = await check(files, ...projectArguments, "--sarif", "out.sarif", "--junit", "out.xml");
+    expect(code).toBe(3);
+    for (const text of [output.replace(/\s+/g, " "), String(saved.get("out.sarif")), String(saved.get("out.xml"))]) {
+      expect(text).toContain(`the write at ${project}/voter.ts:69`);
+      expect(text).toContain("write `save(…) as void`");
+    }
+    const json = JSON.parse((await check(files, ...projectArguments, "--json")).output) as JsonReport;
+    expect(json).toMatchObject({ exit: 3, results: [{ verdict: "unknown" }] });
+  });
+
   it.each<readonly [string, string, string, readonly string[]]>([
     [
       "the vote is granted before it is saved",
