@@ -17,6 +17,10 @@ export const quotedName = (name: string): string => `"${name.replaceAll('"', '""
 export const isReady = (input: string): boolean =>
   input.includes("Z\0\0\0\x05") && messagesIn(input).some(({ type }) => type === "Z");
 
+/** The latest value that the server has reported for a setting in these messages. */
+export const parameterIn = (messages: readonly Message[], name: string): string | undefined =>
+  messages.findLast(({ type, body }) => type === "S" && body.startsWith(`${name}\0`))?.body.split("\0")[1];
+
 /** The process ids that a client sees. They are the same for all sessions, which keeps those interchangeable. */
 export const shownPids = { own: int32(1), other: int32(2) };
 
@@ -24,6 +28,8 @@ export class Backend extends Connection {
   pid = 0;
   /** The server's answer to a login, without the process id. */
   greeting = "";
+  /** The major version of the server. */
+  version = 0;
   /** The notifications that have arrived with the answers to `query`. */
   readonly notifications: Message[] = [];
 
@@ -36,6 +42,7 @@ export class Backend extends Connection {
     backend.greeting = joined(
       messages.map((one) => (one.type === "K" ? { ...one, body: shownPids.own + int32(1) } : one)),
     );
+    backend.version = Number.parseInt(parameterIn(messages, "server_version")!, 10);
     return backend;
   }
 

@@ -5,11 +5,12 @@ import { findProgram } from "../core/programs.ts";
 import { type MachineOptions, ServerError } from "../core/server.ts";
 import { Backend, quoted } from "./backend.ts";
 import { startOnNewFolder } from "./data-folder.ts";
-import { dynamicSqlFunctions } from "./dynamic-sql.ts";
+import { dynamicSqlFunctions, softErrorFunctions } from "./dynamic-sql.ts";
 import { instrumentation } from "./instrumentation.ts";
 import { pauseFunctions } from "./pauses.ts";
-import { timeoutNames } from "./sql-text.ts";
+import { settingFunctions } from "./setting-functions.ts";
 import { adminName, statisticsViews } from "./statistics.ts";
+import { realDeadlockTimeout, timeoutNames } from "./timeouts.ts";
 
 const product = "PostgreSQL";
 const minVersion = 14;
@@ -36,7 +37,7 @@ const settings = {
   jit: "off",
   max_parallel_workers_per_gather: 0,
   synchronize_seqscans: "off",
-  deadlock_timeout: "20d",
+  deadlock_timeout: realDeadlockTimeout,
   "lockstep.searching": "off",
   "lockstep.draws": 0,
   "lockstep.latest_tick": 0,
@@ -49,7 +50,13 @@ const run = `"$PROGRAM" -D data ${Object.entries(settings)
   .map(([name, value]) => `-c ${name}=${value}`)
   .join(" ")}`;
 
-const templateSql = instrumentation + pauseFunctions + dynamicSqlFunctions + statisticsViews;
+const templateSql = ({ version }: Backend): string =>
+  instrumentation +
+  pauseFunctions +
+  settingFunctions(version) +
+  dynamicSqlFunctions +
+  (version < 16 ? "" : softErrorFunctions) +
+  statisticsViews;
 
 const clusters = new Map<string, Cluster>();
 
@@ -69,14 +76,14 @@ export class Cluster {
     if (known && (await known.#isUnchanged().catch(() => false))) return known;
     const server = await startOnNewFolder({ product, program, run, stopSignal: "QUIT", refusesRoot: true }, options);
     const template = await Backend.open(server, "template1");
-    const version = Number.parseInt(String(await template.query("show server_version")), 10);
+    const { version } = template;
     if (version < minVersion) {
       await server.stop();
       throw new ServerError(
         `\`${program}\` is ${product} ${version}; install version ${minVersion} or later, or set \`bin\``,
       );
     }
-    await template.query(templateSql).finally(() => template.close());
+    await template.query(templateSql(template)).finally(() => template.close());
     const cluster = new Cluster(server, await Backend.open(server, "postgres"));
     clusters.set(program, cluster);
     return cluster;
@@ -94,7 +101,7 @@ export class Cluster {
     await this.#admin.query(`create database ${name} template template0 ${await this.#localeOf(collation)}`);
     await this.#admin.query(`alter database ${name} set lockstep.locale = ${quoted(collation)}`);
     const backend = await Backend.open(this.server, name);
-    await backend.query(templateSql).finally(() => backend.close());
+    await backend.query(templateSql(backend)).finally(() => backend.close());
     return name;
   }
 

@@ -1,9 +1,9 @@
 /**
- * The server's functions for text that exists only at run time: a time such as `'now'`, the argument of EXECUTE, and the
- * name of a setting. They do for that text what `sql-text.ts` does for the text of a request.
+ * The server's functions for text that exists only at run time: a time such as `'now'`, and the argument of EXECUTE.
+ * They do for that text what `sql-text.ts` does for the text of a request.
  */
 import { isSearching, report } from "./instrumentation.ts";
-import { clockKeywords, redirectedSettings } from "./sql-text.ts";
+import { clockKeywords } from "./sql-text.ts";
 
 const keywords = Object.keys(clockKeywords).join("|");
 
@@ -41,7 +41,7 @@ ${Object.values(clockKeywords).map(timeInput).join("")}
 -- Rewrites the clock keywords. The event lets the lexer check the result, and find what else the statement does.
 create function lockstep.dynamic_sql(sql text) returns text strict language plpgsql as $f$
 declare
-  rest text collate "C" := sql;
+  rest text collate "C" := lockstep.with_redirected_settings(sql);
   result text := '';
   previous text := '';
   depth int := 0;
@@ -70,22 +70,24 @@ begin
   end loop;
   if ${isSearching} then ${report("'sql', result || rest")}; end if;
   return result || rest;
-end $f$;
+end $f$;`;
 
-create function lockstep.setting_name(name text) returns text immutable language sql
-  return case when lower(name) = any ('{${redirectedSettings}}') then 'lockstep.' || name else name end;
-
--- A request may block after it has set a timeout, and cannot be asked for the value then.
-alter function set_config rename to real_set_config;
-create function pg_catalog.set_config(text, text, bool) returns text language plpgsql as $$
+/** An input function in PL/pgSQL can only raise its errors, so the functions that ask for a soft error must catch them. */
+export const softErrorFunctions = `
+alter function pg_input_error_info rename to real_pg_input_error_info;
+create function pg_catalog.pg_input_error_info(value text, type_name text,
+  out message text, out detail text, out hint text, out sql_error_code text) stable strict language plpgsql as $$
 declare
-  value text;
+  stack text;
 begin
-  if lockstep.setting_name($1) is not distinct from $1 then return real_set_config($1, $2, $3); end if;
-  -- A real setting validates the value, and chooses its unit.
-  if $2 is not null then value := real_set_config('lock_timeout', $2, true); end if;
-  perform real_set_config('lock_timeout', '0', true);
-  value := real_set_config(lockstep.setting_name($1), value, $3);
-  if ${isSearching} then ${report("'timeout', lower($1), value")}; end if;
-  return value;
-end $$;`;
+  select * into message, detail, hint, sql_error_code from real_pg_input_error_info(value, type_name);
+exception when data_exception then
+  get stacked diagnostics message = message_text, detail = pg_exception_detail, hint = pg_exception_hint,
+    sql_error_code = returned_sqlstate, stack = pg_exception_context;
+  if stack !~ 'lockstep[.][a-z]+_in[(]' then raise; end if;
+  detail := nullif(detail, '');
+  hint := nullif(hint, '');
+end $$;
+alter function pg_input_is_valid rename to real_pg_input_is_valid;
+create function pg_catalog.pg_input_is_valid(text, text) returns bool stable strict language sql
+  return (pg_input_error_info($1, $2)).sql_error_code is null;`;

@@ -48,6 +48,8 @@ export type ServerEvent =
   | readonly [kind: "notify", channel: string]
   /** `set_config` has changed a timeout. */
   | readonly [kind: "timeout", name: string, value: string]
+  /** The column `source` of a redirected setting has been read in `pg_settings`. */
+  | readonly [kind: "settingSource", name: string]
   | readonly [kind: "refused", name: string];
 
 /** The sequences through which a request learns what `counters.ts` has chosen for it. */
@@ -69,7 +71,7 @@ export const inputsSql = (inputs: Inputs): string =>
 /** The tick before the first reading of the clock. Three digits make a tick easy to recognize in an answer. */
 export const initialTick = 100;
 
-export const isSearching = "current_setting('lockstep.searching') = 'on'";
+export const isSearching = "real_current_setting('lockstep.searching') = 'on'";
 export const report = (parts: string): string =>
   `raise info using errcode = '${eventCode}', message = json_build_array(${parts})::text`;
 export const valueIn = (sequence: string): string => `pg_sequence_last_value('lockstep.${sequence}')`;
@@ -86,7 +88,9 @@ const transactionTime = `case when real_now() < real_statement_timestamp() then 
 const uuid = (version: number, hex = "lockstep.draw()"): string =>
   `overlay(overlay(${hex} placing '${version}' from 13) placing '8' from 17)::uuid`;
 const fraction = "(('x' || left(lockstep.draw(), 13))::bit(52)::int8 / 2::float8 ^ 52)";
-const timedUuid = `lpad(to_hex(${valueIn("clock")}), 12, '0') || '7' || lpad(to_hex(${valueIn("draws")} % 4096), 3, '0') || left(lockstep.draw(), 16)`;
+const drawCount = `(${valueIn("draws")} + real_current_setting('lockstep.draws')::int)`;
+/** The counter has 12 bits, and carries into the milliseconds, so that the values ascend. */
+const timedUuid = `lpad(to_hex(${valueIn("clock")} + ${drawCount} / 4096), 12, '0') || '7' || lpad(to_hex(${drawCount} % 4096), 3, '0') || left(lockstep.draw(), 16)`;
 
 /** Patterns of signatures, and the expressions that replace those functions. The first match counts. Null refuses a call. */
 const replacements: readonly (readonly [RegExp, string | null])[] = [
@@ -126,20 +130,22 @@ const replacementRows = replacements.map(
 export const instrumentation = `
 create schema lockstep;
 grant usage on schema lockstep to public;
+alter function current_setting(text) rename to real_current_setting;
+alter function current_setting(text, bool) rename to real_current_setting;
 ${[...inputSequences, "draws"].map((name) => `create sequence lockstep.${name} minvalue ${-(2n ** 63n)}; select setval('lockstep.${name}', 0);`).join("")}
 grant all on all sequences in schema lockstep to public;
 
 -- 32 hexadecimal digits. nextval would change lastval, and a read-only transaction must count in a setting.
 create function lockstep.draw() returns text language plpgsql as $$
 declare
-  read_only bool := current_setting('transaction_read_only');
+  read_only bool := real_current_setting('transaction_read_only');
 begin
   if ${isSearching} then ${report("'random', read_only")}; end if;
-  if read_only then perform set_config('lockstep.draws', (current_setting('lockstep.draws')::int + 1)::text, true);
+  if read_only then perform set_config('lockstep.draws', (real_current_setting('lockstep.draws')::int + 1)::text, true);
   elsif ${isSearching} then perform setval('lockstep.draws', ${valueIn("draws")} + 1);
   else return md5(nextval('lockstep.draws')::text);
   end if;
-  return md5(concat_ws(' ', ${valueIn("seed")}, ${valueIn("draws")}, current_setting('lockstep.draws')));
+  return md5(concat_ws(' ', ${valueIn("seed")}, ${valueIn("draws")}, real_current_setting('lockstep.draws')));
 end $$;
 
 -- A float8 cannot hold the microseconds of every year.
@@ -151,11 +157,11 @@ end $$;
 -- A new tick for each call. A read-only transaction cannot change a sequence, so it counts in a setting.
 create function lockstep.next_tick() returns int8 language plpgsql as $$
 declare
-  tick int8 := greatest(${valueIn("tick")}, current_setting('lockstep.latest_tick')::int8) + 1;
+  tick int8 := greatest(${valueIn("tick")}, real_current_setting('lockstep.latest_tick')::int8) + 1;
 begin
   perform real_set_config('lockstep.latest_tick', tick::text, true);
   if ${isSearching} then ${report("'clock', tick")};
-  elsif not current_setting('transaction_read_only')::bool then perform setval('lockstep.tick', tick);
+  elsif not real_current_setting('transaction_read_only')::bool then perform setval('lockstep.tick', tick);
   end if;
   return tick;
 end $$;
@@ -163,7 +169,7 @@ end $$;
 -- Outside a search, and after a COMMIT in a procedure, a transaction takes a tick when it first needs one.
 create function lockstep.transaction_tick() returns int8 language plpgsql as $$
 begin
-  return coalesce(nullif(current_setting('lockstep.transaction_tick'), '0'),
+  return coalesce(nullif(real_current_setting('lockstep.transaction_tick'), '0'),
     real_set_config('lockstep.transaction_tick', lockstep.next_tick()::text, true));
 end $$;
 

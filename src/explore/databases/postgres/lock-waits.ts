@@ -42,13 +42,15 @@ export interface WaitEnd {
   readonly at: number;
   /** The SQLSTATE and the message with which the request fails. Undefined if it has got its lock. */
   readonly error?: readonly [string, string];
+  /** Whether it depends on which of the request's statements is waiting. `at` is then the earliest time. */
+  readonly isUncertain?: boolean;
 }
 
 /** Any member of a deadlock may be its victim. */
-export function endOfWait({ backend: { pid }, running, timeouts }: Session, waits: Waits): WaitEnd {
+export function endOfWait({ backend: { pid }, running }: Session, waits: Waits): WaitEnd {
   if (running!.pause || waits.get(pid)!.length === 0) return { at: Number.NEGATIVE_INFINITY };
   if (isOnCycle(pid, waits)) return { at: Number.NEGATIVE_INFINITY, error: ["40P01", "deadlock detected"] };
-  const { start, waitStart, code } = running!;
+  const { start, waitStart, code, possibleTimeouts } = running!;
   if (/lockstep\.lock_timeout/.test(code))
     throw new ServerError(
       refusalText(
@@ -56,10 +58,14 @@ export function endOfWait({ backend: { pid }, running, timeouts }: Session, wait
         "set it with `set_config`, or with SET LOCAL before the statement",
       ),
     );
-  const [lock, statement] = [waitStart + timeouts.lock_timeout, start + timeouts.statement_timeout];
-  return lock < statement
-    ? { at: lock, error: ["55P03", "canceling statement due to lock timeout"] }
-    : { at: statement, error: ["57014", "canceling statement due to statement timeout"] };
+  const ends = possibleTimeouts.map((timeouts): WaitEnd => {
+    const [lock, statement] = [waitStart + timeouts.lock_timeout, start + timeouts.statement_timeout];
+    return lock < statement
+      ? { at: lock, error: ["55P03", "canceling statement due to lock timeout"] }
+      : { at: statement, error: ["57014", "canceling statement due to statement timeout"] };
+  });
+  const first = ends.reduce((one, other) => (other.at < one.at ? other : one));
+  return { ...first, isUncertain: ends.some(({ at, error }) => at !== first.at || error![0] !== first.error![0]) };
 }
 
 /** Cancels a waiting request, and replaces the error in its answer. */

@@ -17,7 +17,7 @@ const lockClass = 0x4c6f636b;
 /** A row in this table runs a trigger at the commit. Tools that list the user's tables skip its schema. */
 const commits = "information_schema.lockstep_commits";
 const resetsPerTruncation = 500;
-const isReadOnly = "current_setting('transaction_read_only')::bool";
+const isReadOnly = "real_current_setting('transaction_read_only')::bool";
 
 /** The SQL that the triggers of `instrumentation.ts` call. */
 export const pauseFunctions = `
@@ -40,7 +40,7 @@ grant insert on ${commits} to public;
 
 create function lockstep.pause_at_commit() returns void language plpgsql as $$
 begin
-  if current_setting('lockstep.pauses_at_commit', true) = 'on' or ${isReadOnly} then return; end if;
+  if real_current_setting('lockstep.pauses_at_commit', true) = 'on' or ${isReadOnly} then return; end if;
   perform set_config('lockstep.pauses_at_commit', 'on', true);
   insert into ${commits} values (false);
 end $$;
@@ -71,7 +71,7 @@ create function lockstep.pause_at_next_ddl() returns text language sql
 
 create function lockstep.before_ddl() returns event_trigger language plpgsql as $$
 begin
-  if current_setting('lockstep.writing_request', true) = extract(epoch from real_statement_timestamp())::text
+  if real_current_setting('lockstep.writing_request', true) = extract(epoch from real_statement_timestamp())::text
     and ${pausesAt("commit")} then
     perform set_config('lockstep.writing_request', '', true), lockstep.pause('ddl');
   end if;
@@ -85,7 +85,7 @@ alter event trigger lockstep_before_ddl enable always;
 create function lockstep.pause_at_rows(t regclass) returns void language plpgsql as $$
 declare
   create_trigger text := $t$create trigger %1$s after %2$s on %3$s for each row
-    when (current_setting('lockstep.searching') = 'on' and lockstep.pause('row', %4$s.tableoid, to_json(%4$s), %5$s))
+    when (real_current_setting('lockstep.searching') = 'on' and lockstep.pause('row', %4$s.tableoid, to_json(%4$s), %5$s))
     execute function lockstep.report_write(); alter table only %3$s enable always trigger %1$s$t$;
 begin
   if ${valueIn("pause_rows")} is null then return; end if;

@@ -1,12 +1,19 @@
 /** One client's session on a real backend: its running request, and the state that outlasts a request. */
 import { ServerError } from "../core/server.ts";
-import { type Backend, isReady, rowsOf, shownPids } from "./backend.ts";
+import { type Backend, isReady, parameterIn, rowsOf, shownPids } from "./backend.ts";
 import { eventCode, type PauseEvent, type ServerEvent } from "./instrumentation.ts";
 import { decodeAll, int32, joined, type Message, message, messagesIn, sqlOf, statementNameOf } from "./messages.ts";
-import { refusalText, rewriteMessage, storesSql, timeoutNames, timeoutsSetBy } from "./sql-text.ts";
+import { possibleTimeoutsOf } from "./request-timeouts.ts";
+import { realTimeoutRefusal, rewriteMessage, storesSql } from "./sql-text.ts";
 import type { Write } from "./state-key.ts";
-
-type Timeouts = Readonly<Record<(typeof timeoutNames)[number], number>>;
+import {
+  durationOf,
+  realDeadlockTimeout,
+  redirectedSettings,
+  redirectedSettingsOf,
+  type Timeouts,
+  timeoutNames,
+} from "./timeouts.ts";
 
 /** A backend without a session, and the settings with which its sessions start. */
 export interface Spare {
@@ -19,8 +26,9 @@ export interface RunningRequest {
   /** `ReachableCode.all` of its SQL, and of the dynamic SQL that it has run. */
   code: string;
   readonly start: number;
-  /** When it last began to wait for a lock. */
+  /** When it last began to wait for a lock, and the timeouts that may apply to that wait. */
   waitStart: number;
+  possibleTimeouts: readonly Timeouts[];
   /** The pause at which it stands, with the number of its lock, and the part of the answer that precedes it. */
   pause?: { readonly event: PauseEvent; readonly number: number; readonly answer: string } | undefined;
   /** How many events, and how many bytes of its answer, it had sent at its latest pause. */
@@ -28,18 +36,15 @@ export interface RunningRequest {
   isDone(input: string): boolean;
 }
 
-const units: Readonly<Record<string, number>> = { us: 0.001, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
-
-/** A timeout of 0 never ends. */
-const millisecondsOf = (text: string): number =>
-  Number.parseFloat(text) * (units[/[a-z]+/.exec(text)?.[0] ?? ""] ?? 1) || Number.POSITIVE_INFINITY;
+/** Matches the start of the description of the one column that SHOW returns for a redirected setting. */
+const redirectedColumn = new RegExp(`^(\0\x01)lockstep\\.(?=(?:${redirectedSettings.join("|")})\0)`);
 
 const isEvent = ({ type, body }: Message): boolean => type === "N" && body.includes(`\0C${eventCode}\0`);
 
 export const eventsIn = (messages: readonly Message[]): ServerEvent[] =>
   decodeAll("N", messages.filter(isEvent)).map((notice) => JSON.parse(notice.message));
 
-/** Removes what differs between two runs of one history: the ids of processes, transactions and new tables. */
+/** Removes what differs between two runs of one history: the ids of processes, transactions and new tables. Also restores the names of settings. */
 function normalized(one: Message, { pid }: Backend, hasDdl: boolean): Message {
   const { type, body } = one;
   if (type === "A") return { ...one, body: shownPids[body.startsWith(int32(pid)) ? "own" : "other"] + body.slice(4) };
@@ -53,6 +58,7 @@ function normalized(one: Message, { pid }: Backend, hasDdl: boolean): Message {
   // Such as "cache lookup failed for relation 16502", after another session has dropped it.
   if (type === "E" && body.includes("\0CXX000\0"))
     return { ...one, body: body.replace(/\0M[^\0]*/, (text) => text.replace(/\b\d{5,}\b/g, "0")) };
+  if (type === "T" && redirectedColumn.test(body)) return { ...one, body: body.replace(redirectedColumn, "$1") };
   if (type !== "T" || !hasDdl) return one;
   return { ...one, body: body.slice(0, 2) + body.slice(2).replace(/([^\0]*\0).{4}(.{14})/gs, "$1\0\0\0\0$2") };
 }
@@ -86,9 +92,12 @@ export class Session {
   transactionStart = 0;
   /** When its last request ended. */
   idleStart = 0;
+  /** Those after its last request, and those before its transaction. */
   timeouts!: Timeouts;
+  #committedTimeouts!: Timeouts;
   /** The level of its transaction, or of the next one. Undefined while the server cannot be asked. */
   isolation: string | undefined;
+  #isSuperuser: boolean | undefined;
   #setsTimeouts = false;
   #setsIsolation = false;
 
@@ -153,37 +162,70 @@ export class Session {
   }
 
   start(messages: readonly Message[], code: string, now: number): void {
+    if (!this.isInTransaction) this.#committedTimeouts = this.timeouts;
     this.running = {
       messages,
       code,
       start: now,
       waitStart: now,
+      possibleTimeouts: [this.timeouts],
       reported: { events: 0, bytes: 0 },
       isDone: this.#endOf(messages),
     };
-    const bytes = joined(messages.map(rewriteMessage));
+    const bytes = joined(messages.map((one) => this.#rewrite(one)));
     this.#setsTimeouts ||= /_timeout/i.test(bytes + code);
     this.#setsIsolation ||= /isolation/i.test(bytes + code);
     if (this.#setsIsolation && /isolation|\b(?:commit|rollback|end|abort|reset)\b/.test(code))
       this.isolation = undefined;
-    // If the request blocks, the server cannot be asked what it has set.
-    if (this.#setsTimeouts)
-      for (const { name, value } of messages.flatMap((one) => timeoutsSetBy(sqlOf(one) ?? "")))
-        this.#setTimeout(name, value);
     this.backend.write(bytes);
   }
 
-  /** Applies the calls of `set_config` in the answer so far. A `statement_timeout` counts from the next statement. */
-  noteTimeouts(answer: readonly Message[]): void {
-    const earlier = eventsIn(answer.slice(0, answer.findLastIndex(({ type }) => type === "C") + 1)).length;
-    this.#setsTimeouts = true;
-    for (const [at, event] of eventsIn(answer).entries())
-      if (event[0] === "timeout" && (event[1] !== "statement_timeout" || at < earlier))
-        this.#setTimeout(event[1], event[2]);
+  /** A setting that the server lacks, or that the role may not change, keeps its name, so that the server rejects it. */
+  #rewrite(given: Message): Message {
+    const one = rewriteMessage(given);
+    if (one === given || !one.body.includes("_timeout")) return one;
+    const { version, greeting } = this.backend;
+    this.#isSuperuser ??= parameterIn(messagesIn(greeting), "is_superuser") === "on";
+    const body = one.body.replace(/(show\s+)? lockstep\.(\w+_timeout)/gi, (text, show = "", name: string) => {
+      const isDenied = name === "deadlock_timeout" && !show && !this.#isSuperuser;
+      return isDenied || !redirectedSettingsOf(version).includes(name) ? `${show} ${name}` : text;
+    });
+    return { ...one, body };
   }
 
-  #setTimeout(name: string, value: string): void {
-    this.timeouts = { ...this.timeouts, [name]: millisecondsOf(value) };
+  /** Records that the running request waits for a lock. A `statement_timeout` from `set_config` counts from the next statement. */
+  wait(answer: readonly Message[], now: number): void {
+    const running = this.running!;
+    running.waitStart = now;
+    const earlier = eventsIn(answer.slice(0, answer.findLastIndex(({ type }) => type === "C") + 1)).length;
+    const changes = eventsIn(answer).flatMap((event, at) =>
+      event[0] === "timeout" && (event[1] !== "statement_timeout" || at < earlier)
+        ? [[event[1], durationOf(event[2])]]
+        : [],
+    );
+    const known = {
+      current: this.timeouts,
+      committed: this.#committedTimeouts,
+      defaults: this.spare.defaults!.timeouts,
+    };
+    const finished = answer.filter(({ type }) => type === "C").length;
+    running.possibleTimeouts = possibleTimeoutsOf(this.#statementsRunBy(running.messages), finished, known).map(
+      (one) => ({
+        ...one,
+        ...Object.fromEntries(changes),
+      }),
+    );
+  }
+
+  /** The SQL of a request, in the order in which it runs. */
+  #statementsRunBy(messages: readonly Message[]): string {
+    const statements = new Map(this.statements);
+    const texts = messages.flatMap((one) => {
+      if (one.type === "P") statements.set(statementNameOf(one), one);
+      const statement = one.type === "B" ? statements.get(statementNameOf(one)) : one.type === "Q" && one;
+      return statement ? sqlOf(statement)! : [];
+    });
+    return texts.join("\n;");
   }
 
   /** Ends the running request with the server's answer, and returns what the client gets. */
@@ -192,6 +234,8 @@ export class Session {
     this.running = undefined;
     this.idleStart = now;
     const ready = answer.findLast(({ type }) => type === "Z");
+    const isSuperuser = parameterIn(answer, "is_superuser");
+    if (isSuperuser) this.#isSuperuser = isSuperuser === "on";
     if (ready) this.status = ready.body as Session["status"];
     this.pipeline = ready ? undefined : answer.some(({ type }) => type === "E") ? "failed" : (this.pipeline ?? "open");
     const [binds, executions] = ["B", "E"].map((kind) => messages.filter(({ type }) => type === kind).length);
@@ -205,6 +249,7 @@ export class Session {
       if (/\b(?:prepare|declare)\b/.test(code) && storesSql(sqlOf(one) ?? "")) this.storedSql += `\n;${sqlOf(one)}`;
     }
     const output = [...this.outbox.splice(0), ...forClient(answer, this.backend, hasDdl)];
+    this.#setsTimeouts ||= eventsIn(answer).some(([kind]) => kind === "timeout") || code.includes("_timeout");
     if (this.#setsTimeouts && this.#canBeAsked) this.timeouts = await this.#readTimeouts();
     if (this.#setsIsolation && this.#canBeAsked && (this.isolation === undefined || !this.isInTransaction))
       this.isolation = await this.#readIsolation();
@@ -270,10 +315,12 @@ export class Session {
   }
 
   async #readTimeouts(): Promise<Timeouts> {
-    const real = timeoutNames.slice(0, 3);
+    const real = redirectedSettingsOf(this.backend.version);
     const values = await this.show([...timeoutNames.map((name) => `lockstep.${name}`), ...real]);
-    const escaped = real.find((_, at) => values[timeoutNames.length + at] !== "0");
-    if (escaped) throw new ServerError(refusalText(`\`${escaped}\` if its name is computed`, "set it with SET"));
-    return Object.fromEntries(timeoutNames.map((name, at) => [name, millisecondsOf(values[at]!)])) as Timeouts;
+    const escaped = real.find(
+      (name, at) => values[timeoutNames.length + at] !== (name === "deadlock_timeout" ? realDeadlockTimeout : "0"),
+    );
+    if (escaped) throw new ServerError(realTimeoutRefusal(escaped));
+    return Object.fromEntries(timeoutNames.map((name, at) => [name, durationOf(values[at]!)])) as Timeouts;
   }
 }

@@ -22,9 +22,11 @@ import { MissedOverlaps } from "./missed-overlaps.ts";
 import { Notifications } from "./notifications.ts";
 import { Pauses } from "./pauses.ts";
 import { summaryOf } from "./protocol.ts";
+import { refusalOfAnswer } from "./refused-answers.ts";
 import { changesOf, progressAt } from "./row-changes.ts";
 import { eventsIn, Session, type Spare } from "./session.ts";
-import { clockKeywordIn, computesSql, refusalText, rewriteSettings } from "./sql-text.ts";
+import { clockKeywordIn, computesSql, realTimeoutIn, realTimeoutRefusal, refusalText } from "./sql-text.ts";
+import { startupParametersOf } from "./startup-parameters.ts";
 import { sessionView, statisticsView } from "./statistics.ts";
 import { positionOf, type WorkingCopy } from "./working-copy.ts";
 
@@ -40,7 +42,7 @@ const noEffects: Effects = { code: "", tags: [], events: [], customizes: false }
 
 /** Matches code that may change a session beyond its transaction. */
 const sessionChange =
-  /(?:^|[;'$]|\b(?:begin|then|else|loop)) ?(?:set (?!local |transaction |constraints )|(?:reset|listen|unlisten|prepare|deallocate|discard|load) )|\bwith hold\b|advisory_(?:un)?lock|set_config(?! ?\([^()]*, ?true ?\))/;
+  /(?:^|[;'$]|\b(?:begin|then|else|loop)) ?(?:set (?!local |transaction |constraints )|(?:reset|listen|unlisten|prepare|deallocate|discard|load) )|\bwith hold\b|advisory_(?:un)?lock|\bupdate (?:pg_catalog\.)?pg_settings\b|set_config(?! ?\([^()]*, ?true ?\))/;
 /** These change files or statistics, but fire no event trigger. */
 const maintenance = /^(?:VACUUM|ANALYZE|CLUSTER|REINDEX)/;
 
@@ -168,30 +170,19 @@ export class Sessions {
 
   async #openSession({ session: id, settings, now }: ServerRequest): Promise<Session> {
     const session = new Session(
-      this.#spares.get(settings)?.pop() ?? { backend: await this.#connect(settings) },
+      this.#spares.get(settings)?.pop() ?? {
+        backend: await Backend.open(
+          this.#server,
+          this.copy.database,
+          await startupParametersOf(settings, this.#database, this.copy),
+        ),
+      },
       settings,
     );
     session.idleStart = now;
     await session.open();
     this.open.set(id, session);
     return session;
-  }
-
-  #connect(settings: string): Promise<Backend> {
-    const { user, database, replication, ...others } = Object.fromEntries(
-      Array.from(settings.matchAll(/([^\0]+)\0([^\0]*)\0/g), ([, name, value]) => [name!, value!]),
-    );
-    if (replication) throw new ServerError(refusalText("replication", "poll a table, or use LISTEN"));
-    if (database !== this.#database)
-      throw new ServerError(`a client asks for the database \`${database}\`; use the store's \`url\` or \`database\``);
-    // A backend serves many runs, and would give a function another plan, and its rows another order, after five calls.
-    const plans = { plan_cache_mode: "force_custom_plan" };
-    const all = { ...plans, ...others, ...(user !== "postgres" && { role: user }), "lockstep.searching": "on" };
-    return Backend.open(
-      this.#server,
-      this.copy.database,
-      rewriteSettings(`${Object.entries(all).flat().join("\0")}\0`),
-    );
   }
 
   async #release(id: number): Promise<void> {
@@ -213,7 +204,14 @@ export class Sessions {
     if (kind === "send") this.#start(session, messages, now);
     else if (pause) session.running!.pause = undefined;
     else {
-      const { error } = endOfWait(session, await waitsOf(copy, this.open.values()));
+      const { error, isUncertain } = endOfWait(session, await waitsOf(copy, this.open.values()));
+      if (isUncertain)
+        throw new ServerError(
+          refusalText(
+            "a timeout that changes between the statements of a waiting query",
+            "send each statement by itself",
+          ),
+        );
       if (error) {
         await this.#pauses.disable();
         return this.#finish(session, await failWait(session, error), now);
@@ -229,9 +227,9 @@ export class Sessions {
     while (!(expectsLock ? hasStopped(backend.input) : await backend.until(hasStopped, patience)))
       if (await isBlocked()) {
         this.#server.pause(backend.pid);
-        running.waitStart = now;
         // What it has sent before it began to wait arrives in this turn of the event loop or the next.
         for (let turn = 0; turn < 2; turn++) await setImmediate();
+        session.wait(messagesIn(backend.input), now);
         await this.#noteEffects(session, messagesIn(backend.input));
         return [];
       }
@@ -275,6 +273,8 @@ export class Sessions {
       const keyword = clockKeywordIn(sql);
       if (refusal || keyword)
         throw new ServerError(refusal ?? refusalText(`\`${keyword}\` in this dynamic SQL`, "use now()"));
+      const timeout = realTimeoutIn(sql);
+      if (timeout) throw new ServerError(realTimeoutRefusal(timeout));
       if (computesSql(sql))
         throw new ServerError(refusalText("dynamic SQL within dynamic SQL", "move the inner part into a function"));
       if (!running!.code.includes(all)) running!.code += `;${all}`;
@@ -288,8 +288,9 @@ export class Sessions {
     this.#noteDynamicSql(session, events);
     this.#notifications.expect(events.flatMap((event) => (event[0] === "notify" ? event[1] : [])));
     const { code, messages } = session.running!;
+    const refusal = refusalOfAnswer(answer, events, code);
+    if (refusal) throw new ServerError(refusal);
     this.counters.note({ code, tags, events, answer });
-    if (events.some(([kind]) => kind === "timeout")) session.noteTimeouts(answer);
     // The server gives this warning if a backslash has ended a string elsewhere than the lexer expects.
     if (answer.some(({ type, body }) => type === "N" && body.includes("\0C22P06\0")) && /current_|localtime/.test(code))
       throw new ServerError(

@@ -2,15 +2,7 @@
 import { cached } from "../../../base/support/index.ts";
 import { endOfExpression, nameOf, syntaxOf, type Token, tokensOf } from "./lexer.ts";
 import { joined, type Message, messagesIn, openingIn, sqlOf } from "./messages.ts";
-
-/** The server's timeouts. Each is redirected to a setting `lockstep.NAME`, which follows the virtual clock. */
-export const timeoutNames = [
-  "statement_timeout",
-  "lock_timeout",
-  "idle_in_transaction_session_timeout",
-  "transaction_timeout",
-  "idle_session_timeout",
-] as const;
+import { redirectedSettings, shownValueOf } from "./timeouts.ts";
 
 /** Each becomes a call of a function with the same name, so a column keeps its name. */
 export const clockKeywords = {
@@ -20,8 +12,6 @@ export const clockKeywords = {
   localtimestamp: "timestamp",
   localtime: "time",
 } as const;
-
-export const redirectedSettings: readonly string[] = [...timeoutNames, "deadlock_timeout"];
 
 /** In SQL or PL/pgSQL, a statement can start after these. */
 const beforeStatement = [";", "begin", "then", "else", "loop"];
@@ -61,6 +51,37 @@ function isTimeoutSetting(tokens: readonly Token[], at: number): boolean {
   return startsStatement(tokens, verb) || ["alter", "create"].includes(commandAt(tokens, verb));
 }
 
+/** The value that follows the name of a setting, and the index after it. Undefined for DEFAULT, RESET, SHOW and FROM CURRENT. */
+function valueAfter(tokens: readonly Token[], at: number): { readonly text: string; readonly end: number } | undefined {
+  if (!["=", "to"].includes(syntaxOf(tokens[at + 1])) || syntaxOf(tokens[at + 2]) === "default") return undefined;
+  const sign = ["+", "-"].includes(syntaxOf(tokens[at + 2])) ? tokens[at + 2]!.value : "";
+  const end = at + (sign ? 4 : 3);
+  const [value, next] = [tokens[end - 1], tokens[end]];
+  const isWhole =
+    syntaxOf(next) !== "," && !(value?.kind === "number" && next?.kind === "word" && next.start === value.end);
+  if (!value || !isWhole || (sign && value.kind !== "number")) return { text: "", end };
+  // Only in a string does a leading zero make a number octal.
+  return { text: value.kind === "number" ? sign + value.value.replace(/^0+(?=\d)/, "") : value.value, end };
+}
+
+/**
+ * By index, the new texts of the tokens that name a timeout or give its value. The value in a fragment may be incomplete, so
+ * `setting-functions.ts` converts it.
+ */
+function redirectionsIn(tokens: readonly Token[], isFragment: boolean): ReadonlyMap<number, string> {
+  const texts = new Map<number, string>();
+  for (const at of tokens.keys()) {
+    if (!isTimeoutSetting(tokens, at)) continue;
+    const name = tokens[at]!.value.toLowerCase();
+    const value = isFragment ? undefined : valueAfter(tokens, at);
+    const shown = value && shownValueOf(name, value.text);
+    if (value && !shown) continue;
+    texts.set(at, ` lockstep.${name}`);
+    if (value) texts.set(at + 2, "").set(value.end - 1, ` '${shown}'`);
+  }
+  return texts;
+}
+
 /** Whether a name is called. A definition, such as `create function app.crosstab(text)`, has types in place of arguments. */
 function isCall(tokens: readonly Token[], at: number): boolean {
   const before = syntaxOf(tokens[at - (syntaxOf(tokens[at - 1]) === "." ? 3 : 1)]);
@@ -70,26 +91,17 @@ function isCall(tokens: readonly Token[], at: number): boolean {
 
 const startsBlock = (tokens: readonly Token[]): boolean => ["begin", "declare", "<", "#"].includes(syntaxOf(tokens[0]));
 
-/**
- * If the expression that starts at a token computes SQL or the name of a setting, returns the function of
- * `dynamic-sql.ts` that must see its value, and the index after the expression.
- */
-function filterAt(tokens: readonly Token[], at: number, isPlpgsql: boolean): readonly [string, number] | undefined {
+/** If the expression that starts at a token computes SQL, which `dynamic-sql.ts` must see, returns the index after it. */
+function endOfDynamicSql(tokens: readonly Token[], at: number, isPlpgsql: boolean): number | undefined {
   const [token, previous] = [tokens[at]!, syntaxOf(tokens[at - 1])];
   if (nameOf(token) === "lockstep" || (token.kind === "symbol" && token.value !== "(")) return undefined;
   if (previous === "execute" && isPlpgsql) {
     if (![...beforeStatement, "query", "in", "for"].includes(syntaxOf(tokens[at - 2]))) return undefined;
     const end = endOfExpression(tokens, at, ["into", "using", "loop"]);
-    return end === at + 1 && token.kind === "string" ? undefined : ["dynamic_sql", end];
+    return end === at + 1 && token.kind === "string" ? undefined : end;
   }
   const called = previous === "(" ? nameOf(tokens[at - 2]) : "";
-  const isQuery = queryFunctions.includes(called);
-  if (!isQuery && called !== "current_setting") return undefined;
-  if (!isCall(tokens, at - 2)) return undefined;
-  const end = endOfExpression(tokens, at, [","]);
-  if (isQuery) return ["dynamic_sql", end];
-  const isOther = end === at + 1 && token.kind === "string" && !redirectedSettings.includes(token.value.toLowerCase());
-  return isOther ? undefined : ["setting_name", end];
+  return queryFunctions.includes(called) && isCall(tokens, at - 2) ? endOfExpression(tokens, at, [","]) : undefined;
 }
 
 /**
@@ -99,20 +111,20 @@ function filterAt(tokens: readonly Token[], at: number, isPlpgsql: boolean): rea
 export function withVirtualClock(sql: string, kind: "request" | "body" | "fragment" = "request"): string {
   const tokens = tokensOf(sql);
   const isPlpgsql = kind !== "request" && startsBlock(tokens);
+  const redirections = redirectionsIn(tokens, kind === "fragment");
   const filterEnds: number[] = [];
   const parts = tokens.map(({ value, start, end }, at) => {
-    let text = sql.slice(start, end);
-    const filter = filterAt(tokens, at, isPlpgsql);
-    const innerKind = filter || filterEnds.length > 0 ? "fragment" : "body";
+    let text = redirections.get(at) ?? sql.slice(start, end);
+    const filterEnd = endOfDynamicSql(tokens, at, isPlpgsql);
+    const innerKind = filterEnd || filterEnds.length > 0 ? "fragment" : "body";
     if (isCode(tokens, at)) text = requoted(text, value, withVirtualClock(value, innerKind));
     else if (kind !== "fragment" && isClockKeyword(tokens, at))
       text = `pg_catalog."${value}"${syntaxOf(tokens[at + 1]) === "(" ? "" : "()"}`;
-    else if (isTimeoutSetting(tokens, at)) text = ` lockstep.${value}`;
-    if (filter && filter[1] > at) {
+    if (filterEnd && filterEnd > at) {
       // An expression of PL/pgSQL is a query without its SELECT, as in `execute string_agg(sql, ';') from steps`.
-      const select = endOfExpression(tokens, at, ["from", "where"]) < filter[1] ? "select " : "";
-      text = ` lockstep.${filter[0]}((${select}${text}`;
-      filterEnds.push(filter[1]);
+      const select = endOfExpression(tokens, at, ["from", "where"]) < filterEnd ? "select " : "";
+      text = ` lockstep.dynamic_sql((${select}${text}`;
+      filterEnds.push(filterEnd);
     }
     for (; filterEnds.at(-1) === at + 1; filterEnds.pop()) text += ")::text)";
     return sql.slice(tokens[at - 1]?.end ?? 0, start) + text;
@@ -145,11 +157,15 @@ function findAll<Found>(sql: string, find: (tokens: readonly Token[], at: number
 export const clockKeywordIn = (sql: string): string | undefined =>
   findAll(sql, (tokens, at) => (isClockKeyword(tokens, at) ? tokens[at]!.value.toUpperCase() : undefined))[0];
 
+/** The first timeout that has not been redirected. */
+export const realTimeoutIn = (sql: string): string | undefined =>
+  findAll(sql, (tokens, at) => (isTimeoutSetting(tokens, at) ? tokens[at]!.value.toLowerCase() : undefined))[0];
+
 /** Whether SQL that `withVirtualClock` has not seen computes further SQL, which nothing would then check. */
 export const computesSql = (sql: string): boolean =>
   codeTextsIn(sql)
     .map(tokensOf)
-    .some((tokens) => tokens.some((_, at) => filterAt(tokens, at, startsBlock(tokens))?.[0] === "dynamic_sql"));
+    .some((tokens) => tokens.some((_, at) => endOfDynamicSql(tokens, at, startsBlock(tokens)) !== undefined));
 
 /** Whether `sql` has a PREPARE or DECLARE, whose query a later request may run. */
 export const storesSql = (sql: string): boolean =>
@@ -164,13 +180,14 @@ export const channelsIn = (sql: string): string[] =>
     return (syntaxOf(tokens[at]) === "notify" && isWhole && nameOf(tokens[at + 1])) || undefined;
   });
 
-/** The timeouts that the SET statements in `sql` choose, in order. */
-export const timeoutsSetBy = (sql: string): { readonly name: string; readonly value: string }[] =>
-  findAll(sql, (tokens, at) =>
-    isTimeoutSetting(tokens, at) && ["=", "to"].includes(syntaxOf(tokens[at + 1]))
-      ? { name: tokens[at]!.value.toLowerCase(), value: tokens[at + 2]?.value ?? "" }
-      : undefined,
-  );
+/** The timeouts that the SET and RESET statements in `sql` choose, in order. RESET and DEFAULT have no value. */
+export const timeoutsSetBy = (sql: string): { name: string; value: string | undefined; isLocal: boolean }[] =>
+  findAll(sql, (tokens, at) => {
+    const previous = syntaxOf(tokens[at - 1]);
+    return isTimeoutSetting(tokens, at) && (previous === "reset" || ["=", "to"].includes(syntaxOf(tokens[at + 1])))
+      ? { name: tokens[at]!.value.toLowerCase(), value: valueAfter(tokens, at)?.text, isLocal: previous === "local" }
+      : undefined;
+  });
 
 /**
  * The canonical spelling of code, in which patterns can be matched. It is in lower case, and has no comments. Strings that
@@ -187,6 +204,9 @@ export function codeOf(sql: string): string {
 
 export const refusalText = (feature: string, advice: string): string =>
   `the search cannot control ${feature}; ${advice}`;
+
+export const realTimeoutRefusal = (name: string): string =>
+  refusalText(`\`${name}\` in this spelling`, `write \`SET ${name} = '5s'\`, or use \`set_config\``);
 
 const serverObjects = ["database", "role", "user", "group", "system", "tablespace", "subscription"];
 
@@ -225,6 +245,8 @@ function refusalAt(tokens: readonly Token[], at: number): string | undefined {
     return refusalText("`PREPARE TRANSACTION`", "use an ordinary COMMIT");
   if (startsStatement(tokens, at) && ["create", "alter", "drop"].includes(first) && serverObjects.includes(second))
     return refusalText(`\`${first} ${second}\``.toUpperCase(), "do that in `setup`");
+  if (startsStatement(tokens, at) && first === "show" && nameOf(tokens[at + 1]).toLowerCase() === "all")
+    return refusalText("`SHOW ALL`", "read `pg_settings`");
   if (previous === "as") return undefined;
   if (first === "tablesample" && previous !== "." && syntaxOf(tokens[at + 2]) === "(")
     return syntaxOf(tokens[endOfExpression(tokens, at + 3, []) + 1]) === "repeatable"
@@ -232,6 +254,7 @@ function refusalAt(tokens: readonly Token[], at: number): string | undefined {
       : refusalText("`TABLESAMPLE`", "add REPEATABLE, or use ORDER BY random()");
   const name = nameOf(tokens[at]);
   if (callsTimeInput(tokens, at)) return refusalText(`\`${name}()\``, "use a cast");
+  if (name === "pg_show_all_settings") return refusalText(`\`${name}()\``, "read `pg_settings`");
   return serverStatistics.test(name)
     ? refusalText(`\`${name}\``, "leave monitoring out of the explored code")
     : undefined;
@@ -249,10 +272,6 @@ export function rewriteMessage(given: Message): Message {
   const changed = cached(rewritten, sql, () => withVirtualClock(sql));
   return { ...given, body: given.body.slice(0, start) + changed + given.body.slice(start + sql.length) };
 }
-
-/** Redirects the timeouts among the parameters with which a session starts. */
-export const rewriteSettings = (settings: string): string =>
-  settings.replace(/[\w.]+/g, (name) => (redirectedSettings.includes(name.toLowerCase()) ? `lockstep.${name}` : name));
 
 /** Rewrites the SQL of `setup`, so that the defaults, views and functions that it creates use the virtual clock. */
 export function createSetupFilter(): (bytes: string) => string {

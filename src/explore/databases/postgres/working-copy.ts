@@ -11,7 +11,7 @@ import { DeadRows } from "./dead-rows.ts";
 import { type Inputs, initialTick, inputsSql, type ServerEvent, valueIn } from "./instrumentation.ts";
 import { isUsers, Schema, type Table } from "./schema.ts";
 import { omissionsOfSort, type Sort } from "./sort-order.ts";
-import { clockKeywordIn, computesSql, refusalText, withVirtualClock } from "./sql-text.ts";
+import { clockKeywordIn, computesSql, realTimeoutIn, refusalText, withVirtualClock } from "./sql-text.ts";
 import { adminName } from "./statistics.ts";
 import { TableReads } from "./table-reads.ts";
 
@@ -295,7 +295,7 @@ async function rewriteFunctions(admin: Backend): Promise<void> {
   const functions = await admin.query(`select p.oid, prosrc from pg_proc p join pg_language l on l.oid = prolang
     where lanname in ('sql', 'plpgsql') and ${isUsers("pronamespace")}`);
   for (const [oid, source = ""] of functions)
-    if (computesSql(source) || clockKeywordIn(source))
+    if (computesSql(source) || clockKeywordIn(source) || realTimeoutIn(source))
       await admin.query(`update pg_proc set prosrc = ${quoted(withVirtualClock(source, "body"))} where oid = ${oid}`);
 }
 

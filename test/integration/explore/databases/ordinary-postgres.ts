@@ -8,7 +8,7 @@ import { clientFile } from "./servers.ts";
 
 const pg = createRequire(clientFile("scripts.js"))("pg");
 
-export async function startOrdinaryPostgres() {
+export async function startOrdinaryPostgres({ hasDefaults = false } = {}) {
   const options = { bin: process.env.LOCKSTEP_SERVERS, env: process.env };
   const product = "PostgreSQL";
   const packages = { apt: "postgresql", brew: "postgresql", conda: "postgresql" };
@@ -19,7 +19,7 @@ export async function startOrdinaryPostgres() {
       program: realpathSync(findProgram({ product, names: ["postgres"], folders, packages }, options)),
       // Only the owner of the folder can reach the socket.
       prepare: '"$(dirname "$PROGRAM")/initdb" -D data -U postgres -A trust -E UTF8 --no-locale --no-sync',
-      run: '"$PROGRAM" -D data -k "$FOLDER" -c listen_addresses= -c deadlock_timeout=20 -c commit_siblings=0',
+      run: `"$PROGRAM" -D data -k "$FOLDER" -c listen_addresses= ${hasDefaults ? "" : "-c deadlock_timeout=20 -c commit_siblings=0"}`,
       stopSignal: "QUIT",
       refusesRoot: true,
     },

@@ -24,7 +24,7 @@ it.each([
 it("rewrites a definition that has been read back from the server only once", () => {
   const once = withVirtualClock("do $$ begin set lock_timeout = 1; execute a || current_date into b; end $$");
   expect(codeOf(once)).toBe(
-    "do ;begin set lockstep.lock_timeout=1;execute lockstep.dynamic_sql((a||pg_catalog.current_date())::text)into b;end;",
+    "do ;begin set lockstep.lock_timeout='';execute lockstep.dynamic_sql((a||pg_catalog.current_date())::text)into b;end;",
   );
   expect(withVirtualClock(once)).toBe(once);
 });
