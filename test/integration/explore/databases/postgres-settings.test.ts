@@ -182,7 +182,7 @@ describe("a wait for a lock", () => {
     const probe = lines.map((line) =>
       line.replace(lock, "select current_setting('lock_timeout') || current_setting('statement_timeout') as timers"),
     );
-    const hasTimer = (await real(probe)).some(({ rows }) => rows[0]?.timers?.includes("ms"));
+    const hasTimer = (await real(probe)).some(({ code, rows }) => code === "57014" || rows[0]?.timers?.includes("ms"));
     if (!hasTimer) await admin.query("select pg_advisory_unlock_all()");
     const expected = await real(lines);
     await admin.query("select pg_advisory_unlock_all()");
@@ -241,7 +241,8 @@ const overridden = {
   wal_segment_size: ["2MB"],
 };
 /** These name the server's folder, or the server computes them from the others. */
-const derived = /_(?:file|directory|directories|buffers)$|^shared_memory_size|^num_os_semaphores$/;
+const derived =
+  /_(?:file|directory|directories|buffers)$|^shared_memory_size|^(?:num_os_semaphores|io_max_concurrency)$/;
 
 it("differs from a plain server only in the overridden settings", async () => {
   // PL/pgSQL adds its settings when it is first used.
