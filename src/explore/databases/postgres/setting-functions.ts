@@ -75,14 +75,14 @@ begin
 end $$;
 
 set allow_system_table_mods = on;
-do $$ begin
-  execute format('create or replace view pg_catalog.pg_settings as select %s from pg_show_all_settings()',
-    (select string_agg(format(case attname
-        when 'setting' then $c$case when name = any ('{${names}}') then lockstep.milliseconds(current_setting(name)) else %I end as %1$I$c$
-        when 'reset_val' then $c$case when name = any ('{${names}}') then lockstep.milliseconds(lockstep.reset_value('lockstep.' || name)) else %I end as %1$I$c$
-        when 'source' then 'lockstep.setting_source(name, source) as %I' else '%I' end, attname), ',' order by attnum)
-      from pg_attribute where attrelid = 'pg_settings'::regclass and attnum > 0));
-end $$;
+  do $$ begin
+    execute format('create or replace view pg_catalog.pg_settings as select %s from pg_show_all_settings()',
+      (select string_agg(format(case attname
+          when 'setting' then $c$case when name = any ('{${names}}') then lockstep.milliseconds(current_setting(name)) else %I end as %1$I$c$
+          when 'reset_val' then $c$case when name = any ('{${names}}') then lockstep.milliseconds(lockstep.reset_value('lockstep.' || name)) else %I end as %1$I$c$
+          when 'source' then 'lockstep.setting_source(name, source) as %I' else '%I' end, attname), ',' order by attnum)
+        from pg_attribute where attrelid = 'pg_settings'::regclass and attnum > 0));
+  end $$;
 create or replace rule pg_settings_u as on update to pg_settings where new.name = old.name
   do select set_config(old.name, new.setting, false);
 reset allow_system_table_mods;
