@@ -112,7 +112,7 @@ export const overlap = {
     const env = { ...process.env, ALONE: isSet ? "" : "1" };
     const { stdout, cpu } = repeated(3, () => lockstep(build, ["compare", "./bench/teams", "--json"], { env }));
     const { calls, overlaps } = JSON.parse(stdout).lockstep.system;
-    return { cpu, cells: [isSet ? "`true`" : "not set", count(calls), count(overlaps?.total ?? 0), rounded(cpu)] };
+    return { cpu, cells: [`\`${isSet}\``, count(calls), count(overlaps?.total ?? 0), rounded(cpu)] };
   }),
 };
 

@@ -35,6 +35,7 @@ export default {
       return { members: new Map(members), credits: new Map(credits), closed };
     },
     answers: ["done"],
-    ...(!process.env.ALONE && { overlap: true }),
+    // An earlier build needs `true`.
+    overlap: !process.env.ALONE,
   },
 };

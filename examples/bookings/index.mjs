@@ -17,7 +17,6 @@ export const definitionOf = (service) => ({
     },
     shows: async (service) => (await service.send("GET", "/guests")).body,
     answers: ["status"],
-    overlap: true,
     randomCalls: 500,
     timeout: 30_000,
   },

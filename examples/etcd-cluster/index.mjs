@@ -31,7 +31,6 @@ export const definitionOf = (cluster, { serializable }) => ({
     },
     uncompared: ["value"],
     answers: ["seen", "swapped"],
-    overlap: true,
     unknown: (error) => error instanceof Unavailable,
     randomCalls: 300,
     timeout: 30_000,

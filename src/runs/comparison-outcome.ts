@@ -27,6 +27,8 @@ export interface ComparisonRequest<Loaded extends Definition = Definition> exten
   /** For a definition with `system`: the first seed, and the number of random walks to make instead of tours. */
   readonly seed?: number | undefined;
   readonly walks?: { readonly seeds: number | undefined };
+  /** The option `accept`, which adds to the definition's list. */
+  readonly accept?: Options["accept"];
   /** How the user gives settings, for advice (default: `flags`). */
   readonly syntax?: OptionSyntax;
 }

@@ -36,6 +36,7 @@ export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "run
 export interface SearchOptions
   extends Pick<
     Options,
+    | "accept"
     | "config"
     | "grow"
     | "values"
@@ -66,6 +67,7 @@ export const comparisonOf = <Loaded extends Definition>(
   },
   engine: options.engine,
   seed: options.seed,
+  accept: options.accept,
 });
 
 /** Returns the request for each of the named searches. */

@@ -120,7 +120,7 @@ async function walkSystem(
   const walked = sizes.map((one) => {
     const { seed, overlaps } = one.result.system!.coverage;
     const size = Object.fromEntries(Object.entries(one.set).filter(([name]) => !given.includes(name)));
-    // With `overlap`, a walk depends on those before it, and its timings on chance.
+    // Once calls overlap, a walk depends on those before it, and its timings on chance.
     const result = { ...one.result, again: again({ size, ...(!overlaps && { seed }) }) };
     return judgeSearch({ ...one, result }, judge);
   });

@@ -90,6 +90,7 @@ async function compare(
   const outcome = await checkSystem({
     ...{ system, positions, method, guard, supervisor: runner },
     values: new Values(settings.values),
+    accepted: [...(settings.accept ?? []), ...(request.accept ?? [])],
     properties: method.kind === "tours" ? [] : checked.properties,
   }).finally(() => guard.close());
   const statistics = statisticsOf(outcome, positions);

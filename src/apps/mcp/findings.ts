@@ -389,12 +389,14 @@ function systemPart(result: ComparisonResult, { coverage, failure }: SystemOutco
     results,
     differences: differencesOf(failure.explanation),
     places: failure.span ? [answerLocation({ role: "the model's rule", span: failure.span })] : [],
-    next:
+    next: [
       failure.rule === "rejected-code" && failure.isRace
-        ? "The calls with bars in `report` ran at the same time. Make them atomic in the system. If they need not be, remove an action from `overlap`. Timings are sampled, so one pass does not confirm a fix."
+        ? "The calls with bars in `report` ran at the same time. Make them atomic in the system. If they need not be, list only the other actions in `overlap`. Timings are sampled, so one pass does not confirm a fix."
         : failure.rule === "rejected-code"
           ? "Fix the system, or its handler or `shows`, so that the calls in `report` give the model's result. An earlier call may have changed an uncompared variable."
           : "The model itself fails (see `places`). Fix it, and call `check` with the same parameters.",
+      ...failure.optOuts.map((text) => `Only ${text}.`),
+    ].join(" "),
   };
 }
 

@@ -25,7 +25,7 @@ export interface SavedTest {
 const replayVersion = 1;
 const replayFormat = `lockstep/replay/${replayVersion}`;
 /** The same for the calls of a definition with `system`. */
-const callsVersion = 2;
+const callsVersion = 3;
 const callsFormat = `lockstep/calls/${callsVersion}`;
 /** A real system may need longer than a test runner allows by default. Each of its calls has a limit of its own. */
 const systemTestMilliseconds = 600_000;

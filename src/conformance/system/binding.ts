@@ -84,7 +84,8 @@ export function bindSystem(model: Model, system: System, declaredFaults: readonl
     "action",
   );
 
-  const overlapping = system.overlap === true ? model.actions : listedOverlaps(system.overlap || [], model, isOfFault);
+  const { overlap = true } = system;
+  const overlapping = overlap === true ? model.actions : listedOverlaps(overlap || [], model, isOfFault);
 
   const handled = model.actions.flatMap((action): readonly HandledAction[] => {
     const handler = [qualifiedName(action), action.name].find((name) => keys.includes(name));

@@ -8,7 +8,16 @@ import { createRandom, type Random } from "../simulation/index.ts";
 import { SetupError } from "./binding.ts";
 import { type Call, Calls } from "./calls.ts";
 import { coverageOf } from "./coverage.ts";
-import { AbandonedCall, type Cause, Driver, type FailedRun, type Leftovers, type Script } from "./driver.ts";
+import {
+  AbandonedCall,
+  type Cause,
+  Driver,
+  type FailedRun,
+  type Leftovers,
+  type RunListener,
+  type RunOptions,
+  type Script,
+} from "./driver.ts";
 import { explainFailure, type SystemFailure } from "./explanation.ts";
 import { type CallGuard, defaultTimeout } from "./guarded-call.ts";
 import { Identification } from "./identification.ts";
@@ -20,6 +29,7 @@ import { repetitions, savedRunsOf, shrink } from "./shrink.ts";
 import { Tally } from "./tally.ts";
 import { Tours } from "./tours.ts";
 import { type Candidate, pathTo, TooManyCandidates } from "./transitions.ts";
+import { failsAtUnknown, repeatUnknown, unknownOutcomeRule } from "./unknown-outcomes.ts";
 import { walkScript } from "./walks.ts";
 
 export type Method =
@@ -35,6 +45,8 @@ export interface SystemCheckInput {
   readonly method: Method;
   /** The properties to evaluate at each step of the model. */
   readonly properties: readonly Property[];
+  /** The entries of `accept`. */
+  readonly accepted: readonly string[];
   readonly guard: CallGuard;
   readonly supervisor: Supervisor;
 }
@@ -55,6 +67,8 @@ export interface SystemOutcome {
   readonly skipsIdentification?: boolean;
   /** Whether the system is a program, whose calls cannot overlap. */
   readonly isProgram?: boolean;
+  /** Whether the definition sets `overlap`, to whatever value. */
+  readonly setsOverlap?: boolean;
   /** The timers that `uncompared` lists. */
   readonly timers?: readonly string[];
   /** The actions with outcomes that the tours never saw. */
@@ -66,7 +80,9 @@ export interface SystemOutcome {
 }
 
 const defaultRandomCalls = 2000;
-/** With `overlap`, one walk in this many is a long one without overlaps. */
+/** A start costs more than a call, so a run counts as at least this many. Some conflicts need a start for each overlap. */
+const minCallsOfRun = { walk: 20, overlaps: 5 };
+/** One walk in this many is a long one without overlaps. */
 const walksPerPlainWalk = 8;
 
 /** Throws `SetupError`. */
@@ -77,11 +93,12 @@ class SystemCheck {
   readonly #driver: Driver;
   readonly #calls: Calls;
   readonly #tally: Tally;
-  readonly #overlaps: Overlaps | undefined;
+  readonly #overlaps: Overlaps;
   /** Varies the delays of replayed overlaps. */
   readonly #jitter = createRandom(0);
   readonly #phases: { tours?: Tours; identification?: Identification } = {};
   #seed: number;
+  #hasMadeOverlaps = false;
   #shownAt = 0;
 
   constructor(input: SystemCheckInput) {
@@ -90,12 +107,12 @@ class SystemCheck {
     this.#driver = new Driver(system, positions, values, guard, supervisor);
     this.#calls = new Calls(positions.machine, positions.binding.handled);
     this.#tally = new Tally(positions.transitions);
-    if (system.overlap) this.#overlaps = new Overlaps(positions, this.#calls, this.#driver.handlers.durationOf);
+    this.#overlaps = new Overlaps(positions, this.#calls, this.#driver.handlers);
     this.#seed = "seed" in method ? method.seed : 0;
   }
 
   async run(): Promise<SystemOutcome> {
-    const { method, positions, system } = this.#input;
+    const { method, positions, system, accepted } = this.#input;
     const ending = await this.#search().catch((error: unknown): Unfinished => {
       if (error instanceof Cancelled) return { kind: "stop", stop: { limit: error.limit, isForced: false } };
       if (error instanceof TooManyCandidates) return { kind: "maxMatchStates" };
@@ -105,7 +122,7 @@ class SystemCheck {
     const coverage = {
       method: method.kind,
       seed: this.#seed,
-      ...coverageOf(system, positions.binding, tally, this.#phases),
+      ...coverageOf(system, positions.binding, tally, { ...this.#phases, overlaps: this.#overlaps }),
     };
     if (!ending || "kind" in ending)
       return {
@@ -115,6 +132,7 @@ class SystemCheck {
         isProgram: isProgramSystem(system),
         asksComplete: system.complete === true,
         skipsIdentification: system.identify === false,
+        setsOverlap: system.overlap !== undefined,
         timers: positions.binding.timers.map(qualifiedName),
         partlySeen: this.#phases.tours?.partlySeen,
         leftovers: this.#driver.leftovers,
@@ -125,7 +143,13 @@ class SystemCheck {
         : await this.#shrink(ending);
     const calls = shrunk.run.calls.map(({ call }) => call);
     const runs = method.kind === "replay" ? readSavedCalls(method.calls, []).runs : savedRunsOf(shrunk);
-    return { coverage, tally, failure: explainFailure(shrunk, positions, system), savedCalls: savedTexts(calls, runs) };
+    const { skipsFirstShows, cause } = shrunk.run;
+    return {
+      coverage,
+      tally,
+      failure: explainFailure(shrunk, { positions, system, accepted, isReplay: method.kind === "replay" }),
+      savedCalls: savedTexts(calls, { skipsFirstShows, needsKnownOutcomes: cause.kind === "unknown", runs }),
+    };
   }
 
   #search(): Promise<FailedRun | Unfinished | undefined> {
@@ -140,18 +164,17 @@ class SystemCheck {
     const tours = new Tours(positions, this.#calls, this.#tally, random);
     this.#phases.tours = tours;
     while (tours.needsRun) {
-      const failed = await this.#run(tours.script);
+      const failed = (await this.#run(tours.script)) ?? (await this.#overlapOnce());
       if (failed) return failed;
       if (tours.coverage.positions > maxPositions) return { kind: "maxStates" };
       if (supervisor.memory?.exceeded()) return { kind: "stop", stop: { limit: "memory", isForced: false } };
     }
     const walks = (maxLength: number): Script => walkScript(positions, this.#calls, random, { maxLength });
-    const failed = await this.#randomCalls(walks, random);
-    const overlaps = this.#overlaps;
     return (
-      failed ??
-      (overlaps && (await this.#randomCalls(() => overlaps.script(random), random))) ??
-      (await this.#identify(tours, random))
+      (await this.#randomCalls(walks, random, minCallsOfRun.walk)) ??
+      (await this.#overlapOnce()) ??
+      (await this.#identify(tours, random)) ??
+      (await this.#overlapOnce())
     );
   }
 
@@ -176,14 +199,29 @@ class SystemCheck {
     return undefined;
   }
 
-  async #randomCalls(scriptOf: (left: number) => Script, random: Random): Promise<FailedRun | undefined> {
+  /** Makes the overlaps if a handler has waited by now. They cannot be left for last, since large tours never end. */
+  async #overlapOnce(): Promise<FailedRun | undefined> {
+    if (this.#hasMadeOverlaps || !this.#overlaps.arePossible) return undefined;
+    this.#hasMadeOverlaps = true;
+    const random = createRandom(this.#seed);
+    return this.#randomCalls(
+      () => this.#overlaps.script(random, { mayEndEarly: true }),
+      random,
+      minCallsOfRun.overlaps,
+    );
+  }
+
+  async #randomCalls(
+    scriptOf: (left: number) => Script,
+    random: Random,
+    minCalls: number,
+  ): Promise<FailedRun | undefined> {
     const tally = this.#tally;
-    // A model may allow only short runs, and a start costs more than a call.
     for (let left = this.#input.system.randomCalls ?? defaultRandomCalls; left > 0; ) {
       const before = tally.calls;
-      const failed = await this.#run(this.#withSkippedShows(scriptOf(left), random));
+      const failed = await this.#randomRun(scriptOf(left), random);
       if (failed) return failed;
-      left -= Math.max(20, tally.calls - before);
+      left -= Math.max(minCalls, tally.calls - before);
     }
     return undefined;
   }
@@ -191,12 +229,9 @@ class SystemCheck {
   async #walk(seeds = Infinity): Promise<FailedRun | undefined> {
     for (let seed = this.#seed; seed < this.#seed + seeds; seed++) {
       const [random, isPlain] = [createRandom(seed), (seed - this.#seed + 1) % walksPerPlainWalk === 0];
-      const script =
-        this.#overlaps && !isPlain
-          ? this.#overlaps.script(random)
-          : walkScript(this.#input.positions, this.#calls, random, { onCut: this.#tally.addCut });
+      const walk = walkScript(this.#input.positions, this.#calls, random, { onCut: this.#tally.addCut });
       try {
-        const failed = await this.#run(this.#withSkippedShows(script, random));
+        const failed = await this.#randomRun(isPlain ? walk : this.#overlaps.oncePossible(walk, random), random);
         if (!failed) continue;
         this.#seed = seed;
         return failed;
@@ -209,25 +244,31 @@ class SystemCheck {
     return undefined;
   }
 
-  #withSkippedShows(script: Script, random: Random): Script {
-    if (!this.#input.system.skipShows) return script;
-    return function* (start) {
+  /** Leaves out `shows` after half of the calls and half of the starts, because a read may repair or warm the system. */
+  async #randomRun(script: Script, random: Random): Promise<FailedRun | undefined> {
+    const { system, positions } = this.#input;
+    if (system.skipShows === false || positions.binding.compared.length === 0) return this.#run(script);
+    const skipping: Script = function* (start) {
       const moves = script(start);
       for (let next = moves.next(); !next.done; ) {
         const move = next.value;
         next = moves.next(yield random.chance(0.5) ? { ...move, call: { ...move.call, skipsShows: true } } : move);
       }
     };
+    const failed = await this.#run(skipping, { skipsFirstShows: random.chance(0.5), endsWithShows: true });
+    // If nothing was shown before the failure, the system may have been wrong from its start.
+    const isBlind = failed?.skipsFirstShows && failed.calls.slice(0, -1).every(({ isUnshown }) => isUnshown);
+    return (isBlind && !failed.stopError && !failed.runningCall && (await this.#repeat([], () => undefined))) || failed;
   }
 
   async #replay(texts: readonly string[]): Promise<FailedRun | Unfinished | undefined> {
-    const { steps, runs: wanted = repetitions } = readSavedCalls(texts, this.#calls.handled);
+    const { steps, runs: wanted = repetitions, ...settings } = readSavedCalls(texts, this.#calls.handled);
     const calls = steps.map(({ meanings }) => meanings);
     let [completed, stale] = [0, 0];
     // A system that makes random choices may take a path on which a call is impossible.
     for (let runs = 0; completed < wanted && runs < (completed > 0 ? 4 * wanted : 4 * repetitions); runs++) {
       const skipped: number[] = [];
-      const failed = await this.#run(this.#scriptOf(calls, skipped));
+      const failed = await this.#run(this.#scriptOf(calls, skipped), settings);
       if (failed) return failed;
       if (skipped[0] === undefined) completed++;
       else stale = skipped[0];
@@ -251,32 +292,54 @@ class SystemCheck {
     };
   }
 
-  async #run(script: Script): Promise<FailedRun | undefined> {
+  async #run(
+    script: Script,
+    options: RunOptions & { readonly needsKnownOutcomes?: boolean } = {},
+  ): Promise<FailedRun | undefined> {
+    const { system, accepted } = this.#input;
+    const { needsKnownOutcomes = true } = options;
+    const findUnknown =
+      needsKnownOutcomes && system.unknown && !accepted.includes(unknownOutcomeRule) && failsAtUnknown();
+    /** The calls up to the first unknown outcome that no fault explains. */
+    const suspects: Call[] = [];
+    let isSuspect = false;
     this.#tally.runs++;
     try {
-      const failed = await this.#driver.run(script, (outcome, last) => {
+      const listener: RunListener = (outcome, last) => {
         this.#tally.add(outcome, last);
         this.#showProgress();
+        if (findUnknown && last && !isSuspect) {
+          suspects.push(last.call);
+          isSuspect = findUnknown(outcome, last) !== undefined;
+        }
         return this.#violationIn(outcome);
-      });
+      };
+      const failed = await this.#driver.run(script, listener, options);
       if (failed) await this.#driver.ruleOutInterrupt();
       if (failed?.calls[0] && failed.cause.kind !== "property") this.#tally.addCalls(failed.calls.at(-1)!);
-      return failed;
+      if (failed || !isSuspect) return failed;
+      return await repeatUnknown(suspects, (calls, fails) => this.#repeat(calls, fails, options));
     } catch (error) {
       if (error instanceof SetupError) await this.#driver.ruleOutInterrupt();
       throw error;
     }
   }
 
+  /** Makes calls again, without counting them. */
+  async #repeat(calls: readonly Call[], fails: RunListener, options?: RunOptions): Promise<FailedRun | undefined> {
+    const script = this.#scriptOf(calls.map((call) => [call]));
+    const listener: RunListener = (outcome, last) => this.#violationIn(outcome) ?? fails(outcome, last);
+    const again = await this.#driver.run(script, listener, options);
+    if (again && again.cause.kind !== "difference") await this.#driver.ruleOutInterrupt();
+    return again;
+  }
+
   #shrink(failed: FailedRun): ReturnType<typeof shrink> {
     const { positions, system, supervisor } = this.#input;
     let runs = 0;
-    const replay = async (calls: readonly Call[]): Promise<FailedRun | undefined> => {
+    const replay = (calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined> => {
       supervisor.show(`shrinking a failure, run ${++runs}, length ${calls.length}`);
-      const script = this.#scriptOf(calls.map((call) => [call]));
-      const again = await this.#driver.run(script, (outcome) => this.#violationIn(outcome));
-      if (again && again.cause.kind !== "difference") await this.#driver.ruleOutInterrupt();
-      return again;
+      return this.#repeat(calls, failed.cause.kind === "unknown" ? failsAtUnknown() : () => undefined, options);
     };
     return shrink(failed, {
       positions,

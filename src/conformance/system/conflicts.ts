@@ -2,8 +2,6 @@
 import { cached } from "../../base/support/index.ts";
 import { differences, valueFormatter } from "../../checker/counterexample/index.ts";
 import { equal, type Slot } from "../../checker/interpreter/index.ts";
-import type { Variable } from "../../language/ir/index.ts";
-import { variablesOf } from "../../traces/matching/index.ts";
 import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
 import { type Call, type Calls, fieldsOf } from "./calls.ts";
@@ -12,10 +10,13 @@ import { type Edge, type Node, Predictions } from "./predictions.ts";
 
 /**
  * What one call does to another. With a balance of 1, a withdrawal `disables` another, and with 0, a deposit `enables` it.
- * A deposit changes the `answer` of an audit, and the `write` of another deposit. A transfer changes only the `reads` of
- * an audit, since the sum stays.
+ * A deposit changes the `answer` of an audit, and the `write` of another deposit. A write does `nothing` to a compaction
+ * or to a write of another key, but in the code they may share a file.
  */
-type Kind = "disables" | "enables" | "answer" | "write" | "reads";
+type Kind = "disables" | "enables" | "answer" | "write" | "nothing";
+
+/** Whether the model says that two calls affect each other. */
+export type Relation = "dependent" | "independent";
 
 /** In some states, a call of `first` has this kind of effect on a call of `second`. */
 export interface Conflict {
@@ -47,15 +48,17 @@ const [pairsPerSearch, stepsPerSearch, maxDepth] = [2, 60, 4];
 const repeatShare = 0.3;
 
 export class Conflicts {
-  /** The conflicts of each pair of actions, in either order. */
-  readonly byPair = new Map<string, Conflict[]>();
+  /** The conflicts of each pair of actions, in either order. Those in which a call does `nothing` are listed apart. */
+  readonly byPair: Readonly<Record<Relation, Map<string, Conflict[]>>> = {
+    dependent: new Map(),
+    independent: new Map(),
+  };
   /** The number of surveys so far. */
   surveys = 0;
   readonly #positions: Positions;
   readonly #predictions: Predictions;
   readonly #calls: Calls;
   readonly #actions: readonly HandledAction[];
-  readonly #reads = new Map<HandledAction, ReadonlySet<Variable>>();
   readonly #changes = new WeakMap<Edge, string>();
 
   /** `actions` are those whose calls may overlap. There must be one for a survey. */
@@ -140,7 +143,7 @@ export class Conflicts {
     const kind = this.#kindOf(node, first, second);
     if (!kind) return undefined;
     const key = [first, second].map(({ handled }) => handled.action.id).sort();
-    const known = cached(this.byPair, key.join(), () => []);
+    const known = cached(this.byPair[kind === "nothing" ? "independent" : "dependent"], key.join(), () => []);
     const shared = sharedArguments(first, second);
     const found = known.find((one) => one.kind === kind && one.first === first.handled && one.shared === shared);
     if (found) found.latest = pair;
@@ -155,9 +158,7 @@ export class Conflicts {
     if (!before || !after || !(before.isEnabled || after.isEnabled)) return undefined;
     if (before.isEnabled !== after.isEnabled) return before.isEnabled ? "disables" : "enables";
     if (before.answer !== undefined && !equal(before.answer, after.answer!)) return "answer";
-    if (this.#changesText(before) !== this.#changesText(after)) return "write";
-    const reads = cached(this.#reads, second.handled, () => variablesOf(second.handled.action));
-    return this.#changed(write).some(({ variable }) => reads.has(variable)) ? "reads" : undefined;
+    return this.#changesText(before) === this.#changesText(after) ? "nothing" : "write";
   }
 
   #changed({ source, target }: Edge): readonly Slot[] {

@@ -3,6 +3,7 @@ import type { System, SystemCoverage } from "../protocol/definition/index.ts";
 import { type Binding, type HandledAction, isTime } from "./binding.ts";
 import { actorsOf } from "./calls.ts";
 import type { Identification } from "./identification.ts";
+import type { Overlaps } from "./overlaps.ts";
 import type { Tally } from "./tally.ts";
 import type { Tours } from "./tours.ts";
 
@@ -10,7 +11,7 @@ export function coverageOf(
   system: System,
   { handled }: Binding,
   tally: Tally,
-  phases: { readonly tours?: Tours; readonly identification?: Identification },
+  phases: { readonly tours?: Tours; readonly identification?: Identification; readonly overlaps: Overlaps },
 ): Omit<SystemCoverage, "method" | "seed"> {
   const namesOf = (test: (one: HandledAction) => unknown): readonly string[] => [
     ...new Set(handled.filter(test).map(({ handler }) => handler)),
@@ -33,7 +34,7 @@ export function coverageOf(
     ...(system.events !== undefined && { events: tally.events }),
     ...(phases.tours && { tours: phases.tours.coverage }),
     ...(identification && { identification }),
-    ...(system.overlap && { overlaps }),
+    ...((system.overlap || phases.overlaps.arePossible) && { overlaps }),
     ...(system.unknown && { unknown }),
   };
 }

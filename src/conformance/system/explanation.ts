@@ -18,6 +18,7 @@ import type { Outcome, Positions } from "./positions.ts";
 import { hasOverlap, type ShrunkRun } from "./shrink.ts";
 import { rowsOf } from "./trace-rows.ts";
 import { type Candidate, continuing, pathTo } from "./transitions.ts";
+import { hasFault, unknownOutcomeRule } from "./unknown-outcomes.ts";
 
 export interface SystemFailure {
   readonly rule: "rejected-code" | "safety" | "assertion" | "model-error";
@@ -29,6 +30,8 @@ export interface SystemFailure {
   readonly failures: number;
   /** Whether the failure needs calls that overlap. */
   readonly isRace: boolean;
+  /** Advice that ends with the line which turns off a default that the failure needs. The last notes say the same. */
+  readonly optOuts: readonly string[];
   /** The model at the start and after each step. The last state has the values that the system showed. */
   readonly path: readonly Candidate[];
   readonly machine: Machine;
@@ -57,13 +60,28 @@ const uncaughtNote =
 
 const pendingNote =
   "the previous run ended with a call of unknown outcome, which may have taken effect in this one; give each run its own data";
+/** The second part of each applies only to a run with a fault. */
 const overlapHints = {
-  error:
-    "if a correct system may ask for a retry, retry in the handler; if the error leaves the outcome open, accept it in `unknown`",
-  hang: "this may be a deadlock, or handlers that share a connection; a call that a fault may block needs a time limit of its own, and `unknown`",
+  error: [
+    "if a correct system may ask for a retry, retry in the handler",
+    "if the fault leaves the outcome open, accept the error in `unknown`",
+  ],
+  hang: [
+    "this may be a deadlock, or handlers that share a connection",
+    "a call that a fault may block needs a time limit of its own, and `unknown`",
+  ],
 };
 
-export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: System): SystemFailure {
+interface FailureContext {
+  readonly positions: Positions;
+  readonly system: System;
+  /** The entries of `accept`. */
+  readonly accepted: readonly string[];
+  readonly isReplay: boolean;
+}
+
+export function explainFailure(shrunk: ShrunkRun, context: FailureContext): SystemFailure {
+  const { positions, system } = context;
   const { run, repeats, failures } = shrunk;
   const { rule, span, title, notes, candidate, differences = [], details } = endingOf(run, positions, system);
   const [path, isRace] = [pathTo(candidate), hasOverlap(run)];
@@ -74,16 +92,19 @@ export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: 
       ? []
       : rowsOf(step, path[at + 1]!, at + 1, positions, at + 1 === run.calls.length ? run.cause : undefined),
   );
+  const optOuts = rule === "rejected-code" ? optOutsOf(run, context) : [];
   const all = [
     ...(skipped > 0
       ? [{ label: "before", text: `after step ${skipped}, ${stateText(path[skipped]!, positions)}` }]
       : []),
     ...notes,
+    ...(run.skipsFirstShows ? [{ label: "note", text: "`shows` is not called after `start`" }] : []),
     ...earlierDamageNotes(run, positions),
     ...repetitionNotes(shrunk),
     ...[...new Set([run.stopError, run.runningCall, ...(shrunk.problems ?? [])])].flatMap((text) =>
       text ? { label: "also", text } : [],
     ),
+    ...optOuts.map((text) => ({ label: "option", text })),
   ];
   const explanation: DivergenceExplanation = {
     kind: "model",
@@ -93,7 +114,18 @@ export function explainFailure(shrunk: ShrunkRun, positions: Positions, system: 
     differences,
     ...(details && { details }),
   };
-  return { rule, span, repeats, failures, isRace, path, machine: positions.machine, explanation };
+  return { rule, span, repeats, failures, isRace, optOuts, path, machine: positions.machine, explanation };
+}
+
+/** Shrinking has removed each overlap and each skipped `shows` that the failure does not need. No default chooses saved calls. */
+function optOutsOf(run: FailedRun, { system, accepted, isReplay }: FailureContext): readonly string[] {
+  const skipsShows = run.skipsFirstShows || run.calls.some(({ isUnshown }) => isUnshown);
+  const names = [...new Set([...accepted, unknownOutcomeRule])].map((name) => JSON.stringify(name));
+  return [
+    !isReplay && skipsShows && !system.skipShows && "if `shows` must follow every call, write `skipShows: false`",
+    !isReplay && hasOverlap(run) && !system.overlap && "if calls never overlap, write `overlap: false`",
+    run.cause.kind === "unknown" && `if that is expected, write \`accept: [${names.join(", ")}]\``,
+  ].filter((text) => text !== false);
 }
 
 function stateText({ state }: Candidate, { machine, binding }: Positions): string {
@@ -127,7 +159,9 @@ function repetitionNotes({ run, repeats, failures, isFinished }: ShrunkRun): rea
   return [
     ...(hasOverlap(run) && repeats > 0 ? [{ label: "race", text: race }] : []),
     ...(!hasOverlap(run) && failures < repeats ? [{ label: "flaky", text: flaky }] : []),
-    ...(run.followsPending && (isUnrepeated || failures < repeats) ? [{ label: "note", text: pendingNote }] : []),
+    ...(run.followsPending && run.cause.kind !== "unknown" && (isUnrepeated || failures < repeats)
+      ? [{ label: "note", text: pendingNote }]
+      : []),
     ...(isFinished ? [] : [{ label: "note", text: "shrinking was cut short, so fewer calls may fail too" }]),
   ];
 }
@@ -144,6 +178,16 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
     const { kind, name, span } = cause.property;
     const notes = [why("the system follows the model, but the model violates this property at this size", span)];
     return { rule: "safety", span, title: `${kind} ${name} violated`, notes, candidate: cause.candidate };
+  }
+  if (cause.kind === "unknown") {
+    const open = last!.made.flatMap(({ call, isUnknown }) => (isUnknown ? call : []));
+    return {
+      rule: "rejected-code",
+      span: open[0]!.handled.action.span,
+      title: `the outcome of ${namesOf(open, machine)} is repeatedly unknown, without any fault`,
+      notes: [{ label: "hint", text: "this may be a deadlock, or an error that `unknown` should not accept" }],
+      candidate: cause.candidate,
+    };
   }
   const previous = (last?.from ?? positions.initial[0]!).candidates[0]!;
   const isAlone = last && !last.call.partners;
@@ -184,8 +228,10 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
   } as const;
   if ("uncaught" in result) return { ...ending, notes: [{ label: "note", text: uncaughtNote }] };
   if (!last || cause.kind === "shows") return { ...ending, notes: [] };
-  if (!isAlone)
-    return { ...ending, notes: [{ label: "hint", text: overlapHints["error" in result ? "error" : "hang"] }] };
+  if (!isAlone) {
+    const hints = overlapHints["error" in result ? "error" : "hang"].slice(0, calls.some(hasFault) ? 2 : 1);
+    return { ...ending, notes: [{ label: "hint", text: hints.join("; ") }] };
+  }
   if (step || !("error" in result)) return { ...ending, notes: [] };
   const { text, span } = refusalOf(last.call, previous.state, positions);
   const hint = `if this is how the system refuses a call, handle that in the ${isProgram ? "program" : "handler"}; if the call must not be made, list \`${last.call.handled.action.name}\` in \`assumeValid\``;

@@ -14,6 +14,7 @@ export class Handlers {
   readonly #reader: ObservationReader;
   readonly #guard: CallGuard;
   readonly #durations = new Map<HandledAction, number>();
+  readonly #waited = new Set<HandledAction>();
   #events = 0;
 
   constructor(system: System, values: Values, reader: ObservationReader, guard: CallGuard) {
@@ -25,6 +26,12 @@ export class Handlers {
 
   /** The usual time of a call, in milliseconds. */
   readonly durationOf = ({ handled }: Call): number => this.#durations.get(handled) ?? 1;
+
+  /**
+   * Whether a handler has ever returned a promise that was still pending. Another call can run in the middle of it then,
+   * even if it awaits only promises that are already resolved. No clock is involved.
+   */
+  readonly hasWaited = (handled: HandledAction): boolean => this.#waited.has(handled);
 
   /** Starts each call after its delay, and waits for all. `made` is updated as they go, so that it also describes a hang. */
   async make(
@@ -67,7 +74,10 @@ export class Handlers {
         let isSettled = false;
         const settle = (): unknown => (isSettled = true);
         void promise.then(settle, settle);
-        void Promise.resolve().then(() => (isBlocking = isSettled));
+        void Promise.resolve().then(() => {
+          isBlocking = isSettled;
+          if (!isSettled) this.#waited.add(call.handled);
+        });
         value = await promise;
       }
     } catch (error) {

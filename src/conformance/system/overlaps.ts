@@ -1,19 +1,26 @@
 /**
  * Plans runs in which calls overlap. Each pair of actions that conflicts in the model gets an equal share of the overlaps,
- * and the run first goes to a state in which it does: for two bookings, to the last free seat.
+ * and the run first goes to a state in which it does: for two bookings, to the last free seat. The calls that
+ * the model thinks independent get a fixed share, which is divided in the same way.
  */
 import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
 import type { Call, Calls, Partner } from "./calls.ts";
-import { type Conflict, Conflicts, type Plan } from "./conflicts.ts";
+import { type Conflict, Conflicts, type Plan, type Relation } from "./conflicts.ts";
 import type { Script } from "./driver.ts";
+import type { Handlers } from "./handlers.ts";
 import { mayWrite } from "./orders.ts";
-import { keepsPosition, type Move, type Position, type Positions } from "./positions.ts";
+import { keepsPosition, type Move, type Outcome, type Position, type Positions } from "./positions.ts";
 
 /** The number of overlaps and other plans in a run. */
 const lengths = [10, 20, 40];
 /** The plans that need no conflict: a fault during a call, one call alone, and any two calls, which may share a buffer. */
 const shares = { fault: 0.15, alone: 0.1, anyCalls: 0.05 };
+/**
+ * The share of the plans that goes to calls which the model thinks independent. They have runs of their own, because
+ * they would lead a run away from a rare state, such as the last seat.
+ */
+const independentShare = 0.3;
 const thirdCallShare = 0.2;
 /** There are this many surveys for each action before the first run, and then one more after each of this many plans. */
 const [surveysPerAction, plansPerSurvey] = [3, 100];
@@ -30,77 +37,137 @@ const maxStalls = 6;
 export const drawDelay = (duration: number, random: Random): number =>
   random.chance(0.5) ? 0 : random.fraction() ** 2 * duration;
 
+/** A conflict, and all those of its pair of actions. */
+interface Choice {
+  readonly pair: readonly Conflict[];
+  readonly conflict: Conflict;
+}
+
+type Served = string | Choice["pair" | "conflict"];
+
 export class Overlaps {
   readonly #positions: Positions;
   readonly #calls: Calls;
   readonly #durationOf: (call: Call) => number;
+  readonly #hasWaited: (handled: HandledAction) => boolean;
   readonly #actions: readonly HandledAction[];
   readonly #faults: readonly HandledAction[];
   readonly #conflicts: Conflicts;
   /** The overlaps so far: of each pair of actions, of each conflict, and of each fault with each action. */
-  readonly #served = new Map<string | Conflict, number>();
+  readonly #served = new Map<Served, number>();
   /** The conflicts that were not near in this run, each with the number of the plan that may search again. */
   readonly #missed = new Map<Conflict, number>();
   #planned = 0;
+  /** The plans so far in runs for independent calls. */
+  #independent = 0;
 
-  constructor(positions: Positions, calls: Calls, durationOf: (call: Call) => number) {
+  constructor(
+    positions: Positions,
+    calls: Calls,
+    { durationOf, hasWaited }: Pick<Handlers, "durationOf" | "hasWaited">,
+  ) {
     const listed = calls.handled.filter(({ mayOverlap }) => mayOverlap);
     this.#positions = positions;
     this.#calls = calls;
     this.#durationOf = durationOf;
+    this.#hasWaited = hasWaited;
     this.#actions = listed.filter(({ action }) => action.kind === "action");
     this.#faults = listed.filter(({ action }) => action.kind !== "action");
     this.#conflicts = new Conflicts(positions, calls, this.#actions);
   }
 
-  script(random: Random): Script {
-    const wanted = surveysPerAction * this.#calls.actions.length + Math.floor(this.#planned / plansPerSurvey);
-    while (this.#actions.length > 0 && this.#conflicts.surveys < wanted) this.#conflicts.survey(random);
-    return (start) => this.#run(start, random);
+  /** Whether a handler that may overlap has been seen to wait. Until then, each call ends before the next can start. */
+  get arePossible(): boolean {
+    return this.#actions.length > 0 && (this.#actions.some(this.#hasWaited) || this.#faults.some(this.#hasWaited));
   }
 
-  *#run(start: Position, random: Random): ReturnType<Script> {
+  /** With `mayEndEarly`, the run ends when a conflict needs a new start to get its share, as two creations of a name do. */
+  script(random: Random, { mayEndEarly = false } = {}): Script {
+    return (start) => this.#run(start, random, mayEndEarly);
+  }
+
+  /** Follows a script only until overlaps are possible, and makes them from there on. */
+  oncePossible(script: Script, random: Random): Script {
+    return (start) => this.#runOncePossible(script(start), start, random);
+  }
+
+  *#runOncePossible(moves: ReturnType<Script>, start: Outcome, random: Random): ReturnType<Script> {
+    let position = start;
+    while (!this.arePossible) {
+      const next = moves.next(position);
+      if (next.done) return;
+      position = yield next.value;
+    }
+    yield* this.#run(position, random, false);
+  }
+
+  *#run(start: Position, random: Random, mayEndEarly: boolean): ReturnType<Script> {
+    const wanted = surveysPerAction * this.#calls.actions.length + Math.floor(this.#planned / plansPerSurvey);
+    while (this.#conflicts.surveys < wanted) this.#conflicts.survey(random);
     this.#missed.clear();
-    let position = yield* this.#follow(this.#firstPlan(start, random), start, random);
+    const relation = this.#nextRelation();
+    let position = yield* this.#follow(this.#firstPlan(start, relation, random), start, random);
     for (let [left, stalls] = [random.pick(lengths), 0]; left > 0 && stalls < maxStalls; left--) {
       const { key } = position;
       this.#planned++;
+      if (relation === "independent") this.#independent++;
       const move =
         (random.chance(shares.fault) && this.#faultDuringCall(position, random)) ||
         (random.chance(shares.alone) && this.#alone(position, random)) ||
         (random.chance(shares.anyCalls) && this.#anyCalls(position, random));
-      position = move ? yield move : yield* this.#follow(this.#nearPlan(position, random), position, random);
+      position = move ? yield move : yield* this.#follow(this.#nearPlan(position, relation, random), position, random);
       stalls = position.key === key ? stalls + 1 : 0;
+      if (mayEndEarly && this.#needsStart(relation)) return;
     }
   }
 
+  /** The conflicts whose calls can overlap. */
+  #choices(relation: Relation): readonly Choice[] {
+    return [...this.#conflicts.byPair[relation].values()]
+      .filter(([one]) => this.#hasWaited(one!.first) || this.#hasWaited(one!.second))
+      .flatMap((pair) => pair.map((conflict) => ({ pair, conflict })));
+  }
+
+  #nextRelation(): Relation {
+    if (this.#choices("independent").length === 0) return "dependent";
+    const isDue = this.#independent < independentShare * this.#planned;
+    return isDue || this.#choices("dependent").length === 0 ? "independent" : "dependent";
+  }
+
+  /** Whether this run has left behind every conflict, or one that has had fewer overlaps than the average. */
+  #needsStart(relation: Relation): boolean {
+    const all = this.#choices(relation).map(({ conflict }) => conflict);
+    const countOf = (conflict: Conflict): number => this.#served.get(conflict) ?? 0;
+    const average = all.reduce((sum, one) => sum + countOf(one), 0) / all.length;
+    const missed = all.filter((one) => this.#missed.has(one));
+    return missed.some((one) => missed.length === all.length || countOf(one) + 1 < average);
+  }
+
   /** Only the start has a known route to every conflict, so a run begins with the one that has had the fewest overlaps. */
-  #firstPlan(start: Position, random: Random): Plan | undefined {
-    const all = [...this.#conflicts.byPair].flatMap(([key, ofPair]) =>
-      preferred(ofPair).map((conflict) => ({ key, conflict })),
-    );
-    const chosen = this.#leastServed(all, ({ conflict }) => conflict, random);
+  #firstPlan(start: Position, relation: Relation, random: Random): Plan | undefined {
+    const chosen = this.#leastServed(this.#choices(relation), ({ conflict }) => conflict, random);
     if (!chosen) return undefined;
-    this.#serveConflict(chosen.key, chosen.conflict);
+    this.#serveConflict(chosen);
     return this.#conflicts.near(start, chosen.conflict, random) ?? chosen.conflict.fromStart;
   }
 
   /** Takes the pair of actions that has had the fewest overlaps, and then the same among its conflicts. */
-  #nearPlan(position: Position, random: Random): Plan | undefined {
-    const isOpen = (conflict: Conflict): boolean => (this.#missed.get(conflict) ?? 0) <= this.#planned;
+  #nearPlan(position: Position, relation: Relation, random: Random): Plan | undefined {
+    const isOpen = ({ conflict }: Choice): boolean => (this.#missed.get(conflict) ?? 0) <= this.#planned;
+    const choices = this.#choices(relation);
     for (let left = searchesPerPlan; left > 0; left--) {
-      const pairs = [...this.#conflicts.byPair]
-        .map(([key, all]) => ({ key, open: preferred(all).filter(isOpen) }))
-        .filter(({ open }) => open.length > 0);
-      const pair = this.#leastServed(pairs, ({ key }) => key, random);
-      if (!pair) break;
-      const conflict = this.#leastServed(pair.open, (one) => one, random)!;
-      const plan = this.#conflicts.near(position, conflict, random);
+      const open = choices.filter(isOpen);
+      if (open.length === 0) break;
+      const pair = this.#leastServed([...new Set(open.map((one) => one.pair))], (one) => one, random);
+      const ofPair = open.filter((one) => one.pair === pair);
+      const chosen = this.#leastServed(ofPair, ({ conflict }) => conflict, random)!;
+      const plan = this.#conflicts.near(position, chosen.conflict, random);
       if (plan) {
-        this.#serveConflict(pair.key, conflict);
+        this.#missed.delete(chosen.conflict);
+        this.#serveConflict(chosen);
         return plan;
       }
-      this.#missed.set(conflict, this.#planned + plansAfterMiss);
+      this.#missed.set(chosen.conflict, this.#planned + plansAfterMiss);
     }
     return undefined;
   }
@@ -118,9 +185,14 @@ export class Overlaps {
     return move ? yield move : position;
   }
 
-  /** Starts two calls in either order. A third may follow, which can show that a call has returned before its effect. */
+  /**
+   * Starts two calls in either order, if the first one can wait. A third may follow, which can show that a call has
+   * returned before its effect.
+   */
   #overlapping(position: Position, pair: readonly [Call, Call], random: Random): Move | undefined {
-    const [first, second] = random.chance(0.5) ? pair : [pair[1], pair[0]];
+    const [one, other] = random.chance(0.5) ? pair : [pair[1], pair[0]];
+    const [first, second] = this.#hasWaited(one.handled) ? [one, other] : [other, one];
+    if (!this.#hasWaited(first.handled)) return undefined;
     const partners: Partner[] = [{ call: second, delay: drawDelay(this.#durationOf(first), random) }];
     const third = random.chance(thirdCallShare) && this.#draw(position, this.#actions, random, second);
     const delay = random.chance(0.5) ? "after" : drawDelay(this.#durationOf(second), random);
@@ -186,27 +258,21 @@ export class Overlaps {
     return move && "call" in move ? move : undefined;
   }
 
-  #leastServed<T>(items: readonly T[], keyOf: (item: T) => string | Conflict, random: Random): T | undefined {
+  #leastServed<T>(items: readonly T[], keyOf: (item: T) => Served, random: Random): T | undefined {
     const counts = items.map((item) => this.#served.get(keyOf(item)) ?? 0);
     const least = Math.min(...counts);
     return items.length > 0 ? random.pick(items.filter((_, at) => counts[at] === least)) : undefined;
   }
 
   /** A lost update shows in most states, so the states in which a guard or an answer changes get twice its share. */
-  #serveConflict(pair: string, conflict: Conflict): void {
+  #serveConflict({ pair, conflict }: Choice): void {
     this.#serve(pair);
     this.#serve(conflict, conflict.kind === "write" ? 2 : 1);
   }
 
-  #serve(key: string | Conflict, weight = 1): void {
+  #serve(key: Served, weight = 1): void {
     this.#served.set(key, (this.#served.get(key) ?? 0) + weight);
   }
-}
-
-/** Two calls that share only a variable, such as writes to different keys, count only if their actions have no other conflict. */
-function preferred(conflicts: readonly Conflict[]): readonly Conflict[] {
-  const strong = conflicts.filter(({ kind }) => kind !== "reads");
-  return strong.length > 0 ? strong : conflicts;
 }
 
 function firstOf<T>(draw: (tries: number) => T | undefined): T | undefined {

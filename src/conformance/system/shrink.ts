@@ -5,7 +5,7 @@
 import { Cancelled } from "../../base/support/index.ts";
 import { SetupError } from "./binding.ts";
 import type { Call } from "./calls.ts";
-import type { FailedRun, Leftovers } from "./driver.ts";
+import type { FailedRun, Leftovers, RunOptions } from "./driver.ts";
 import type { Positions } from "./positions.ts";
 import { removeRanges, shortcutsOf, simplerForms, withoutCycles } from "./simpler-runs.ts";
 import { TooManyCandidates } from "./transitions.ts";
@@ -26,7 +26,7 @@ export interface ShrinkInput {
   /** The time limit of a call, in milliseconds. */
   readonly timeout: number;
   /** Skips the calls that have become impossible. */
-  replay(calls: readonly Call[]): Promise<FailedRun | undefined>;
+  replay(calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined>;
   /** Those of the latest run. */
   leftovers(): Leftovers;
 }
@@ -118,6 +118,7 @@ class Shrinker {
       for (let at = this.#calls.length - 1; at >= 0; at--)
         for (const form of simplerForms(this.#calls[at]))
           if (await this.#keepIfFailing(this.#calls.toSpliced(at, 1, ...form))) break;
+      if (this.#best.run.skipsFirstShows) await this.#keepIfRepeated(this.#calls, { skipsFirstShows: false });
       if (sizeOf(this.#calls) < before || before > maxCallsForPairs) continue;
       for (let first = 0; first < this.#calls.length; first++)
         for (let second = first + 2; second < this.#calls.length - 1; second++)
@@ -155,20 +156,25 @@ class Shrinker {
     this.#best = { run, repeats: repeats + 1, failures: failures + (again ? 1 : 0) };
   }
 
-  readonly #keepIfFailing = async (calls: readonly Call[]): Promise<boolean> => {
-    if (calls.length === 0 || sizeOf(calls) >= sizeOf(this.#calls)) return false;
+  readonly #keepIfFailing = async (calls: readonly Call[]): Promise<boolean> =>
+    calls.length > 0 && sizeOf(calls) < sizeOf(this.#calls) && this.#keepIfRepeated(calls);
+
+  async #keepIfRepeated(calls: readonly Call[], options?: RunOptions): Promise<boolean> {
     for (let repeats = 1; repeats <= this.#tries; repeats++) {
-      const run = await this.#attempt(calls);
+      const run = await this.#attempt(calls, options);
       if (!run) continue;
       this.#best = hangs(run) || this.#tries > 1 ? { run, repeats, failures: 1 } : { run, repeats: 0, failures: 0 };
       return true;
     }
     return false;
-  };
+  }
 
-  async #attempt(calls: readonly Call[]): Promise<FailedRun | undefined> {
+  async #attempt(
+    calls: readonly Call[],
+    { skipsFirstShows }: RunOptions = this.#best.run,
+  ): Promise<FailedRun | undefined> {
     if (this.#runsLeft <= 0) throw new OutOfRuns();
-    const again = await this.#input.replay(calls);
+    const again = await this.#input.replay(calls, { skipsFirstShows: skipsFirstShows === true });
     if (again?.stopError) this.#stopErrors.add(again.stopError);
     this.#runsLeft -= again && hangs(again) ? Math.ceil(this.#input.timeout / millisecondsPerRun) : 1;
     // A failure at the start is another one, such as data that an earlier run has left behind.

@@ -37,7 +37,7 @@ export const protocolTerms: Readonly<Record<string, Term>> = {
     title: "The number of times that calls of a `system` ran at the same time",
     explanation: [
       "Timings are sampled, so a narrow race may need thousands of overlaps. To get more of them, run `simulate` with `--max-time`, and list only the suspected actions in `overlap`.",
-      "Two calls may conflict only once in a run, as when both create a file that nothing deletes. Add an action that makes the conflict possible again. Its handler can simply switch to a new name. See `lockstep explain code/system`.",
+      "Two calls may conflict only once in a run, as when both create a file that nothing deletes. `compare` starts the system again for them. For `simulate`, add an action that makes the conflict possible again. Its handler can simply switch to a new name. See `lockstep explain code/system`.",
     ].join("\n\n"),
   },
 };

@@ -1,12 +1,13 @@
 /** Converts the rows and notes of a divergence's explanation for the web UI. */
 import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
-import { comparedActions, repairSuggestions } from "../../report/conformance/index.ts";
+import { comparedActions, repairSuggestions, splitNotes } from "../../report/conformance/index.ts";
 import { emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { RunData, StepData } from "../run/data.ts";
 
 export function remarksOf(explanation: DivergenceExplanation, again: string | undefined): RunData["remarks"] {
-  const { notes, details, differences } = explanation;
+  const { details, differences } = explanation;
+  const { notes, optOuts } = splitNotes(explanation);
   return [
     ...notes.map(({ label, text }) => ({ label, lines: [text] })),
     ...labelledLines({
@@ -15,6 +16,7 @@ export function remarksOf(explanation: DivergenceExplanation, again: string | un
       ...repairSuggestions(explanation),
       again,
     }),
+    ...optOuts.map(({ label, text }) => ({ label, lines: [text] })),
   ];
 }
 

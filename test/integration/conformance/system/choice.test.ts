@@ -8,16 +8,17 @@ import { Overlaps } from "../../../../src/conformance/system/overlaps.ts";
 import { machineOf } from "../../../unit/checker/interpreter/spec.ts";
 
 /** Lists the overlaps among the first 1,000 calls, each with its first two calls and the variables before them. */
-function overlapsOf(seed: number, text: string, handlers: string, others: object = {}) {
+function overlapsOf(seed: number, text: string, handlers: string, others: object = {}, mayEndEarly = false) {
   const machine = machineOf(`model M\n${text}\n`);
   const actions = Object.fromEntries(handlers.split(" ").map((name) => [name, Object]));
-  const binding = bindSystem(machine.model, { start: Object, shows: Object, actions, overlap: true, ...others }, []);
+  const binding = bindSystem(machine.model, { start: Object, shows: Object, actions, ...others }, []);
   const [positions, random] = [new Positions(machine, binding, 10_000), createRandom(seed)];
-  const overlaps = new Overlaps(positions, new Calls(machine, binding.handled), () => 1);
+  const timing = { durationOf: () => 1, hasWaited: () => true };
+  const overlaps = new Overlaps(positions, new Calls(machine, binding.handled), timing);
   const found = [];
   for (let calls = 0; calls < 1000; ) {
     let position = positions.initial[0];
-    const moves = overlaps.script(random)(position);
+    const moves = overlaps.script(random, { mayEndEarly })(position);
     for (let next = moves.next(); !next.done && calls < 1000; next = moves.next(position)) {
       const { call, outcomes } = next.value;
       const members = membersOf(call).map(({ handled, self, args }) => ({ name: handled.handler, self, args }));
@@ -44,13 +45,35 @@ describe.each([1, 2])("with seed %i", (seed) => {
       state isOpen: Bool = False
       action toggle { isOpen := not isOpen }`;
     const overlaps = overlapsOf(seed, text, "deposit withdraw read toggle", { answers: ["seen"] });
-    const counts = groupBy(overlaps, ({ names }) => names);
+    const ofOneAccount = overlaps.filter(({ pair: [one, other] }) => one.args[0] === other.args[0]);
+    const counts = groupBy(ofOneAccount, ({ names }) => names);
     const ofDeposit = ["deposit deposit", "deposit read", "deposit withdraw"];
     const conflicting = [...ofDeposit, "read withdraw", "withdraw withdraw", "toggle toggle"];
     const shares = conflicting.map((names) => counts.get(names).length / overlaps.length);
-    expect(Math.min(...shares)).toBeGreaterThan(0.14);
-    expect(Math.max(...shares)).toBeLessThan(0.19);
-    expect([...counts.keys()].filter((names) => !conflicting.includes(names))).not.toEqual([]);
+    expect(Math.min(...shares)).toBeGreaterThan(0.09);
+    expect(Math.max(...shares)).toBeLessThan(0.14);
+  });
+
+  it("gives a share to each pair of calls that the model thinks independent", () => {
+    const overlaps = overlapsOf(seed, `${bank(8)}\naction compact { }`, "deposit withdraw read compact", {
+      answers: ["seen"],
+    });
+    const apart = overlaps.filter(({ pair: [one, other] }) => one.args[0] !== other.args[0]);
+    const counts = groupBy(apart, ({ names }) => names);
+    const withWrite = ["compact deposit", "compact withdraw", "deposit deposit", "deposit read", "deposit withdraw"];
+    for (const names of [...withWrite, "read withdraw", "withdraw withdraw"])
+      expect(counts.get(names).length / overlaps.length, names).toBeGreaterThan(0.03);
+    expect(apart.length / overlaps.length).toBeLessThan(0.4);
+  });
+
+  it("ends runs early for a conflict that occurs once in each", () => {
+    const text = `state owner: 0..3 = 0
+      state plan: 1..3 = 1
+      action create(user in 1..3) when owner = 0 { owner := user }
+      action choose(next in 1..3) when owner != 0 { plan := next }`;
+    const overlaps = overlapsOf(seed, text, "create choose", {}, true);
+    const contended = overlaps.filter(({ names, state }) => names === "create create" && state.owner === 0);
+    expect(contended.length / overlaps.length).toBeGreaterThan(0.25);
   });
 
   it("empties one of 100 accounts, to overlap two withdrawals of its last unit", () => {
@@ -59,7 +82,7 @@ describe.each([1, 2])("with seed %i", (seed) => {
     const ofLastUnit = sameKey.filter(
       ({ names, pair, state }) => names === "withdraw withdraw" && state.balance.entries.get(pair[0].args[0]) === 1,
     );
-    expect(sameKey.length / overlaps.length).toBeGreaterThan(0.9);
+    expect(sameKey.length / overlaps.length).toBeGreaterThan(0.6);
     expect(ofLastUnit.length).toBeGreaterThan(20);
   });
 

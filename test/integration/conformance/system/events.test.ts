@@ -143,15 +143,15 @@ describe("`skipShows`", () => {
   });
 
   it("finds what reading repairs, and saves which read to skip", async () => {
-    expect((await toured(model, lazy())).system.calls).toBeGreaterThan(200);
-    const { text, replay } = await failureOf(model, lazy({ skipShows: true }));
+    expect((await toured(model, lazy({ skipShows: false }))).system.calls).toBeGreaterThan(200);
+    const { text, replay } = await failureOf(model, lazy({ overlap: false }));
     expect(text).toContain("expire `shows` is not called alive: True → False (model)");
     expect(replay).toEqual(["login {}", "~expire {}", "touch {}"]);
     await expect(lockstep(definitionOf(model, lazy()), {}, { replay })).rejects.toThrow("wrong answer to touch");
   });
 
-  it.each([{ settle: 1, randomCalls: 100 }, { overlap: true }])("works in walks with %o", async (others) => {
-    const { text } = await rejectionOf(simulate(definitionOf(model, lazy({ skipShows: true, ...others }))));
+  it.each([{ settle: 1, randomCalls: 100 }, { overlap: false }, {}])("works in walks with %o", async (others) => {
+    const { text } = await rejectionOf(simulate(definitionOf(model, lazy(others))));
     expect(text).toContain("touch");
   });
 
@@ -160,7 +160,7 @@ describe("`skipShows`", () => {
       "state n: 0..2 = 0\nghost seen: 0..2 = 0\naction roll { pick k in 0..2 { n := k } }\naction read { seen := n }";
     let rolls = 0;
     const actions = { roll: (s) => Object.assign(s, { n: rolls++ % 3 }), read: ({ n }) => n };
-    const system = { ...counter(), actions, answers: ["seen"], skipShows: true, randomCalls: 200 };
+    const system = { ...counter(), actions, answers: ["seen"], randomCalls: 200 };
     expect((await toured(text, system)).system.calls).toBeGreaterThan(200);
   });
 });

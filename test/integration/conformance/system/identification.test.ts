@@ -265,7 +265,9 @@ it("is inconclusive with `complete` if it is not finished", async () => {
   const base = systemOf(table, { complete: true, unknown: () => true }, runs);
   const late = (work) => (s) => (runs.length < system.runs ? work(s) : Promise.reject(new Error("timed out")));
   const actions = Object.fromEntries(Object.entries(base.actions).map(([name, work]) => [name, late(work)]));
-  expect((await failureOf(text, { ...base, actions })).checks[0].reason).toContain("`complete` is set, but");
+  expect((await failureOf(text, { ...base, actions }, { accept: ["unknown-outcome"] })).checks[0].reason).toContain(
+    "`complete` is set, but",
+  );
 });
 
 it("names an uncompared variable that no calls reveal", async () => {

@@ -87,7 +87,8 @@ describe("a race", () => {
 
   it("blames the call that throws", async () => {
     const { text } = await rejectionOf(replayed(model, counter({ read: timedOut }), "incr {}", "+0ms read {}"));
-    expect(text).toMatch(/the handler of read threw Error: timed out.* accept it in `unknown`/);
+    expect(text).toMatch(/the handler of read threw Error: timed out.* retry in the handler/);
+    expect(text).not.toContain("`unknown`");
   });
 });
 
@@ -102,16 +103,14 @@ describe("a pass", () => {
     ]);
   });
 
-  it("names `overlap` if it is not set", async () => {
-    expect(reasons(await toured(model, counter({}, { overlap: false })))).toEqual([
-      expect.stringContaining("set `overlap`"),
-    ]);
+  it("names `overlap` if it is false", async () => {
+    expect(reasons(await toured(model, counter({}, { overlap: false })))).toEqual(["races: `overlap` is false"]);
   });
 
   it.each([
     ["return no promise", (work) => work],
     ["are async, but never wait", (work) => async (s) => work(s)],
-  ])("is inconclusive if the handlers %s", async (_, wrap) => {
+  ])("is inconclusive with `overlap: true` if the handlers %s", async (_, wrap) => {
     const actions = { incr: wrap((s) => ++s.n), read: wrap((s) => s.n), clear: wrap((s) => (s.n = 0)) };
     const { checks } = await failureOf(model, counter(actions));
     expect(checks[0]).toMatchObject({
@@ -127,7 +126,7 @@ describe("a pass", () => {
     expect((await replayed(model, counter(), "read {}", "+0ms incr {}", "20 times")).system.overlaps.reversed).toBe(0);
   });
 
-  it("makes the same calls before the overlaps as without them", async () => {
+  it("makes the same calls after the overlaps as without them", async () => {
     const callsWith = async (overlap) => {
       const calls = [];
       const logged = Object.entries(counter().actions).map(([name, work]) => [
@@ -138,7 +137,8 @@ describe("a pass", () => {
       return calls;
     };
     const [alone, both] = [await callsWith(false), await callsWith(true)];
-    expect(both.slice(0, alone.length)).toEqual(alone);
+    expect(both.length).toBeGreaterThanOrEqual(alone.length + 300);
+    expect(both.slice(-300)).toEqual(alone.slice(-300));
   });
 
   it("does not overlap calls of which one order meets a bound, or breaks `assumeValid`", async () => {
@@ -165,6 +165,7 @@ describe("an unknown outcome", () => {
       { start: () => ({ n: 0, reads: 0 }), unknown },
     );
   const calls = ["incr {}", "read {}", "read {}", "read {}"];
+  const accept = ["unknown-outcome"];
 
   it.each([[[]], [[1]], [[3]]])("may take effect later, or never: %j", async (reads) => {
     expect((await replayed(model, late(...reads), ...calls)).system.unknown.calls).toBe(5);
@@ -199,16 +200,16 @@ describe("an unknown outcome", () => {
     const others = { unknown, overlap: false, randomCalls: 0 };
     const plain = (await toured(model, counter({}, others))).system;
     const retried = (
-      await toured(model, counter({ incr: sometimes((s) => ++s.n), read: sometimes((s) => s.n) }, others))
+      await toured(model, counter({ incr: sometimes((s) => ++s.n), read: sometimes((s) => s.n) }, others), { accept })
     ).system;
     expect(retried).toMatchObject({ tours: plain.tours, unknown: { pairs: 0 } });
     expect(retried.unknown.calls).toBeGreaterThan(0);
-    const result = await toured(model, counter({ read: (s) => (s.n === 2 ? timedOut() : s.n) }, others));
+    const result = await toured(model, counter({ read: (s) => (s.n === 2 ? timedOut() : s.n) }, others), { accept });
     expect(reasons(result)).toContain("1 pair: the outcome of the call stayed unknown");
   });
 
   it("does not pass an action that never had a known one", async () => {
-    const { checks } = await failureOf(model, counter({ read: timedOut }, { unknown }));
+    const { checks } = await failureOf(model, counter({ read: timedOut }, { unknown }), { accept });
     expect(checks[0]).toMatchObject({
       verdict: "undecided",
       reason: "every enabled call of read had an unknown outcome",
@@ -218,7 +219,11 @@ describe("an unknown outcome", () => {
   it("does not pass an action that answers only when it is disabled", async () => {
     const text = "state n: 0..1 = 0\naction put(k in 0..1) when k > 0 { n := k }\naction idle { }";
     const actions = { put: (_, { k }) => k > 0 && timedOut(), idle: Object };
-    const { checks } = await failureOf(text, { ...counter({}, { unknown, overlap: false }), actions, answers: [] });
+    const { checks } = await failureOf(
+      text,
+      { ...counter({}, { unknown, overlap: false }), actions, answers: [] },
+      { accept },
+    );
     expect(checks[0].reason).toBe("every enabled call of put had an unknown outcome");
   });
 
@@ -227,13 +232,15 @@ describe("an unknown outcome", () => {
     const incr = (s) => (++s.n && ++calls % 5 === 0 ? timedOut() : s.n);
     const others = { unknown, overlap: false, randomCalls: 0 };
     const { tours } = (await toured(model, counter({}, others))).system;
-    expect((await toured(model, counter({ incr }, others))).system.tours).toEqual(tours);
+    expect((await toured(model, counter({ incr }, others), { accept })).system.tours).toEqual(tours);
   });
 
   it("is named if it may have reached the next run", async () => {
     const shared = { n: 0, runs: 0 };
     const start = () => Object.assign(shared, { n: ++shared.runs === 2 ? 1 : 0 });
-    const { text } = await failureOf(model, counter({ incr: timedOut }, { start, unknown }));
+    const { text } = await failureOf(model, counter({ incr: timedOut }, { start, unknown, overlap: false }), {
+      accept,
+    });
     expect(text).toContain("the previous run ended with a call of unknown outcome");
   });
 });

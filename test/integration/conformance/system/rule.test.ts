@@ -6,7 +6,7 @@ import { counter, counterModel, definitionOf, failureOf, rejectionOf, toured } f
 it("states what a pass covers", async () => {
   const result = await toured(counterModel, counter());
   expect(result.system?.tours).toMatchObject({ positions: 3, enabled: 5, disabled: 1, untried: 0 });
-  expect(JSON.stringify(result.notChecked)).toContain("calls did not overlap");
+  expect(JSON.stringify(result.notChecked)).toContain("no handler waited");
 });
 
 it.each([

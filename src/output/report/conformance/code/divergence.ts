@@ -43,6 +43,12 @@ const stepCount = (rows: readonly Row[]): number =>
 export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<string, string>> =>
   repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
 
+/** The notes that say how to turn off a default come last in a report. */
+export const splitNotes = ({ notes }: PrintedTrace): Readonly<Record<"notes" | "optOuts", PrintedTrace["notes"]>> => ({
+  notes: notes.filter(({ label }) => label !== "option"),
+  optOuts: notes.filter(({ label }) => label === "option"),
+});
+
 /** Ends a failing step. In front of the step's effects, the actions would make those seem to be the model's. */
 export const comparedActions = (actions: readonly string[]): readonly string[] =>
   actions.length > 0 ? [`(compared with the model's ${actions.join(", ")})`] : [];
@@ -53,7 +59,8 @@ export function formatDivergence(
   paint: Paint,
   width: number,
 ): readonly string[] {
-  const { title, rows, calm, notes, details = [], differences } = explanation;
+  const { title, rows, calm, details = [], differences } = explanation;
+  const { notes, optOuts } = splitNotes(explanation);
   const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
   const isOpen = isUndecided || explanation.isUncheckable;
   const noteLines = (some: typeof notes) => some.flatMap(({ label, text }) => note(label, text));
@@ -85,6 +92,7 @@ export function formatDivergence(
     ...noteLines(notes.slice(end)),
     ...Object.entries(repairSuggestions(explanation)).flatMap(([label, text]) => note(label, text)),
     ...againLines(again, paint),
+    ...noteLines(optOuts),
   ];
 }
 

@@ -60,9 +60,13 @@ export function identificationNotes(
   ];
 }
 
-export function raceOmissions({ coverage: { method, overlaps }, isProgram }: SystemOutcome): readonly Omission[] {
+export function raceOmissions({
+  coverage: { method, overlaps },
+  isProgram,
+  setsOverlap,
+}: SystemOutcome): readonly Omission[] {
   if (isProgram) return [["races", "a program gets one call at a time"]];
-  if (!overlaps) return [["races", "calls did not overlap; set `overlap`, or use `explore`"]];
+  if (!overlaps) return [["races", setsOverlap ? "`overlap` is false" : "no handler waited, so no calls overlapped"]];
   const { omitted, never } = overlaps;
   return [
     ["every timing of an overlap", "timings are sampled"],

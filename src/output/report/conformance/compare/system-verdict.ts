@@ -65,7 +65,7 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
   if (coverage.method === "replay" ? tally.unknownCalls === tally.calls && unanswered[0] : unanswered[0])
     return undecided(`every enabled call of ${unanswered.join(", ")} had an unknown outcome`);
   if (coverage.method === "replay") return { verdict: "holds" };
-  if (coverage.overlaps?.total === 0)
+  if (system.setsOverlap && coverage.overlaps?.total === 0)
     return undecided(
       "no two calls overlapped; `overlap` needs handlers that return before their call has ended, and `randomCalls` above 0",
     );

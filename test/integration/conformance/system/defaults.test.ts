@@ -1,0 +1,176 @@
+/** Tests what the check of a `system` finds without any setting, and the line that turns each default off. */
+import { setImmediate } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { lockstep, simulate } from "../../../../src/index.ts";
+import { definitionOf, failureOf, rejectionOf, toured } from "./systems.ts";
+
+const model = `state n: 0..3 = 0
+ghost seen: 0..3 = 0
+action incr bound n < 3 { n += 1; seen := n }
+action clear { n := 0 }`;
+
+const counter = (incr, others = {}) => ({
+  start: () => ({ n: 0 }),
+  actions: { incr, clear: (s) => (s.n = 0) },
+  shows: ({ n }) => ({ n }),
+  ...{ answers: ["seen"], randomCalls: 200, ...others },
+});
+const racy = (wait) => async (s) => {
+  const read = s.n;
+  await wait();
+  s.n = read + 1;
+  return s.n;
+};
+const checks = [
+  ["compare", (definition, options = {}) => lockstep(definition, {}, options)],
+  ["simulate", (definition, options = {}) => simulate(definition, { seeds: 7, ...options })],
+];
+/** The lines about defaults, if they end the report of the failing run. */
+const optOutsIn = ({ message }) => /(?:\n +option .*)*(?=\n✗)/.exec(message)[0].match(/`[^`]*`$/gm) ?? [];
+
+describe.each(checks)("%s", (_, check) => {
+  it.each([
+    ["a turn of the event loop", setImmediate],
+    ["a promise that is already resolved", () => Promise.resolve()],
+  ])("finds a race across %s", async (_, wait) => {
+    const failure = await rejectionOf(check(definitionOf(model, counter(racy(wait)))));
+    expect(failure.text).toContain("no order of");
+    expect(optOutsIn(failure)).toEqual(["`overlap: false`"]);
+    await check(definitionOf(model, counter(racy(wait), { overlap: false })));
+  });
+
+  it("passes a system that never waits, without overlaps", async () => {
+    const result = await check(
+      definitionOf(
+        model,
+        counter(async (s) => ++s.n),
+      ),
+    );
+    expect(JSON.stringify(result.notChecked)).toContain("no handler waited");
+  });
+
+  it("names no default for a failure that needs none", async () => {
+    const incr = (s) => setImmediate().then(() => (s.n === 2 ? 2 : ++s.n));
+    expect(optOutsIn(await rejectionOf(check(definitionOf(model, counter(incr)))))).toEqual([]);
+  });
+
+  it("asks for `skipShows: false` if `shows` completes the calls", async () => {
+    const late = (others) => ({
+      ...counter((s) => (s.queued = s.n + 1), others),
+      shows: (s) => ({ n: Object.assign(s, { n: s.queued ?? s.n, queued: undefined }).n }),
+    });
+    expect(optOutsIn(await rejectionOf(check(definitionOf(model, late({})))))).toEqual(["`skipShows: false`"]);
+    await check(definitionOf(model, late({ skipShows: false })));
+  });
+});
+
+it("finds a race in a handler that waits only on its first call, unless `shows` comes before it", async () => {
+  const open = (s, isFixed) => {
+    if (!isFixed || !s.loading) s.loading = setImmediate().then(() => (s.data = { n: 0 }));
+    return s.loading;
+  };
+  const whenOpen = (isFixed, work) => (s) => (s.data ? work(s.data) : open(s, isFixed).then(work));
+  const lazy = (isFixed) => ({
+    ...counter(undefined, { start: () => ({}), randomCalls: 1000 }),
+    actions: { incr: whenOpen(isFixed, (data) => ++data.n), clear: whenOpen(isFixed, (data) => (data.n = 0)) },
+    shows: whenOpen(isFixed, ({ n }) => ({ n })),
+  });
+  const failure = await failureOf(model, lazy(false));
+  expect(failure.text).toContain("`shows` is not called after `start`");
+  expect(optOutsIn(failure)).toEqual(["`skipShows: false`", "`overlap: false`"]);
+  const replayed = (isFixed, replay) => lockstep(definitionOf(model, lazy(isFixed)), {}, { replay });
+  expect(failure.replay[0]).toBe("~start");
+  expect(optOutsIn(await rejectionOf(replayed(false, failure.replay)))).toEqual([]);
+  await replayed(false, failure.replay.slice(1));
+  await replayed(true, failure.replay);
+});
+
+it("blames `start` for a wrong initial state, whether or not a walk skips the first `shows`", async () => {
+  const system = counter((s) => ++s.n, { start: () => ({ n: 1 }) });
+  const text = "state n: 0..9 = 0\nghost seen: 0..9 = 0\naction incr bound n < 9 { n += 1; seen := n }";
+  for (const seed of [1, 2, 3, 4]) {
+    const definition = definitionOf(text, { ...system, actions: { incr: system.actions.incr } });
+    expect((await rejectionOf(simulate(definition, { seed, seeds: 1 }))).text).toContain(
+      "does not start in an initial",
+    );
+  }
+});
+
+it("makes the overlaps although the tours do not finish", async () => {
+  const large = model.replaceAll("3", "1000");
+  expect((await failureOf(large, counter(racy(setImmediate)), { maxStates: 5 })).text).toContain("no order of");
+});
+
+it("calls `shows` at the end of each run", async () => {
+  const lastEvents = new Set();
+  const logged = (name, work) => (s) => work(Object.assign(s, { last: name }));
+  const { actions, shows } = counter((s) => ++s.n);
+  await toured(model, {
+    ...counter(undefined, { stop: ({ last }) => lastEvents.add(last), randomCalls: 500 }),
+    actions: { incr: logged("call", actions.incr), clear: logged("call", actions.clear) },
+    shows: logged("shows", shows),
+  });
+  expect([...lastEvents]).toEqual(["shows"]);
+});
+
+describe("an unknown outcome without a fault", () => {
+  const timedOut = () => Promise.reject(new Error("timed out"));
+  const unknown = ({ message }) => message === "timed out";
+  /** A call that meets another is never served. */
+  const stuck = async (s) => {
+    if (s.isBusy) return timedOut();
+    s.isBusy = true;
+    await setImmediate();
+    s.isBusy = false;
+    return ++s.n;
+  };
+  const accept = ["unknown-outcome"];
+
+  it.each(checks)("fails %s if it repeats, unless that is accepted", async (_, check) => {
+    const system = counter(stuck, { unknown, overlap: ["incr"] });
+    const failure = await rejectionOf(check(definitionOf(model, system, { accept: ["first-model"] })));
+    expect(failure.text).toContain("the outcome of incr is repeatedly unknown, without any fault");
+    expect(failure.text).toContain('write `accept: ["first-model", "unknown-outcome"]`');
+    await check(definitionOf(model, system, { accept }));
+    await check(definitionOf(model, system), { accept });
+  });
+
+  it("fails a saved test only if that was its failure", async () => {
+    const { replay } = await failureOf(model, counter(stuck, { unknown }));
+    const replayed = (incr, calls) => lockstep(definitionOf(model, counter(incr, { unknown })), {}, { replay: calls });
+    await expect(replayed(stuck, replay)).rejects.toThrow("repeatedly unknown");
+    await replayed((s) => setImmediate().then(() => ++s.n), replay);
+    await replayed(
+      stuck,
+      replay.filter((text) => text !== "no unknown outcome"),
+    );
+  });
+
+  it.each([37, 100])("passes if every %ith request is lost", async (period) => {
+    let calls = 0;
+    const lossy = (work) => (s) => (++calls % period === 0 ? timedOut() : work(s));
+    const actions = { incr: lossy((s) => ++s.n), clear: lossy((s) => (s.n = 0)) };
+    const large = model.replaceAll("3", "15");
+    const { system } = await toured(large, { ...counter(undefined, { unknown, overlap: false }), actions });
+    expect(system.unknown.calls).toBeGreaterThan(1);
+  });
+});
+
+it("recommends `unknown` for an error during a fault", async () => {
+  const text = `process Server as server {
+      durable n: 0..1 = 0
+      action write { n := 1 }
+    }
+    fault restart { total: 1 }`;
+  const write = (s) =>
+    setImmediate().then(() => (s.isReset ? Promise.reject(new Error("reset")) : Object.assign(s, { n: 1 })));
+  const system = {
+    start: () => ({ n: 0 }),
+    actions: { write, restart: (s) => (s.isReset = true) },
+    shows: ({ n }) => ({ n }),
+  };
+  const replay = ["server.write {}", "+0ms server.restart {}"];
+  expect((await rejectionOf(lockstep(definitionOf(text, system), {}, { replay }))).text).toContain(
+    "accept the error in `unknown`",
+  );
+});
