@@ -1,5 +1,5 @@
 /**
- * Plans runs in which calls overlap. Each pair of actions that conflicts in the model gets an equal share of the overlaps,
+ * Plans runs in which calls overlap. Each pair of actions that conflicts in the model gets a like share of the overlaps,
  * and the run first goes to a state in which it does: for two bookings, to the last free seat. The calls that
  * the model thinks independent get a fixed share, which is divided in the same way.
  */
@@ -15,12 +15,13 @@ import { keepsPosition, type Move, type Outcome, type Position, type Positions }
 /** The number of overlaps and other plans in a run. */
 const lengths = [10, 20, 40];
 /** The plans that need no conflict: a fault during a call, one call alone, and any two calls, which may share a buffer. */
-const shares = { fault: 0.15, alone: 0.1, anyCalls: 0.05 };
+const shares = { fault: 0.15, alone: 0.1, anyCalls: 0.15 };
 /**
  * The share of the plans that goes to calls which the model thinks independent. They have runs of their own, because
  * they would lead a run away from a rare state, such as the last seat.
  */
-const independentShare = 0.3;
+const independentShare = 0.25;
+const weightOfRare = 0.4;
 const thirdCallShare = 0.2;
 /** There are this many surveys for each action before the first run, and then one more after each of this many plans. */
 const [surveysPerAction, plansPerSurvey] = [3, 100];
@@ -114,7 +115,7 @@ export class Overlaps {
       const move =
         (random.chance(shares.fault) && this.#faultDuringCall(position, random)) ||
         (random.chance(shares.alone) && this.#alone(position, random)) ||
-        (random.chance(shares.anyCalls) && this.#anyCalls(position, random));
+        (relation === "independent" && random.chance(shares.anyCalls) && this.#anyCalls(position, random));
       position = move ? yield move : yield* this.#follow(this.#nearPlan(position, relation, random), position, random);
       stalls = position.key === key ? stalls + 1 : 0;
       if (mayEndEarly && this.#needsStart(relation)) return;
@@ -147,8 +148,9 @@ export class Overlaps {
   #firstPlan(start: Position, relation: Relation, random: Random): Plan | undefined {
     const chosen = this.#leastServed(this.#choices(relation), ({ conflict }) => conflict, random);
     if (!chosen) return undefined;
-    this.#serveConflict(chosen);
-    return this.#conflicts.near(start, chosen.conflict, random) ?? chosen.conflict.fromStart;
+    const plan = this.#conflicts.near(start, chosen.conflict, random) ?? chosen.conflict.fromStart;
+    this.#serveConflict(chosen, plan);
+    return plan;
   }
 
   /** Takes the pair of actions that has had the fewest overlaps, and then the same among its conflicts. */
@@ -164,7 +166,7 @@ export class Overlaps {
       const plan = this.#conflicts.near(position, chosen.conflict, random);
       if (plan) {
         this.#missed.delete(chosen.conflict);
-        this.#serveConflict(chosen);
+        this.#serveConflict(chosen, plan);
         return plan;
       }
       this.#missed.set(chosen.conflict, this.#planned + plansAfterMiss);
@@ -264,10 +266,14 @@ export class Overlaps {
     return items.length > 0 ? random.pick(items.filter((_, at) => counts[at] === least)) : undefined;
   }
 
-  /** A lost update shows in most states, so the states in which a guard or an answer changes get twice its share. */
-  #serveConflict({ pair, conflict }: Choice): void {
-    this.#serve(pair);
-    this.#serve(conflict, conflict.kind === "write" ? 2 : 1);
+  /**
+   * A lost update shows in most states, so the states in which a guard or an answer changes get twice its share. An
+   * overlap that needs a route counts less, because no other plan meets such a rare state by chance.
+   */
+  #serveConflict({ pair, conflict }: Choice, plan: Plan | undefined): void {
+    const weight = plan?.route.length ? weightOfRare : 1;
+    this.#serve(pair, weight);
+    this.#serve(conflict, conflict.kind === "write" ? 2 * weight : weight);
   }
 
   #serve(key: Served, weight = 1): void {

@@ -62,7 +62,7 @@ describe.each([1, 2])("with seed %i", (seed) => {
     const counts = groupBy(apart, ({ names }) => names);
     const withWrite = ["compact deposit", "compact withdraw", "deposit deposit", "deposit read", "deposit withdraw"];
     for (const names of [...withWrite, "read withdraw", "withdraw withdraw"])
-      expect(counts.get(names).length / overlaps.length, names).toBeGreaterThan(0.03);
+      expect(counts.get(names).length / overlaps.length, names).toBeGreaterThan(0.02);
     expect(apart.length / overlaps.length).toBeLessThan(0.4);
   });
 
