@@ -1,4 +1,4 @@
-// Checks the Python service against bookings.spec, with requests that overlap.
+// Checks the Python service against bookings.spec. Its requests overlap.
 import { Service } from "./service.mjs";
 
 export const definitionOf = (service) => ({
