@@ -60,15 +60,15 @@ export const check = {
       help: "after a pass, report weak properties, and the edits of the model that no property notices",
     },
     grow: {
+      ...shared.grow,
       flag: "--grow <size>",
-      type: types.texts,
       library: {
         ...types.texts,
         expected: 'a list of parameters and fault budgets, such as `["MaxTerm", "crash.total"]`',
       },
-      help: "also look for violations with larger values of this integer parameter or fault budget",
-      mcpHelp: "also look for violations with larger values of these integer parameters or fault budgets",
-      again: true,
+      help: 'look for violations with larger values of this parameter or fault budget, or with "", of none (default: walks beyond the bounds)',
+      mcpHelp:
+        "look for violations with larger values of these parameters or fault budgets (default: walks beyond the bounds)",
     },
     watch: { flag: "--watch", help: "check again whenever an input file changes" },
   }),

@@ -77,7 +77,7 @@ function duplicatesIn({ states }: ItfDocument, { actions }: Model): number {
  * If the trace chooses from a range that is too large to enumerate, as random walks do, the returned model samples it,
  * and the samples include the saved values.
  */
-function withSavedSamples(model: Model, document: ItfDocument): Model {
+export function withSavedSamples(model: Model, document: ItfDocument): Model {
   const meta = document["#meta"] as { readonly kind?: Json; readonly failed?: { readonly picks?: Json } } | undefined;
   const known = [...document.states.map((state) => state["mbt::nondetPicks"]), meta?.failed?.picks].map((picks) =>
     Object.entries(picks ?? {}).map(([name, some]) => ({

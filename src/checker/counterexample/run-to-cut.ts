@@ -54,10 +54,8 @@ function narrowedLine({ strength, family, patterns }: Fairness, cut: readonly Ac
   return `\`fair ${strength} ${rest.length > 1 ? `(${rest.join(" | ")})` : rest[0]}\``;
 }
 
-const maxSteps = 30;
-
-/** One line for each of the last steps of the run, with what it changes and sends. */
-function runLines(run: Trace, machine: Machine): readonly string[] {
+/** One line for each of the last `maxSteps` steps of the run, with what it changes and sends. */
+export function runLines(run: Trace, machine: Machine, maxSteps = 30): readonly string[] {
   const show = valueFormatter(machine);
   const lines = run.steps.map((step, at) => {
     const { self } = step.label;

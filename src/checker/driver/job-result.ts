@@ -6,6 +6,7 @@ import type { Limit, Profile } from "../search/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { Expectation } from "./expectation.ts";
 import type { Growth } from "./growth.ts";
+import type { Size } from "./neighbours.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import type { Job } from "./selection.ts";
 import type { Simulation, WalkRequest } from "./simulate.ts";
@@ -47,14 +48,22 @@ export interface JobResult extends Pick<Vacuity, "usedParts"> {
   readonly simulation?: Simulation;
   /** Present only for a disk-backed search. */
   readonly disk?: DiskUse;
-  /** Present with `--grow`, unless the configuration itself fails. */
+  /** Present with `--grow`, unless the configuration itself fails. Also present for a violation beyond the bounds. */
   readonly growth?: Growth;
+  /** Present after a pass, if guided walks have gone beyond its bounds and found no violation. */
+  readonly beyondBounds?: { readonly raised: readonly Size[]; readonly walks: number };
   /** The tasks after the search that a limit stopped. */
   readonly unfinished: readonly UnfinishedTask[];
 }
 
 export interface UnfinishedTask {
-  readonly task: "scenarios" | "warnings" | "unused parts in other configurations" | "profile" | "coverage";
+  readonly task:
+    | "scenarios"
+    | "warnings"
+    | "unused parts in other configurations"
+    | "profile"
+    | "coverage"
+    | "walks beyond the bounds";
   readonly limit: Limit;
 }
 

@@ -21,6 +21,14 @@ export function settingsByFlag(texts: readonly string[]): { set: string[]; fault
   return { set: texts.filter((text) => !isFault(text)), fault: texts.filter(isFault) };
 }
 
+/** Appends arguments of `--set` or `--fault`, and leaves out the earlier ones that they replace. */
+export function withSettings(earlier: readonly string[], later: readonly string[]): string[] {
+  const nameOf = (text: string): string => text.split("=")[0]!;
+  // One argument may have several settings.
+  const isKept = (text: string): boolean => text.includes(",") || !later.some((one) => nameOf(one) === nameOf(text));
+  return [...earlier.filter(isKept), ...later];
+}
+
 /** Parses all settings of the command line, in order. */
 export function parseSettings(set: readonly string[], fault: readonly string[]): Phase<readonly Setting[]> {
   const settings: Setting[] = [];

@@ -22,6 +22,8 @@ import {
   runScenariosOf,
   skippedWarning,
   stoppedDiagnostic,
+  walkBeyondBounds,
+  walksAreWorthCompiling,
 } from "../../checker/driver/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import { releaseOfPath } from "../../language/ir/index.ts";
@@ -204,7 +206,7 @@ class CheckPlan {
     try {
       const searched = await search(job, jobRequest(settings), watch);
       run.observe(searched);
-      const result = await this.#settle(searched, run, watch);
+      const result = await this.#lookBeyond(await this.#settle(searched, run, watch), watch);
       const own = checksOfResult(result, settings);
       if (settings.mutate && result.verdict.findings.length === 0) this.#holding.set(job, result.job);
       this.#observer.result(result, judgeWarnings(own, this.#collect(job, result.warnings), settings), true);
@@ -237,15 +239,20 @@ class CheckPlan {
     let worst: ExitCode = exitCodes.holds;
     try {
       for await (const member of checkMembers(family, memberRequest(settings), watch, mayRetrace, search)) {
-        const { value: result, diagnostics } = member;
-        if (!result) {
+        const { value: searched, diagnostics } = member;
+        if (!searched) {
           watch.clear();
           this.#fail(diagnostics);
           break;
         }
         checked += 1;
+        run.observe(searched);
+        // Compiling each of many small members again would double the time of their family.
+        const walks = summary.listsEach || checked === family.members.length || walksAreWorthCompiling(searched);
+        const result = walks
+          ? await this.#lookBeyond(searched, watch.part(searched.job.member.join(", ")), family)
+          : searched;
         summary.add(result);
-        run.observe(result);
         this.#noteLimits(result);
         const checks = checksOfResult(result, settings);
         const worse = worstExitCode([worst, conclusionOf(checks).exit]);
@@ -274,6 +281,14 @@ class CheckPlan {
     const warnings = this.#collect(family, summary.warnings);
     this.#observer.family?.(family, summary, judgeWarnings(own, warnings, settings));
     return own;
+  }
+
+  /** Walks beyond the bounds of a pass, unless the user has said which sizes to grow. */
+  async #lookBeyond(result: JobResult, watch: CheckerSupervisor, family?: Family): Promise<JobResult> {
+    if (this.#settings.grow) return result;
+    const walked = await walkBeyondBounds(result, jobRequest(this.#settings), watch, family);
+    this.#noteLimits(walked);
+    return walked;
   }
 
   /** Decides which warnings of a result stand. */

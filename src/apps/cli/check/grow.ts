@@ -5,19 +5,19 @@ import {
   settingsByFlag,
   sizeSetting,
   violatedTrial,
+  withSettings,
 } from "../../../checker/driver/index.ts";
 import type { CheckRequest } from "./requests.ts";
 
 /** The request that runs one trial alone. */
 export function requestOfTrial({ raised, walkOptions }: GrowthTrial, request: CheckRequest): CheckRequest {
   const { set, fault } = settingsByFlag(raised.map(sizeSetting));
-  const isKept = (text: string) => !raised.some(({ name }) => text.startsWith(`${name}=`) && !text.includes(","));
   return {
     ...request,
     ...(walkOptions && { ...walkOptions, continue: false, reduce: undefined, audit: undefined }),
     grow: undefined,
-    set: [...request.set.filter(isKept), ...set],
-    fault: [...request.fault.filter(isKept), ...fault],
+    set: withSettings(request.set, set),
+    fault: withSettings(request.fault, fault),
   };
 }
 
@@ -25,5 +25,5 @@ export function requestOfTrial({ raised, walkOptions }: GrowthTrial, request: Ch
 export function requestOfResult({ growth }: JobResult, request: CheckRequest): CheckRequest {
   const trial = violatedTrial(growth);
   if (trial) return requestOfTrial(trial, request);
-  return growth ? request : { ...request, grow: undefined };
+  return growth || !request.grow?.length ? request : { ...request, grow: undefined };
 }

@@ -10,6 +10,7 @@ import {
   type JobResult,
   type Simulation,
   settingTexts,
+  withSettings,
   witnessesOf,
 } from "../../../checker/driver/index.ts";
 import { defaultSampleAbove, withSampling } from "../../../language/ir/index.ts";
@@ -41,7 +42,7 @@ import {
   scenarioJson,
   shortestOption,
   simulationJson,
-  sizesThatCut,
+  sizesToGrow,
   smallerViolationOf,
   statisticsText,
   undecidedCheckLines,
@@ -232,7 +233,7 @@ const commandOfJob = (job: Job, request: CheckRequest, command: string, more: Op
     model: modelOf(job, request),
     only: onlyOf(job),
     config: configOf(job),
-    set: [...job.member, ...request.set],
+    set: withSettings(job.member, request.set),
     seed: request.simulate ? request.seed : undefined,
     replay: undefined,
     // These matter only to a violation in a part of the state graph.
@@ -246,10 +247,10 @@ const commandOfJob = (job: Job, request: CheckRequest, command: string, more: Op
 /** Protocols rarely finish at a larger size, so the suggested command has a time limit. */
 const secondsToGrow = 60;
 
-/** Returns the command that grows the sizes that cut a pass, if there are any. */
+/** Returns the command that grows the sizes that a pass has left unraised, if there are any. */
 function growCommand(result: JobResult, { set, fault }: CheckRequest, command: string): string | undefined {
   const { job } = result;
-  const grow = result.growth ? [] : sizesThatCut(result);
+  const grow = result.growth ? [] : sizesToGrow(result);
   if (grow.length === 0) return undefined;
   // Another model of the file may not have these sizes.
   const hasOthers = job.program().units.filter(({ kind }) => kind === "model").length > 1;

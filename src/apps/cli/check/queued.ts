@@ -26,7 +26,7 @@ export async function checkInQueue(
   const options = { selection: request, request: jobRequest(request) };
   const outcome = await withQueue(url, host, request.maxTime, (session) =>
     work(
-      request.grow
+      request.grow?.length
         ? (job, asked, watch) => growJob(job, asked, watch, queuedGrowth(session, planned, library, request))
         : new QueuedChecks(session, planned, library, options).check,
     ),

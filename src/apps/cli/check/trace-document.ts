@@ -2,14 +2,12 @@
 import { dirname, isAbsolute, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
-  encodeTrace,
+  encodeFinding,
   type Finding,
-  findingKind,
   type ItfDocument,
-  isWitness,
   storedDocument,
 } from "../../../checker/counterexample/index.ts";
-import { digestOfSources, type Job } from "../../../checker/driver/index.ts";
+import { digestOfSources, type Job, withSettings } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { saveOutput } from "../../../host/outputs.ts";
 import { jsonText } from "../../../output/report/index.ts";
@@ -28,31 +26,16 @@ export function traceDocument(
   if (!("trace" in finding) || !finding.trace) return [];
   const folder = request.traceOut === undefined ? "." : dirname(request.traceOut);
   const source = isAbsolute(job.path) ? job.path : relative(resolve(folder), resolve(job.path));
-  const kind = findingKind(finding);
-  if (kind === "holds" || kind === "inconclusive") return [];
-  const property =
-    finding.kind === "violated" || finding.kind === "liveness"
-      ? finding.property.name
-      : finding.kind === "error"
-        ? finding.failure.rule
-        : undefined;
-  return [
-    encodeTrace(
-      finding.trace,
-      {
-        source: source.replaceAll("\\", "/"),
-        digest: digestOfSources(job.sources),
-        model: job.model.name,
-        configuration: job.configuration.name,
-        parameters: Object.fromEntries(job.model.parameters.map((parameter) => [parameter.name, parameter.shown])),
-        set: [...job.member, ...request.set],
-        fault: request.fault,
-        kind: isWitness(finding) ? "witness" : kind,
-        ...(property === undefined ? {} : { property }),
-      },
-      finding.kind === "error" ? finding.label : undefined,
-    ),
-  ];
+  const encoded = encodeFinding(finding, {
+    source: source.replaceAll("\\", "/"),
+    digest: digestOfSources(job.sources),
+    model: job.model.name,
+    configuration: job.configuration.name,
+    parameters: Object.fromEntries(job.model.parameters.map((parameter) => [parameter.name, parameter.shown])),
+    set: withSettings(job.member, request.set),
+    fault: request.fault,
+  });
+  return encoded ? [encoded.document] : [];
 }
 
 /** Writes the file of `--trace-out`, and says what has happened. Returns the error, if there is one. */

@@ -8,7 +8,6 @@ import {
   type CheckerSupervisor,
   declaredScenarios,
   isJob,
-  type Job,
   type JobRequest,
   type JobResult,
   LimitReached,
@@ -16,6 +15,9 @@ import {
   profile,
   replaySavedTrace,
   selectScenario,
+  sizeSetting,
+  violatedTrial,
+  withSettings,
   withUnusedPartsAsNotes,
 } from "../../../checker/driver/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
@@ -106,11 +108,19 @@ function theoryErrors(path: string, library: TextLibrary): readonly Diagnostic[]
 }
 
 /**
- * Returns the command line for a job. Undefined if it would check another text, because a file has unsaved edits, or if
+ * Returns the command line for a result. Undefined if it would check another text, because a file has unsaved edits, or if
  * it has a control character, which a link could use to attack the terminal.
  */
 function commandFor(
-  { path, model, member, configuration: { name } }: Job,
+  {
+    job: {
+      path,
+      model,
+      member,
+      configuration: { name },
+    },
+    growth,
+  }: JobResult,
   { terminal, overrides: { set = [], fault = [] } = {} }: CheckRequest,
   library: TextLibrary,
 ): string | undefined {
@@ -124,7 +134,7 @@ function commandFor(
     {
       model: models.length > 1 ? model.name : undefined,
       config: name === "default" ? undefined : name,
-      set: [...member, ...set],
+      set: withSettings([...member, ...set], violatedTrial(growth)?.raised.map(sizeSetting) ?? []),
       fault,
     },
     terminal?.shell,
@@ -140,7 +150,7 @@ async function checkSelected(
   selection: CheckSelection,
   settings: CheckSettings,
   watch: CheckerSupervisor,
-  againOf: (job: Job) => string | undefined,
+  againOf: (result: JobResult) => string | undefined,
 ): Promise<Phase<CheckedTarget>> {
   const found: { subject?: JobResult; family?: FamilySummary } = {};
   const observer: CheckObserver = {
@@ -156,7 +166,7 @@ async function checkSelected(
   const { judged, errors, limits } = await runCheck(selection, settings, runner, observer, watch);
   if (errors.length > 0) return { diagnostics: errors };
   const [{ subject, family }, { checks, warnings, failing }] = [found, judged];
-  const again = subject && againOf(subject.job);
+  const again = subject && againOf(subject);
   if (family) {
     const live = withWarnings(liveFamily(family, subject && liveResult(subject, { again })), warnings, failing);
     return { value: { live, subject }, diagnostics: [] };

@@ -1,5 +1,5 @@
 /** Finds the parameters that set the size of a model, as opposed to switches and constants of the protocol. */
-import { spanText, wordsOfText } from "../../../base/source/index.ts";
+import { type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
 import { declaredSizeOf } from "../model/declared-sizes.ts";
 import type { Model } from "../model/model.ts";
 import { innerTypesOf } from "../model/type-facts.ts";
@@ -13,7 +13,7 @@ import { sizeSpansIn } from "./limit-spans.ts";
  * parameters.
  */
 export function sizeParametersOf(model: Model): ReadonlySet<string> {
-  const { parameters, processes, variables, messages, networks, faults, actions, constraints } = model;
+  const { processes, variables, messages, networks, faults, actions, constraints } = model;
   const types = new Set<Type>([...variables, ...messages.flatMap(({ fields }) => fields)].map(({ type }) => type));
   for (const type of types) for (const inner of innerTypesOf(type)) types.add(inner);
   const choices = [
@@ -26,10 +26,24 @@ export function sizeParametersOf(model: Model): ReadonlySet<string> {
     ...[...networks, ...faults].map(({ span }) => span),
     ...limits.flatMap(sizeSpansIn),
   ];
-  const words = new Set([
-    ...spans.flatMap((span) => wordsOfText(spanText(span).replace(/\/\/.*/g, ""))),
-    ...cuttingBoundsOf(model).bounds.flatMap(({ settings }) => settings.map(({ name }) => name)),
-  ]);
-  for (const word of words) for (const used of model.namesUsedBy?.(word) ?? []) words.add(used);
+  const named = cuttingBoundsOf(model).bounds.flatMap(({ settings }) => settings.map(({ name }) => name));
+  return parametersBehind(model, spans, named);
+}
+
+/** The names of the parameters that decide how many processes there are. */
+export const processCountParametersOf = (model: Model): ReadonlySet<string> =>
+  parametersBehind(
+    model,
+    model.processes.flatMap((kind) => declaredSizeOf(kind)?.size ?? []),
+  );
+
+/** The parameters that occur in `spans` or `names`, or that those are computed from. */
+function parametersBehind(
+  { parameters, namesUsedBy }: Model,
+  spans: readonly Span[],
+  names: readonly string[] = [],
+): ReadonlySet<string> {
+  const words = new Set([...spans.flatMap((span) => wordsOfText(spanText(span).replace(/\/\/.*/g, ""))), ...names]);
+  for (const word of words) for (const used of namesUsedBy?.(word) ?? []) words.add(used);
   return new Set(parameters.map(({ name }) => name).filter((name) => words.has(name)));
 }

@@ -16,28 +16,22 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { constantSize, recordedSize, resolveFields } from "../names/type-nodes.ts";
 import { reportDuplicate } from "../program/reporter.ts";
+import type { Settings } from "../program/settings.ts";
 import { operation } from "../program/size-expressions.ts";
 
 /** The default number of in-flight messages that a network can hold. */
 const defaultCapacity = 8;
 
 /** Declares the networks and messages of `unit`, and assigns each message to a network. */
-export function declareMessages(context: Context, unit: Unit, names: Names): void {
+export function declareMessages(context: Context, unit: Unit, names: Names, capacities: Settings["capacities"]): void {
   const nodes = unit.declarations.filter((node): node is MessageDeclaration => node.kind === "message");
   const declared = unit.declarations.filter((node): node is NetworkDeclaration => node.kind === "network");
   const [first] = nodes;
-  if (declared.length === 0 && first) {
-    names.networks.push({
-      id: 0,
-      discipline: "unordered",
-      capacity: defaultCapacity,
-      each: false,
-      overflow: "error",
-      maxDuplicates: 0,
-      span: first.span,
-    });
-  }
-  for (const node of declared) names.networks.push(network(context, names, node));
+  const implicit = first && { discipline: "unordered" as const, each: false, span: first.span };
+  for (const [id, node] of (declared.length === 0 && implicit ? [implicit] : declared).entries())
+    names.networks.push(
+      network(context, names, { ...node, ...(capacities?.has(id) && { capacity: capacities.get(id)! }) }),
+    );
   const handlers = handlersIn(unit);
   recordSenders(unit, names);
   const rest = declared.findIndex((node) => node.carries.length === 0);
@@ -122,7 +116,7 @@ function declareNotice(
   });
 }
 
-function network(context: Context, names: Names, node: NetworkDeclaration): Network {
+function network(context: Context, names: Names, node: Omit<NetworkDeclaration, "kind" | "carries">): Network {
   const capacity = node.capacity && recordedSize(context, names, node.capacity, "a network's capacity");
   const rounds = node.rounds && constantSize(context, names, node.rounds, "the number of rounds");
   if (capacity !== undefined && capacity < 0)

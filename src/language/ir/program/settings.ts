@@ -1,4 +1,4 @@
-/** Resolves the settings from a configuration and the command line: parameter values and fault budgets. */
+/** Resolves the settings from a configuration and the command line: parameter values, fault budgets and capacities. */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Declaration, Expression, Setting } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
@@ -37,7 +37,12 @@ export interface Settings {
   readonly parameters: Map<string, Expression>;
   /** The settings of each fault that is declared or set, in the order of `faultKinds`. */
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
+  /** The capacities that replace the declared ones, by the id of the network. */
+  readonly capacities?: ReadonlyMap<number, Expression>;
 }
+
+/** The setting for the capacity of a network: `network.capacity` for the first, then `network2.capacity`. */
+export const capacitySetting = (id: number): string => `network${id === 0 ? "" : id + 1}.capacity`;
 
 export const isFaultKind = (name: string): name is FaultKind => (faultKinds as readonly string[]).includes(name);
 
@@ -51,6 +56,8 @@ export const settingName = ({ target }: Setting): string =>
 /** The parameters and faults that a model declares or imports, which settings may override. */
 export interface Adjustable {
   readonly parameterNames: ReadonlySet<string>;
+  /** The `capacitySetting` of each network. */
+  readonly capacityNames: readonly string[];
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
 }
 
@@ -76,16 +83,20 @@ export function adjustable(
     faults.set(kind, { span: node.span, values, declared: values });
     for (const setting of node.settings ?? []) setFault(reporter, values, kind, setting);
   }
-  return { parameterNames, faults };
+  const count = (wanted: Declaration["kind"]): number => declarations.filter(({ kind }) => kind === wanted).length;
+  // Messages without a declared network get a default one.
+  const networks = count("network") || Math.min(1, count("message"));
+  return { parameterNames, capacityNames: Array.from({ length: networks }, (_, id) => capacitySetting(id)), faults };
 }
 
 /** Applies `settings` over the declared defaults. Later settings take precedence, and unknown names are reported. */
 export function applySettings(
   reporter: Reporter,
-  { parameterNames, faults: declared }: Adjustable,
+  { parameterNames, capacityNames, faults: declared }: Adjustable,
   settings: readonly Setting[],
 ): Settings {
   const parameters = new Map<string, Expression>();
+  const capacities = new Map<number, Expression>();
   const faults = new Map([...declared].map(([kind, fault]) => [kind, { ...fault, values: new Map(fault.values) }]));
   for (const setting of settings) {
     const path = setting.target.kind === "path" ? setting.target.names.map((name) => name.text) : [];
@@ -98,6 +109,12 @@ export function applySettings(
     } else if (parameterNames.has(name)) {
       parameters.delete(name);
       parameters.set(name, setting.value);
+    } else if (capacityNames.includes(name)) {
+      capacities.set(capacityNames.indexOf(name), setting.value);
+    } else if (path.length === 2 && /^network\d*$/.test(first!)) {
+      reporter.report("unknown-parameter", setting.span, `unknown setting \`${name}\``, {
+        expected: capacityNames.join(", ") || "a parameter or a fault setting (the model has no network)",
+      });
     } else {
       // In a two-part name such as `crsh.total`, the first part must be a fault or a theory.
       const known = [...parameterNames];
@@ -121,6 +138,7 @@ export function applySettings(
   }
   return {
     parameters,
+    capacities,
     faults: new Map(
       faultKinds.flatMap((kind) => (faults.has(kind) ? [[kind, faults.get(kind)] as const] : [])),
     ) as ReadonlyMap<FaultKind, FaultSettings>,

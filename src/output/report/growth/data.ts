@@ -32,12 +32,14 @@ export interface GrowthResult {
 export const sizeValues = (sizes: readonly Size[]): Readonly<Record<string, number>> =>
   Object.fromEntries(sizes.map(({ name, value }) => [name, value]));
 
-/** The fields that `--grow` adds to a result. A pass with an undecided larger size becomes inconclusive. */
-export function growthFields({ job, verdict, growth }: JobResult): {
+/** The fields about larger sizes. A pass with an undecided larger size becomes inconclusive. */
+export function growthFields({ job, verdict, growth, beyondBounds }: JobResult): {
   readonly growth?: GrowthResult;
+  readonly beyondBounds?: { readonly set: Readonly<Record<string, number>>; readonly walks: number };
   readonly verdict?: "inconclusive";
   readonly limit?: string;
 } {
+  if (beyondBounds) return { beyondBounds: { set: sizeValues(beyondBounds.raised), walks: beyondBounds.walks } };
   if (!growth) return {};
   const blocks = blocksOf(growth);
   const dataOf = (trial: GrowthTrial): GrowthResult["trials"][number] => {

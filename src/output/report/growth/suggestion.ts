@@ -1,16 +1,22 @@
 /** Chooses the sizes that a pass suggests for `--grow`. */
-import { type JobResult, sizesOf } from "../../../checker/driver/index.ts";
-import { cuttingBoundsOf } from "../../../language/ir/index.ts";
+import { type JobResult, parametersThatCut, sizesOf } from "../../../checker/driver/index.ts";
+import { processCountParametersOf, sizeParametersOf } from "../../../language/ir/index.ts";
 
-/** The names of the sizes that set a bound that cut the search, or a capacity that dropped or blocked a send. */
-export function sizesThatCut({ job: { model }, verdict }: JobResult): readonly string[] {
-  const { cut, cutBy, fullNetworks = [] } = verdict.statistics;
-  // If the search could not tell which bounds cut steps, the verdict lists all of them.
-  const candidates = cut === 0 || cutBy ? [] : cuttingBoundsOf(model).bounds.flatMap(({ settings }) => settings);
-  const names = new Set([
-    ...candidates.map(({ name }) => name),
-    ...[...(cutBy ?? []), ...fullNetworks].flatMap(({ parameters }) => parameters),
-  ]);
-  const sizes = sizesOf(model);
-  return [...names].filter((name) => sizes.some((size) => size.name === name));
+/** Beyond the numbers of processes, the command has only so many sizes, since each adds a search. */
+const maxSizes = 3;
+
+/**
+ * The names of the sizes that cut the search, if there are any. If walks have gone beyond those, the sizes that they have
+ * not raised instead: the numbers of processes first, and fault budgets before the remaining parameters.
+ */
+export function sizesToGrow({ job: { model }, verdict, beyondBounds }: JobResult): readonly string[] {
+  const sizes = sizesOf(model).map(({ name }) => name);
+  const cutting = parametersThatCut(model, verdict.statistics).filter((name) => sizes.includes(name));
+  if (!beyondBounds || cutting.length === 0) return cutting;
+  const isOpen = (name: string): boolean =>
+    sizes.includes(name) && !beyondBounds.raised.some((one) => one.name === name);
+  const processes = [...processCountParametersOf(model)].filter(isOpen);
+  const budgets = model.faults.map(({ kind, total }) => `${kind}.${total === undefined ? "atOnce" : "total"}`);
+  const all = new Set([...processes, ...cutting, ...budgets, ...sizeParametersOf(model)].filter(isOpen));
+  return [...all].slice(0, Math.max(maxSizes, processes.length));
 }

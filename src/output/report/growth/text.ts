@@ -1,11 +1,18 @@
 /** Formats what `--grow` has found at larger sizes, below the verdict of the configuration or of the violation. */
 import { groupBy } from "../../../base/support/index.ts";
-import { type GrowthTrial, type JobResult, violatedTrial } from "../../../checker/driver/index.ts";
+import type { GrowthTrial, JobResult } from "../../../checker/driver/index.ts";
 import { allHold, undecidedCheckLines, verdictMark } from "../checks/conclusion.ts";
 import { noteLines } from "../text/lists.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
-import { checkOfTrial, otherTrials, raisedText, reasonOf } from "../verdict/growth-checks.ts";
+import {
+  checkOfTrial,
+  otherTrials,
+  raisedText,
+  reasonOf,
+  violatedSizesText,
+  walksTakenText,
+} from "../verdict/growth-checks.ts";
 import { blocksOf, defaultBlockOf } from "./blocks.ts";
 
 export interface GrowthTextOptions {
@@ -34,11 +41,7 @@ export function growthLines(result: JobResult, options: GrowthTextOptions): read
   );
   return [
     ...headline(result, options),
-    ...trials
-      .filter(({ walks }) => walks > 0)
-      .flatMap((trial) =>
-        noteLines(`took ${plural(trial.walks, "guided walk")} with ${raisedText(trial)}`, paint.faint, width),
-      ),
+    ...trials.filter(({ walks }) => walks > 0).flatMap((trial) => noteLines(walksTakenText(trial), paint.faint, width)),
     ...[...unfinished].flatMap(([reason, some]) =>
       noteLines(`unfinished: ${some.map(progressText).join(", ")}: ${reason}`, paint.warning, width),
     ),
@@ -50,12 +53,8 @@ export function growthLines(result: JobResult, options: GrowthTextOptions): read
 
 function headline(result: JobResult, { paint, width }: GrowthTextOptions): readonly string[] {
   const { job, growth } = result;
-  const violated = violatedTrial(growth);
-  if (violated) {
-    const own =
-      growth!.trials[0]!.outcome === "passed" ? "; it holds at its own sizes" : "; its own sizes are undecided";
-    return noteLines(`${job.name} fails with ${raisedText(violated)}${own}`, (line) => line, width);
-  }
+  const violated = violatedSizesText(result);
+  if (violated) return noteLines(violated, (line) => line, width);
   const neighbours = otherTrials(result).filter(({ method }) => method === "search");
   const held = neighbours.filter(({ outcome }) => outcome === "passed").length;
   const checks = growth!.trials.map((trial) => checkOfTrial(trial, result));

@@ -3,7 +3,7 @@
  * shortened so that it takes about ten lines.
  */
 
-import { checksProperty, type Family, type Job, type JobResult } from "../../../checker/driver/index.ts";
+import { checksProperty, type Family, type Job, type JobResult, sizeSetting } from "../../../checker/driver/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { omissionNotes, verdictMark } from "../checks/conclusion.ts";
 import { factLines, firstItems, fittingLines, noteLines, packLines, separated } from "../text/lists.ts";
@@ -21,7 +21,7 @@ export interface PassOptions {
   readonly width: number;
   /** `brief` is for one of many configurations. `full` shortens no list. */
   readonly detail: "brief" | "normal" | "full";
-  /** The command that grows the sizes that cut the search. It replaces the second line of the list of properties. */
+  /** The command that grows further sizes. It replaces the second line of the list of properties. */
   readonly growCommand?: string;
 }
 
@@ -61,7 +61,7 @@ function headline(job: Job, checks: readonly Checked[], detail: PassOptions["det
 }
 
 function rows(result: JobResult, { paint, width, detail, growCommand }: PassOptions): readonly string[] {
-  const { job, verdict } = result;
+  const { job, verdict, beyondBounds: beyond } = result;
   const { model } = job;
   const { cut, cutBy, fullNetworks = [] } = verdict.statistics;
   const [room, isFull] = [width - margin, detail === "full"];
@@ -91,6 +91,7 @@ function rows(result: JobResult, { paint, width, detail, growCommand }: PassOpti
     ...row(properties.length + conditional.length > 0 ? "also" : "holds", factLines(otherResults(result), room)),
     ...row("reached", isFull ? list(claims, 1) : []),
     ...row("cut by", list(counted ?? cutBoundTexts(model, verdict.statistics), 2, [], total)),
+    ...row("beyond", beyond ? list(beyond.raised.map(sizeSetting), 1, [`${plural(beyond.walks, "walk")} with`]) : []),
     // The command is never wrapped, so that it can be pasted.
     ...row("try", growCommand ? [growCommand] : []),
     ...row("visited", factLines(searchTexts(result, isFull), room), paint.faint),
@@ -110,7 +111,8 @@ function briefLines(result: JobResult, { paint, width }: PassOptions): readonly 
     ...otherResults(result),
     ...named("cut by", cutBoundTexts(model, result.verdict.statistics)),
   ];
-  const search = factLines(searchTexts(result, false), width - 2).map(paint.faint);
+  const walks = result.beyondBounds ? [`${plural(result.beyondBounds.walks, "walk")} beyond the bounds`] : [];
+  const search = factLines([...searchTexts(result, false), ...walks], width - 2).map(paint.faint);
   return [...factLines(facts, width - 2), ...search].map((line) => `  ${line}`);
 }
 

@@ -28,6 +28,7 @@ import {
   unselectedConfigurations,
   verdictParts,
   verdictTone,
+  violatedSizesText,
 } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
 import { liveFinding, liveScenario } from "./counterexamples.ts";
@@ -57,6 +58,8 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   const notes: ResultData["notes"][number][] = footnotesOf(result, options, "full").map(noteData);
   if (verdict.findings.length === 0)
     notes.push(...omissionNotes(unselectedConfigurations(job)).map((text) => ({ text, tone: "open" as const })));
+  const sizes = violatedSizesText(result);
+  if (sizes) notes.push({ text: sizes, tone: "bad" });
   const expectation = expectationOf(result);
   if (expectation) {
     const text =
