@@ -27,16 +27,18 @@ import { checksProperty, type Family } from "./selection.ts";
 import { type SimulatedModel, simulateModel } from "./simulate.ts";
 import { LimitReached, limitOf } from "./stopped.ts";
 
-/** The number of walks follows from the transitions of the search, which are the same on every machine. */
-const budget = { transitionsPerWalk: 700, minWalks: 128, maxWalks: 100_000 };
-/** Fewer walks do not repay the start of threads. */
-const walksWorthThreads = 8192;
+/**
+ * The walks get a share of the search's transitions as their work, so they are the same on every machine. The least work
+ * takes about as long as compiling a model.
+ */
+const budget = { share: 0.6, minWork: 30_000 };
+/** Less work does not repay the start of threads. */
+const workWorthThreads = 5_000_000;
 
-const walksEarnedBy = ({ verdict }: JobResult): number =>
-  Math.floor(verdict.statistics.transitions / budget.transitionsPerWalk);
+const workEarnedBy = ({ verdict }: JobResult): number => budget.share * verdict.statistics.transitions;
 
 /** Whether the search took long enough to pay for compiling its model again. */
-export const walksAreWorthCompiling = (result: JobResult): boolean => walksEarnedBy(result) >= budget.minWalks;
+export const walksAreWorthCompiling = (result: JobResult): boolean => workEarnedBy(result) >= budget.minWork;
 
 /**
  * Returns the result of a violation beyond the bounds, which has `growth`, or else `result` with what the walks add.
@@ -140,7 +142,7 @@ class WalksBeyondBounds {
 
   /** Throws if a limit stops the walks, since a pass would then depend on the machine. */
   async #walk(model: Model): Promise<SimulatedModel> {
-    const walks = Math.min(budget.maxWalks, Math.max(budget.minWalks, walksEarnedBy(this.pass)));
+    const maxWork = Math.max(budget.minWork, workEarnedBy(this.pass));
     const { maxMemory, workers } = this.#request;
     const behaviours = { ...model.behaviours, properties: [] };
     const machine = this.#watch.cancellable(() =>
@@ -149,12 +151,12 @@ class WalksBeyondBounds {
     const request = {
       ...defaultRequest,
       guided: true,
-      walks,
+      maxWork,
       sampleAbove: defaultSampleAbove,
       deadlock: this.#checksDeadlock,
       countsStates: false,
       maxMemory,
-      workers: walks < walksWorthThreads ? 1 : workers,
+      workers: maxWork < workWorthThreads ? 1 : workers,
     };
     const walked = await simulateModel(machine, request, this.#watch);
     const { findings, limit } = walked.verdict;

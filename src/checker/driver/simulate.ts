@@ -48,6 +48,8 @@ import { threadsWithin } from "./worker-count.ts";
 
 interface SimulationRequest extends SearchRequest, WalkRequest {
   readonly walks?: number;
+  /** See `SimulationOptions`. */
+  readonly maxWork?: number;
   readonly depth?: number;
   readonly guided?: boolean;
   /** If present, integer ranges with more values are sampled. */
@@ -222,6 +224,7 @@ const walkable = (layout: Layout, isGuided = false) => ({
 
 const walkOptions = (request: SimulationRequest & typeof defaults, watch: CheckerSupervisor, pages: number) => ({
   walks: request.walks,
+  maxWork: request.maxWork,
   depth: request.depth,
   seed: request.seed,
   deadlock: request.deadlock,

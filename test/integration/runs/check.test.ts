@@ -30,6 +30,8 @@ action alarm { require n > 2  rung := not rung }
 ${rest}
 `;
 const used = "check default { Max = 3 } expect holds";
+const bounded =
+  "model Counter\nparam Max = 2\nstate n: 0..Max = 0\naction up bound n < Max { n += 1 }\ninvariant Low: n < 3\n";
 
 /** `messages` has the kind and the rule of each warning, piece of advice and note. */
 const cases = [
@@ -127,6 +129,14 @@ const cases = [
     name: "a theory beside the model",
     text: counter(`${used}\ntheory Objects\nobject Bell { state rung: Bool = False  op ring() { rung := True } }`),
     exit: 0,
+  },
+  { name: "a violation beyond a bound", text: bounded, exit: 12 },
+  { name: "no walks beyond a bound", text: bounded, options: { grow: [] }, exit: 0 },
+  {
+    name: "a violation that needs another rule",
+    text: bounded.replace("{ n += 1 }", "{ n += Max - 1 }").replace("0..Max", "0..9"),
+    exit: 15,
+    messages: ["warning size-dependent"],
   },
   { name: "larger sizes", text: counter(`${used}\ninvariant Low: n < 4`), options: { grow: ["Max"] }, exit: 12 },
 ];

@@ -25,7 +25,7 @@ export interface SmallerSearches {
 }
 
 /** A walk has to be planned, and spends about twice as long on a successor as a search does. */
-const workOf = (reports: readonly WalkReport[]): number =>
+export const workOf = (reports: readonly WalkReport[]): number =>
   reports.reduce((sum, { walks, successors = 0 }) => sum + 20 * walks + 2 * successors, 0);
 
 /** What may be added to the work of the other walks: nothing at first, then a quarter, and later a sixteenth. */

@@ -13,16 +13,18 @@ import type { Outcome } from "../generic/outcome.ts";
 import type { Arrival } from "../generic/path.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
-import { GuidedWalks } from "./archive.ts";
+import { GuidedWalks, walksPerRound } from "./archive.ts";
 import { GuidedWalker } from "./guided-walker.ts";
 import { originOf, type WalkAssignment, type WalkFailure, type WalkReport, type WalkTask } from "./messages.ts";
 import { randomsOf } from "./randoms.ts";
-import { RoutedWalks, type SmallerSearches } from "./routed-walks.ts";
+import { RoutedWalks, type SmallerSearches, workOf } from "./routed-walks.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner, type WalkSource } from "./walk-runner.ts";
 
 export interface SimulationOptions {
   readonly walks: number;
+  /** Guided walks end after the round in which they have done this much work, counted in transitions of a search. */
+  readonly maxWork?: number;
   /** The maximum number of states in a walk. */
   readonly depth: number;
   readonly seed: number;
@@ -158,9 +160,12 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   let walkFailure: WalkFailure | undefined;
   try {
     const last = findings.any || starts.length === 0 ? 0 : options.walks;
-    for (let from = 0; from < last && !walkFailure && !watch.limit; from += walksPerBlock) {
+    const block = options.maxWork === undefined ? walksPerBlock : walksPerRound;
+    let workLeft = options.maxWork ?? Number.POSITIVE_INFINITY;
+    for (let from = 0; from < last && workLeft > 0 && !walkFailure && !watch.limit; from += block) {
       watch.show(total.counts);
-      const reports = await runner.run(from, Math.min(last, from + walksPerBlock));
+      const reports = await runner.run(from, Math.min(last, from + block));
+      workLeft -= workOf(reports);
       const crowded = reports.find((report) => report.crowded !== undefined)?.crowded;
       if (crowded !== undefined) return { kind: "crowded", crowded };
       walkFailure = total.add(reports);

@@ -1,0 +1,255 @@
+/** Tests the guided walks that follow a pass, with the sizes under `cut by` raised by one. */
+import { describe, expect, it } from "vitest";
+import { checkResult as check } from "../../../check-result.ts";
+import { runLine } from "./option-effects.ts";
+
+/** `rest` adds properties and configurations. */
+const counter = (rest: string) => `model Counter
+param Max = 2
+state n: 0..Max = 0
+action up bound n < Max { n += 1 }
+${rest}
+`;
+const low = "invariant Low: n <= 2";
+
+/** Two items overtake each other only if both are in flight. */
+const link = (network: string, rest = "") => `model Link
+param Slots = 1
+message Data { number: 1..2 } from Sender to Receiver
+${network}
+process Sender as sender {
+  durable next: 1..3 = 1
+  action post when next <= 2 { send Data { number: next } to receiver; next += 1 }
+}
+process Receiver as receiver {
+  durable last: 0..2 = 0
+  on Data { last := msg.number }
+}
+step invariant InOrder: receiver.last >= old(receiver.last)
+terminal when sender.next = 3
+${rest}
+`;
+const accept = "// lockstep-ignore size-dependent: the link holds one frame";
+
+const run = (text: string, flags = "") => runLine(`m.spec ${flags}`.trim(), { "m.spec": text });
+
+/** `passed` has the sizes of walks without a violation, and `failed` those of the violation. */
+async function outcome(text: string, flags = "") {
+  const { exit, output } = await run(text, `${flags} --json`.trim());
+  const result = JSON.parse(output).results.at(-1);
+  const warnings = result.warnings?.map((one: { message: string }) => one.message);
+  const [passed, failed] = [result.beyondBounds?.set, result.growth?.trials[1].set];
+  return { exit, passed, failed, warnings: warnings?.length ? warnings : undefined };
+}
+
+const againOf = (output: string): string => /again +check (.*)/.exec(output)![1]!;
+
+describe("a violation beyond a bound", () => {
+  it.each([
+    ["a bound", counter(low), 12, { Max: 3 }],
+    [
+      "a constraint",
+      "model M\nparam Max = 1\nstate n: 0..9 = 0\naction up { n += 1 }\nconstraint n <= Max\ninvariant Low: n <= 2",
+      12,
+      { Max: 2 },
+    ],
+    ["a capacity", link("network unordered capacity Slots overflow bound"), 12, { Slots: 2 }],
+    ["a written capacity", link("network unordered capacity 1 overflow bound"), 12, { "network.capacity": 2 }],
+    ["an assertion", counter('action look { assert n <= 2, "too high" }'), 14, { Max: 3 }],
+    ["a deadlock", counter("").replace("up bound", "up when n < 3 bound"), 11, { Max: 3 }],
+  ])("fails for %s, with a command and a trace that reproduce it", async (_name, text, exit, failed) => {
+    expect(await outcome(text)).toEqual({ exit, failed });
+    expect((await run(text, "--grow=")).exit).toBe(0);
+    const { output } = await run(text);
+    expect(output).toContain(`fails with ${Object.entries(failed)[0]!.join("=")}; it holds at its own sizes`);
+    expect((await runLine(`${againOf(output)} --grow=`, { "m.spec": text })).exit).toBe(exit);
+    const saved = await run(text, "--trace-out t.json");
+    expect((await runLine("--replay t.json", { ...saved.files, "m.spec": text })).exit).toBe(exit);
+  });
+
+  it("names only the sizes that its trace needs", async () => {
+    const text = counter(`param Other = 1\nstate m: 0..Other = 0\naction more bound m < Other { m += 1 }\n${low}`);
+    expect(await outcome(text)).toEqual({ exit: 12, failed: { Max: 3 } });
+  });
+
+  it("raises the user's values, and checks only the selected properties", async () => {
+    const text = counter(`${low}\ninvariant Natural: n != 4`);
+    expect(await outcome(text, "--set Max=1")).toEqual({ exit: 0, passed: { Max: 2 } });
+    expect(await outcome(text, "--only Natural")).toEqual({ exit: 0, passed: { Max: 3 } });
+    const { output } = await run(text, "--only Natural --set Max=3");
+    expect(againOf(output)).toBe("m.spec --set Max=4 --only Natural");
+  });
+
+  it("finds one of a refinement, in a variant", async () => {
+    const text = `model Small\nstate k: 0..9 = 0\naction up when k < 2 { k += 1 }\nterminal when True
+${counter("")}model Checked from Counter\nrefines Small with { k = n }`;
+    expect(await outcome(text, "--model Checked")).toEqual({ exit: 12, failed: { Max: 3 } });
+  });
+
+  it("is the same for any number of workers and any seed", async () => {
+    const text = counter(
+      "state m: 0..7 = 0\naction mix(k in 0..7) { m := (m + k * n) mod 8 }\ninvariant I: n + m < 10",
+    );
+    const traces = [{ workers: 1 }, { workers: 2, seed: 7 }].map(async (one) => (await check({ file: "m.spec", text }, one)).trace);
+    const [first, second] = await Promise.all(traces);
+    expect(first).toBeDefined();
+    expect(second).toEqual(first);
+  });
+});
+
+describe("a capacity that may be part of the design", () => {
+  it.each([
+    ["capacity Slots overflow block", "Slots=2"],
+    ["capacity 1 overflow drop", "network.capacity=2"],
+  ])("gives a warning with its trace for %s", async (clause, size) => {
+    const text = link(`network unordered ${clause}`);
+    expect(await outcome(text)).toEqual({ exit: 15, warnings: [`InOrder is violated with ${size}`] });
+    const { output } = await run(text);
+    expect(output).toMatch(/4 receiver: on Data · last: 2 → 1.*lockstep-ignore size-dependent/s);
+    expect((await run(text, `--set ${size}`)).exit).toBe(12);
+    for (const flags of ["--strict", "--strict --grow="])
+      expect((await run(link(`${accept}\nnetwork unordered ${clause}`), flags)).exit).toBe(0);
+  });
+
+  const later = (limit: string) => `state n: 0..60 = 0
+action up when sender.next = 3 bound n < 20 * ${limit} { n += 1 }
+invariant Low: n < 40`;
+
+  it("hides no violation beyond a bound once it is accepted", async () => {
+    const text = link(`${accept}\nnetwork unordered capacity Slots overflow block`, `param Max = 1\n${later("Max")}`);
+    expect(await outcome(text)).toMatchObject({ exit: 12, failed: { Max: 2 } });
+  });
+
+  it("is judged by the trace if a bound has the same parameter", async () => {
+    const network = "network unordered capacity Slots overflow block";
+    const harmless = later("Slots").replace("n < 40", "n <= 20 * Slots");
+    expect(await outcome(link(network, harmless))).toMatchObject({ exit: 15, passed: { Slots: 2 } });
+    expect(await outcome(link(`${accept}\n${network}`, later("Slots")))).toMatchObject({
+      exit: 12,
+      failed: { Slots: 2 },
+    });
+  });
+});
+
+describe("a parameter with another role", () => {
+  const node = "process Node as p[1..COUNT] { volatile seen: Bool = False  action see { seen := True } }";
+
+  it.each([
+    ["a fault budget", `${node.replace("COUNT", "1")}\nfault restart { total: Max }`],
+    ["the source of a fault budget", `param F = Max - 1\n${node.replace("COUNT", "1")}\nfault restart { total: F }`],
+    ["a number of processes", node.replace("COUNT", "Max")],
+    ["limited by an assumption", "assume Max <= 2"],
+  ])("is not raised if it is %s, but the others are", async (_name, role) => {
+    const other = "param Other = 1\nstate m: 0..Other = 0\naction more bound m < Other { m += 1 }";
+    expect(await outcome(counter(`${role}\n${other}\n${low}`))).toEqual({ exit: 0, passed: { Other: 2 } });
+  });
+
+  it("is not raised if it is a lower limit", async () => {
+    const text = counter("param Min = 1\nstate m: 0..3 = 3\naction down bound m > Min { m -= 1 }");
+    expect(await outcome(text)).toEqual({ exit: 0, passed: { Max: 3 } });
+  });
+
+  it("is given up after a model error, but the others are not", async () => {
+    const fixed = "param Other = 1\nstate m: 0..1 = 0\naction more bound m < Other { m += 1 }";
+    expect(await outcome(counter(fixed))).toEqual({ exit: 0, passed: { Max: 3 } });
+    expect(await outcome(counter(`${fixed}\n${low}`))).toEqual({ exit: 12, failed: { Max: 3 } });
+  });
+
+  it("rises in an invariant too, and is given up if that fails within the bounds", async () => {
+    expect(await outcome(counter("invariant Within: n <= Max"))).toEqual({ exit: 0, passed: { Max: 3 } });
+    expect((await outcome(counter("invariant Room: n + Max <= 4"))).exit).toBe(0);
+  });
+
+  const lease = (claim: string) => `model Lease
+param Wait = 2
+state now: 0..2 * Wait = 0
+state renewed: Bool = False
+action pass when renewed or now < Wait bound now < 2 * Wait { now += 1 }
+action renew when now = Wait and not renewed { renewed := True }
+invariant Claim: ${claim}
+`;
+
+  it("gives a warning if the violation needs a guard to change", async () => {
+    const text = lease("now > 2 => renewed");
+    expect(await outcome(text)).toEqual({ exit: 15, warnings: ["Claim is violated with Wait=3"] });
+    expect((await run(text.replace("param", `${accept}\nparam`))).exit).toBe(0);
+  });
+
+  it("fails if the violation also occurs with the old guard", async () => {
+    const text = counter(`state m: 0..9 = 0\naction note when m < Max { m += 1 }\n${low}`);
+    expect(await outcome(text)).toEqual({ exit: 12, failed: { Max: 3 } });
+  });
+});
+
+describe("other configurations", () => {
+  const checks = (other: string) => counter(`param Bug = False\n${low}\ncheck default { } expect holds\n${other}`);
+
+  it("fails --all", async () => {
+    const { exit, output } = await run(checks(""), "--all");
+    expect([exit, output]).toEqual([1, expect.stringContaining("fails with Max=3")]);
+  });
+
+  it.each(["check three { Max = 3 }", "check more for Max in 4..5 { }"])(
+    "passes if `%s` expects the violation",
+    async (other) => {
+      for (const flags of ["", "--all"])
+        expect((await run(checks(`${other} expect violates Low`), flags)).exit).toBe(0);
+    },
+  );
+
+  it("goes on to the properties whose violation is not expected", async () => {
+    const text = checks(
+      "state m: 0..1 = 0\naction mark when n > 2 { m := 1 }\ninvariant Unmarked: m = 0\ncheck three { Max = 3 } expect violates Low",
+    );
+    expect((await check({ file: "m.spec", text })).property).toBe("Unmarked");
+  });
+
+  it("is not excused by a configuration with other rules", async () => {
+    const text = checks("action jump when Bug { n := Max }\ncheck bug { Bug = True, Max = 3 } expect violates Low");
+    expect((await run(text)).exit).toBe(12);
+  });
+
+  it("blames only the last member of a family, with a command that runs", async () => {
+    const text = counter(`${low}\ncheck sizes for Max in 1..2 { } expect holds`);
+    const { output } = await run(text, "--config sizes --json");
+    expect(JSON.parse(output).results.map((one: { verdict: string }) => one.verdict)).toEqual(["holds", "violated"]);
+    const again = againOf((await run(text, "--config sizes")).output);
+    expect([again, (await runLine(again, { "m.spec": text })).exit]).toEqual(["m.spec --config sizes --set Max=3", 12]);
+  });
+});
+
+describe("a pass", () => {
+  const text = counter(`param Nodes = 2
+process Node as p[1..Nodes] { volatile seen: Bool = False  action see { seen := True } }
+fault restart { total: 1 }`);
+
+  it("says what the walks have raised, and suggests the rest", async () => {
+    const { output } = await run(text);
+    expect(output).toMatch(
+      /^ {2}beyond +[\d,]+ walks with Max=3\n {2}try +check m.spec --grow Nodes --grow restart.total /m,
+    );
+    expect((await run(text, "--grow=")).output).not.toContain("beyond");
+    expect((await check({ file: "m.spec", text }, { grow: [] })).beyondBounds).toBeUndefined();
+  });
+
+  it("has more walks after a larger search", async () => {
+    const wide = counter("param Side = 2\nstate x: 0..Side = 0\naction move { x := (x + 1) mod Side }");
+    const walksAt = async (Side: number) => (await check({ file: "m.spec", text: wide }, { set: { Side } })).beyondBounds!.walks;
+    expect(await walksAt(100_000)).toBeGreaterThan(2 * (await walksAt(300)));
+  });
+});
+
+describe("the setting for a capacity", () => {
+  it("is refused for a network that the model lacks", async () => {
+    const { exit, errors } = await run(link(""), "--set network2.capacity=2");
+    expect([exit, errors]).toEqual([
+      151,
+      expect.stringMatching(/unknown setting `network2.capacity`.*network.capacity/s),
+    ]);
+  });
+
+  it("applies to the default network, and in a `check`", async () => {
+    const { within } = await check({ file: "m.spec", text: link("", "check one { network.capacity = 3 } expect violates InOrder") });
+    expect(within).toMatch(/3/);
+  });
+});
