@@ -47,7 +47,8 @@ export interface CheckOptions extends ModelOptions {
   /**
    * Integer parameters and finite fault budgets that may take larger values, such as `["MaxTerm", "crash.total"]`. The
    * check then also searches with each raised by one, and takes guided walks with all raised. The result has `growth`.
-   * It describes the larger size if that has a violation, and is inconclusive if one is undecided.
+   * It describes the larger size if that has a violation, and is inconclusive if one is undecided. By default, guided
+   * walks follow a pass, with the sizes in `cutBy` and `fullNetworks` raised by one. An empty list turns those off.
    */
   readonly grow?: readonly string[];
   /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
@@ -226,8 +227,13 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   readonly queue?: number;
   /** With `mutate`, after a pass: the weak properties, and what the check makes of each edit of the model. */
   readonly mutation?: MutationResult;
-  /** With `grow`, unless the configuration itself fails: the outcome at each size. */
+  /** With `grow`, unless the configuration itself fails, or after a violation beyond the bounds: the outcome at each size. */
   readonly growth?: GrowthResult;
+  /** Present if guided walks have gone beyond the bounds of a pass, and found no violation: their sizes and number. */
+  readonly beyondBounds?: {
+    readonly set: Readonly<Record<string, number>>;
+    readonly walks: number;
+  };
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */

@@ -64,7 +64,8 @@ describe("a violation beyond a bound", () => {
     expect(output).toContain(`fails with ${Object.entries(failed)[0]!.join("=")}; it holds at its own sizes`);
     expect((await runLine(`${againOf(output)} --grow=`, { "m.spec": text })).exit).toBe(exit);
     const saved = await run(text, "--trace-out t.json");
-    expect((await runLine("--replay t.json", { ...saved.files, "m.spec": text })).exit).toBe(exit);
+    const replayed = await runLine("--replay t.json", { ...saved.files, "m.spec": text });
+    expect([replayed.exit, replayed.output]).toEqual([0, expect.stringContaining("still")]);
   });
 
   it("names only the sizes that its trace needs", async () => {
@@ -90,7 +91,9 @@ ${counter("")}model Checked from Counter\nrefines Small with { k = n }`;
     const text = counter(
       "state m: 0..7 = 0\naction mix(k in 0..7) { m := (m + k * n) mod 8 }\ninvariant I: n + m < 10",
     );
-    const traces = [{ workers: 1 }, { workers: 2, seed: 7 }].map(async (one) => (await check({ file: "m.spec", text }, one)).trace);
+    const traces = [{ workers: 1 }, { workers: 2, seed: 7 }].map(
+      async (one) => (await check({ file: "m.spec", text }, one)).trace,
+    );
     const [first, second] = await Promise.all(traces);
     expect(first).toBeDefined();
     expect(second).toEqual(first);
@@ -112,7 +115,7 @@ describe("a capacity that may be part of the design", () => {
   });
 
   const later = (limit: string) => `state n: 0..60 = 0
-action up when sender.next = 3 bound n < 20 * ${limit} { n += 1 }
+action up bound n < 20 * ${limit} { n += 1 }
 invariant Low: n < 40`;
 
   it("hides no violation beyond a bound once it is accepted", async () => {
@@ -234,7 +237,8 @@ fault restart { total: 1 }`);
 
   it("has more walks after a larger search", async () => {
     const wide = counter("param Side = 2\nstate x: 0..Side = 0\naction move { x := (x + 1) mod Side }");
-    const walksAt = async (Side: number) => (await check({ file: "m.spec", text: wide }, { set: { Side } })).beyondBounds!.walks;
+    const walksAt = async (Side: number) =>
+      (await check({ file: "m.spec", text: wide }, { set: { Side } })).beyondBounds!.walks;
     expect(await walksAt(100_000)).toBeGreaterThan(2 * (await walksAt(300)));
   });
 });
@@ -249,7 +253,10 @@ describe("the setting for a capacity", () => {
   });
 
   it("applies to the default network, and in a `check`", async () => {
-    const { within } = await check({ file: "m.spec", text: link("", "check one { network.capacity = 3 } expect violates InOrder") });
+    const { within } = await check({
+      file: "m.spec",
+      text: link("", "check one { network.capacity = 3 } expect violates InOrder"),
+    });
     expect(within).toMatch(/3/);
   });
 });
