@@ -4,8 +4,8 @@
  * may a parameter that a guard reads too. A violation that needs those is a warning, and the walks go on without them.
  */
 import type { Diagnostic, Span } from "../../base/source/index.ts";
-import { defaultSampleAbove, type Model, markAccepted } from "../../language/ir/index.ts";
-import { explainFinding, type Finding, isTraced, runLines, verdictKind } from "../counterexample/index.ts";
+import { allCodeIn, defaultSampleAbove, type Model, markAccepted } from "../../language/ir/index.ts";
+import { explainFinding, isTraced, runLines, verdictKind } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { capacityOf, parametersThatCut, RaisedJobs } from "./cut-sizes.ts";
 import type { CheckerSupervisor } from "./environment.ts";
@@ -23,7 +23,7 @@ import {
 import { type Size, sizeSetting, sizesOf } from "./neighbours.ts";
 import { isClaim } from "./raised-job.ts";
 import { defaultRequest, type JobRequest } from "./request.ts";
-import { checksProperty, type Family } from "./selection.ts";
+import type { Family } from "./selection.ts";
 import { type SimulatedModel, simulateModel } from "./simulate.ts";
 import { LimitReached, limitOf } from "./stopped.ts";
 
@@ -31,7 +31,7 @@ import { LimitReached, limitOf } from "./stopped.ts";
  * The walks get a share of the search's transitions as their work, so they are the same on every machine. The least work
  * takes about as long as compiling a model.
  */
-const budget = { share: 0.6, minWork: 30_000 };
+const budget = { share: 1, minWork: 30_000 };
 /** Less work does not repay the start of threads. */
 const workWorthThreads = 5_000_000;
 
@@ -87,7 +87,7 @@ class WalksBeyondBounds {
   readonly #watch: CheckerSupervisor;
   readonly #jobs: RaisedJobs;
   readonly #startedAt: number;
-  /** The properties whose violation the file expects at a larger size. It may have `deadlock`. */
+  /** The properties whose violation the file expects at a larger size. */
   readonly #expected = new Set<string>();
 
   constructor(pass: JobResult, request: JobRequest, watch: CheckerSupervisor) {
@@ -113,12 +113,9 @@ class WalksBeyondBounds {
     return this.pass;
   }
 
-  get #checksDeadlock(): boolean {
-    return checksProperty("deadlock", this.pass.job) && !this.#expected.has("deadlock");
-  }
-
   get #hasGoal(): boolean {
-    return this.#checksDeadlock || this.#propertiesOf(this.pass.job.model).length > 0;
+    const { model } = this.pass.job;
+    return this.#propertiesOf(model).length > 0 || allCodeIn(model.actions).some(({ kind }) => kind === "assert");
   }
 
   /** What a finite trace can violate. */
@@ -153,7 +150,8 @@ class WalksBeyondBounds {
       guided: true,
       maxWork,
       sampleAbove: defaultSampleAbove,
-      deadlock: this.#checksDeadlock,
+      // A model whose bounds end every run has never had to say with `terminal` where it may stop.
+      deadlock: false,
       countsStates: false,
       maxMemory,
       workers: maxWork < workWorthThreads ? 1 : workers,
@@ -175,9 +173,8 @@ class WalksBeyondBounds {
       this.#jobs.acceptedOf(found.sizes.filter((one) => one !== size));
     if (finding.kind === "error" && finding.failure.kind !== "assertion") return without(raised.at(-1));
     if (!network && staysWithinBounds(finding, job.model)) return without(raised.at(-1));
-    const result = this.#violation(needed, walked);
-    if (isExpectedElsewhere(job, result.verdict, raised)) {
-      this.#expected.add(subjectOf(finding));
+    if (finding.kind === "violated" && isExpectedElsewhere(job, finding.property.name, raised)) {
+      this.#expected.add(finding.property.name);
       return found.sizes;
     }
     if (network) {
@@ -185,7 +182,7 @@ class WalksBeyondBounds {
       return this.#jobs.acceptedOf(withOwnCapacity(found.sizes, network));
     }
     const rule = changedRuleOf(needed, job, this.#jobs);
-    if (!rule) return result;
+    if (!rule) return this.#violation(needed, walked);
     const parameter = job.model.parameters.find(({ name }) => name === rule.name);
     this.#warn(
       needed,
@@ -198,7 +195,8 @@ class WalksBeyondBounds {
   #warn({ sizes, finding, machine }: SizedFinding, span: Span, size: string): void {
     const { job, warnings } = this.pass;
     const settings = sizes.map(sizeSetting);
-    const gist = `${failureText(finding)} with ${settings.join(", ")}`;
+    const failure = finding.kind === "violated" ? `${finding.property.name} is violated` : "an assertion fails";
+    const gist = `${failure} with ${settings.join(", ")}`;
     const steps = isTraced(finding) ? runLines(finding.trace, machine, Number.POSITIVE_INFINITY) : [];
     const warning: Diagnostic = {
       rule: "size-dependent",
@@ -239,13 +237,3 @@ class WalksBeyondBounds {
     return { ...rest, job, machine, verdict, growth, expectation: expectation && checkExpectation([holds], verdict) };
   }
 }
-
-/** The name of the violated property, or `deadlock`. */
-const subjectOf = (finding: Finding): string => ("property" in finding && finding.property?.name) || finding.kind;
-
-const failureText = (finding: Finding): string =>
-  finding.kind === "error"
-    ? "an assertion fails"
-    : finding.kind === "deadlock"
-      ? "it deadlocks"
-      : `${subjectOf(finding)} is violated`;

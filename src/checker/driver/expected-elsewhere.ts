@@ -1,25 +1,21 @@
 /** Decides whether a violation beyond the bounds of one configuration is what the file expects of a larger one. */
-import { configurations, expectsFailure, type Model, sizeParametersOf } from "../../language/ir/index.ts";
-import type { Verdict } from "../counterexample/index.ts";
+import { configurations, expectedViolations, type Model, sizeParametersOf } from "../../language/ir/index.ts";
 import { capacityOf } from "./cut-sizes.ts";
-import { checkExpectation, withoutCounts } from "./expectation.ts";
 import { type Size, sizesOf } from "./neighbours.ts";
-import { isJob, type Job, selectModel } from "./selection.ts";
+import { isJob, isListed, type Job, selectModel } from "./selection.ts";
 
 /** Of a family, only so many members are compared, from the last. */
 const maxMembers = 16;
 
 /**
- * `verdict` has the violation, and `needed` its sizes. The other configuration must exceed this one in one of those, and
+ * `needed` has the sizes of the violation. The other configuration must exceed this one in one of those, and
  * differ only in sizes: `check bug { SkipsVote = True } expect violates Safety` excuses nothing.
  */
-export function isExpectedElsewhere(job: Job, verdict: Verdict, needed: readonly Size[]): boolean {
+export function isExpectedElsewhere(job: Job, property: string, needed: readonly Size[]): boolean {
   const program = job.program();
   const unit = program.models.get(job.model.name)!;
   return configurations(unit).some((other) => {
-    if (!expectsFailure(other)) return false;
-    const expects = (outcome: (typeof other.outcomes)[number]) => checkExpectation([outcome], verdict).met === true;
-    if (!withoutCounts(other.outcomes).some(expects)) return false;
+    if (!isListed(property, expectedViolations(other) ?? [])) return false;
     const choice = { all: false, only: [], settings: [], families: true };
     const [check] = selectModel(job.path, program, unit, other.name, choice).value ?? [];
     if (!check) return false;

@@ -1,6 +1,9 @@
 /** Tests the guided walks that follow a pass, with the sizes under `cut by` raised by one. */
 import { describe, expect, it } from "vitest";
 import { checkResult as check } from "../../../check-result.ts";
+import { stoppingAt } from "../../../supervised.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { observe } from "./jobs/fake-queue.ts";
 import { runLine } from "./option-effects.ts";
 
 /** `rest` adds properties and configurations. */
@@ -8,6 +11,7 @@ const counter = (rest: string) => `model Counter
 param Max = 2
 state n: 0..Max = 0
 action up bound n < Max { n += 1 }
+invariant Within: n <= Max
 ${rest}
 `;
 const low = "invariant Low: n <= 2";
@@ -56,7 +60,6 @@ describe("a violation beyond a bound", () => {
     ["a capacity", link("network unordered capacity Slots overflow bound"), 12, { Slots: 2 }],
     ["a written capacity", link("network unordered capacity 1 overflow bound"), 12, { "network.capacity": 2 }],
     ["an assertion", counter('action look { assert n <= 2, "too high" }'), 14, { Max: 3 }],
-    ["a deadlock", counter("").replace("up bound", "up when n < 3 bound"), 11, { Max: 3 }],
   ])("fails for %s, with a command and a trace that reproduce it", async (_name, text, exit, failed) => {
     expect(await outcome(text)).toEqual({ exit, failed });
     expect((await run(text, "--grow=")).exit).toBe(0);
@@ -159,7 +162,7 @@ describe("a parameter with another role", () => {
   });
 
   it("rises in an invariant too, and is given up if that fails within the bounds", async () => {
-    expect(await outcome(counter("invariant Within: n <= Max"))).toEqual({ exit: 0, passed: { Max: 3 } });
+    expect(await outcome(counter(""))).toEqual({ exit: 0, passed: { Max: 3 } });
     expect((await outcome(counter("invariant Room: n + Max <= 4"))).exit).toBe(0);
   });
 
@@ -233,6 +236,29 @@ fault restart { total: 1 }`);
     );
     expect((await run(text, "--grow=")).output).not.toContain("beyond");
     expect((await check({ file: "m.spec", text }, { grow: [] })).beyondBounds).toBeUndefined();
+  });
+
+  it("stands if the model only stops beyond a bound", async () => {
+    expect(await outcome(counter("").replace("up bound", "up when n < 3 bound"))).toEqual({
+      exit: 0,
+      passed: { Max: 3 },
+    });
+  });
+
+  it.each([
+    ["time", 3],
+    ["interrupted", 130],
+  ] as const)("needs all its walks, if the run is stopped: %s", async (reason, code) => {
+    const stoppedAt = async (poll: number) => {
+      const { environment, counter } = stoppingAt(poll, reason);
+      const now = () => (reason === "time" && counter.polls >= poll ? 1e12 : 0);
+      const host = { ...createFakeHost(new Map([["m.spec", text]])), ...environment, now };
+      const { exit, output } = await observe("m.spec --json --max-time 9999".split(" "), host);
+      return { exit, output, polls: counter.polls };
+    };
+    const { polls, exit } = await stoppedAt(Infinity);
+    const stopped = await stoppedAt(polls - 2);
+    expect([exit, stopped.exit, stopped.output]).toEqual([0, code, expect.stringContaining("walks beyond the bounds")]);
   });
 
   it("has more walks after a larger search", async () => {
