@@ -27,6 +27,7 @@ define total = sum(p.x for p in Dial)
 terminal when True
 ${more}`;
 const deep = "invariant Deep: total < 40";
+const unclaimed = "// lockstep-ignore unclaimed-property: the check expects another violation";
 /** Only one state of depth 19 violates it, which the first walks miss. */
 const rare = "invariant Rare: not (d1.x = 0 and d2.x = 0 and d3.x = 0 and d4.x = 9 and d5.x = 9)";
 
@@ -77,7 +78,11 @@ it("leaves no trace of the walks in a pass", async () => {
 
 it.each([
   ["an assertion", dials(`${rare}\naction late when total = 40 { assert False, "never" }`), "expect violates Rare"],
-  ["another invariant", dials(`${rare}\n${deep}`), "checks Rare, Deep expect violates Rare"],
+  [
+    "another invariant",
+    dials(`${rare}\n${unclaimed}\n${deep}`),
+    "checks Rare, Deep expect violates Rare // lockstep-ignore no-effect: the walks check `Deep`",
+  ],
 ])("meets an expectation although a walk first violates %s", async (_name, text, clause) => {
   const expecting = `${text}\ncheck default { } ${clause}`;
   expect(await resultOf(text)).toMatchObject({ shortest: false });
@@ -92,6 +97,7 @@ it("meets an expected deadlock although a walk first violates an invariant", asy
 state x: Map<1..5, 0..9> = { d: 0 for d in 1..5 }
 define isJammed = x[1] = 0 and x[2] = 0 and x[3] = 0 and x[4] = 9 and x[5] = 9
 action turn(d in 1..5) when x[d] < 9 and not isJammed { x[d] += 1 }
+${unclaimed}
 invariant Deep: sum(x[d] for d in 1..5) < 40
 `;
   expect(await resultOf(text)).toMatchObject({ property: "Deep" });

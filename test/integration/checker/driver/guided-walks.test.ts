@@ -117,10 +117,8 @@ it.each([
 );
 
 it("rejects options that do not apply", async () => {
-  await expect(check({ file: "test.spec", text }, { guided: true })).rejects.toThrow(
-    "`guided` requires `simulate: true`",
-  );
+  await expect(check({ file: "test.spec", text }, { guided: true })).rejects.toThrow("`guided` requires `simulate`");
   await expect(check({ file: "test.spec", text }, { ...guided, maxStates: 5 })).rejects.toThrow(
-    "applies only to an exhaustive search",
+    "`simulate` cannot be combined with `maxStates`",
   );
 });
