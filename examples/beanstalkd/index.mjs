@@ -58,5 +58,7 @@ export default {
     answers: ["given", "accepted"],
     // A second `put` would create another job, which the model has no name for.
     assumeValid: ["put"],
+    // Each worker has one connection, on which it sends one command at a time.
+    overlap: false,
   },
 };

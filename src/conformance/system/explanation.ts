@@ -92,7 +92,7 @@ export function explainFailure(shrunk: ShrunkRun, context: FailureContext): Syst
       ? []
       : rowsOf(step, path[at + 1]!, at + 1, positions, at + 1 === run.calls.length ? run.cause : undefined),
   );
-  const optOuts = rule === "rejected-code" ? optOutsOf(run, context) : [];
+  const optOuts = rule === "rejected-code" ? optOutsOf(shrunk, context) : [];
   const all = [
     ...(skipped > 0
       ? [{ label: "before", text: `after step ${skipped}, ${stateText(path[skipped]!, positions)}` }]
@@ -118,12 +118,19 @@ export function explainFailure(shrunk: ShrunkRun, context: FailureContext): Syst
 }
 
 /** Shrinking has removed each overlap and each skipped `shows` that the failure does not need. No default chooses saved calls. */
-function optOutsOf(run: FailedRun, { system, accepted, isReplay }: FailureContext): readonly string[] {
-  const skipsShows = run.skipsFirstShows || run.calls.some(({ isUnshown }) => isUnshown);
+function optOutsOf(
+  { run, failures, isFinished }: ShrunkRun,
+  { system, accepted, isReplay }: FailureContext,
+): readonly string[] {
+  const needsOverlap = hasOverlap(run) && !system.overlap;
+  // Nearly every run that could not be shrunk has a skipped `shows`, so its overlap is the likelier cause.
+  const isSkipSuspect = (isFinished && failures > 0) || !needsOverlap;
+  const needsSkip =
+    isSkipSuspect && !system.skipShows && (run.skipsFirstShows || run.calls.some((one) => one.isUnshown));
   const names = [...new Set([...accepted, unknownOutcomeRule])].map((name) => JSON.stringify(name));
   return [
-    !isReplay && skipsShows && !system.skipShows && "if `shows` must follow every call, write `skipShows: false`",
-    !isReplay && hasOverlap(run) && !system.overlap && "if calls never overlap, write `overlap: false`",
+    !isReplay && needsSkip && "if `shows` must follow every call, write `skipShows: false`",
+    !isReplay && needsOverlap && "if calls never overlap, write `overlap: false`",
     run.cause.kind === "unknown" && `if that is expected, write \`accept: [${names.join(", ")}]\``,
   ].filter((text) => text !== false);
 }

@@ -118,8 +118,8 @@ it("does not call an action never enabled because no walk took it", async () => 
   expect([status, stdout]).toEqual([0, expect.stringMatching(/never taken: (?:pay|cancel)\n/)]);
 });
 
-async function racyCounter() {
-  const cwd = copyOfFixture("a2a68938/calls-2");
+async function racyCounter(fixture = "a2a68938/calls-2") {
+  const cwd = copyOfFixture(fixture);
   symlinkSync(join(await installedProject(), "node_modules"), join(cwd, "node_modules"));
   const node = (line: string, FIXED = "") =>
     spawnSync(process.execPath, line.split(" "), { cwd, encoding: "utf8", env: { ...process.env, FIXED } });
@@ -130,6 +130,19 @@ it("replays a test in the format `lockstep/calls/2`", async () => {
   const { node } = await racyCounter();
   expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("no order of incr and incr") });
   expect(node("saved.mjs", "1").status).toBe(0);
+});
+
+it("replays a test in the format `lockstep/calls/3`", async () => {
+  const { node } = await racyCounter("next/calls-3");
+  expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("repeatedly unknown") });
+  expect(node("saved.mjs", "1").status).toBe(0);
+});
+
+it.each(["compare", "simulate"])("%s says in every format how to turn off a default", async (command) => {
+  const { node, read } = await racyCounter("next/calls-3");
+  const { stdout } = node(`${cli} ${command} counter.mjs --json --junit r.xml --sarif r.sarif --html r.html`);
+  for (const text of [stdout, ...["r.xml", "r.sarif", "r.html"].map(read)])
+    expect(text).toContain("write `skipShows: false`");
 });
 
 it("reports a race, and what a pass has overlapped, in every format", async () => {
