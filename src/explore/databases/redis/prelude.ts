@@ -48,18 +48,22 @@ const time = `
       return reply
     end
   end
-  local function withExpiryOption(a, i, least)
+  -- Redis 8 also accepts options after the list of FIELDS, in which each field has fieldWidth words.
+  local function withExpiryOption(a, i, least, fieldWidth)
     local places, unit = {}
-    while i < #a and upper(a[i]) ~= 'FIELDS' do
+    while i < #a do
       local word = upper(a[i])
       if units[word] then
-        if unit and unit ~= word then return run(a) end
+        if (unit and unit ~= word) or (fieldWidth and upper(a[i + 1]) == 'FIELDS') then return run(a) end
         unit, places[#places + 1] = word, i
       end
+      if fieldWidth and word == 'FIELDS' then i = i + 1 + fieldWidth * math.max(0, integer(a[i + 1]) or 0) end
       i = i + ((units[word] or word:find('^IF')) and 2 or 1)
     end
     local at = unit and deadline(a[places[#places] + 1], unit, least)
-    for _, place in ipairs(at and places or {}) do a[place], a[place + 1] = 'PXAT', at end
+    for _, place in ipairs(at and places or {}) do
+      a[place], a[place + 1] = 'PXAT', deadline(a[place + 1], unit, least) or a[place + 1]
+    end
     local reply = run(a)
     -- A key that has expired at once would count in DBSIZE until something reads it.
     if at == '1' then a[1] = 'EXISTS' run(a) end
@@ -67,8 +71,8 @@ const time = `
   end
   function handlers.SET(a) return withExpiryOption(a, 4, 1) end
   function handlers.GETEX(a) return withExpiryOption(a, 3, 1) end
-  function handlers.HGETEX(a) return withExpiryOption(a, 3, 0) end
-  handlers.HSETEX = handlers.HGETEX
+  function handlers.HGETEX(a) return withExpiryOption(a, 3, 0, 1) end
+  function handlers.HSETEX(a) return withExpiryOption(a, 3, 0, 2) end
   function handlers.MSETEX(a) return withExpiryOption(a, 3 + 2 * math.max(0, integer(a[2]) or 0), 1) end
   function handlers.TIME(a) return #a > 1 and run(a) or {digits(math.floor(now / 1000)), digits(now % 1000 * 1000)} end`;
 
@@ -193,7 +197,8 @@ const random = `
   function handlers.RANDOMKEY(a) return #a == 1 and draw(sorted(run{'KEYS', '*'}), 1)[1] or run(a) end
   function handlers.SPOP(a)
     local count = integer(a[3] or 1)
-    if #a < 2 or #a > 3 or not count or count < 0 or count >= 2 ^ 63 then return run(a) end
+    if #a < 2 or #a > 3 or not count or count < 0 then return run(a) end
+    if count >= 2 ^ 63 then return asSet(sorted(run(a))) end
     local members = run{'SMEMBERS', a[2]}
     if failed(members) then return members end
     local drawn = draw(sorted(members), count)

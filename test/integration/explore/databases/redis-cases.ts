@@ -62,6 +62,11 @@ export const cases = [
   `PSETEX k ${ms} w`,
   "GETEX timed PERSIST",
   "HGETEX h FIELDS 2 missing f",
+  `HGETEX h FIELDS 1 f EX ${seconds}`,
+  `HSETEX h FIELDS 1 f 5 EX ${seconds}`,
+  `HSETEX h EX ${seconds} EX ${seconds} FIELDS 1 f 5`,
+  `HEXPIRE h ${seconds} FIELDS 1 f NX`,
+  `MSETEX EX ${seconds} 1 k w`,
   "TIME",
 
   "XADD x * f *",
@@ -129,7 +134,7 @@ export const cases = [
   "SCRIPT LOAD 'return 1'",
   `SCRIPT LOAD 'return 1'; SCRIPT EXISTS ${scriptHash} other`,
   "SCRIPT FLUSH SYNC",
-  ...["", "P", "S"].flatMap((kind) => [`${kind}SUBSCRIBE c d`, `${kind}SUBSCRIBE c d; ${kind}UNSUBSCRIBE c`]),
+  ...["", "P", "S"].flatMap((kind) => [`${kind}SUBSCRIBE c d`, `${kind}SUBSCRIBE c; ${kind}UNSUBSCRIBE c d`]),
 ];
 
 /** More than Lua's `unpack` can return. */
