@@ -1722,7 +1722,10 @@ export interface System<Instance = any> {
    * to it: the call's own step, and then the urgent actions. The order counts for a sequence, and repetitions always count.
    */
   readonly events?: string;
-  /** Whether to leave out `shows` after half of the random calls, because reading may repair the system. */
+  /**
+   * Whether to leave out `shows` after half of the random calls and of their starts, because reading may repair or warm
+   * the system (default `true`). Write `false` if `shows` waits for the effect of a call.
+   */
   readonly skipShows?: boolean;
   /** Whether `compare` follows each call by the sequences of calls that identify hidden state (default `true`). */
   readonly identify?: boolean;
@@ -1737,14 +1740,18 @@ export interface System<Instance = any> {
   readonly timeout?: number;
   /** How long after a call the system may need to show its effect, in milliseconds (default 0). */
   readonly settle?: number;
-  /** The number of random calls that `compare` makes after its tours (default 2,000). `overlap` adds as many again. */
+  /** The number of random calls that `compare` makes after its tours (default 2,000). Overlaps add as many again. */
   readonly randomCalls?: number;
   /**
-   * The actions and faults whose calls may overlap, or `true` for all. Some order of their model steps that respects real
-   * time must then explain the answers and the state. By default, calls are made one at a time.
+   * The actions and faults whose calls may overlap, or `false` for none. Some order of their model steps that respects real
+   * time must explain the answers and the state. By default all may, once a handler has returned a pending promise. With
+   * a list or `true`, the check is undecided if no calls overlapped.
    */
   readonly overlap?: boolean | readonly string[];
-  /** Whether an error of an action's handler, such as a timeout, means that the call may take effect later, or never. */
+  /**
+   * Whether an error of an action's handler, such as a timeout, means that the call may take effect later, or never. If it
+   * repeats without any fault, the check fails, unless the definition has `accept: ["unknown-outcome"]`.
+   */
   unknown?(error: any): boolean;
 }
 /** What a check of a real system has covered. */
@@ -1785,7 +1792,7 @@ export interface SystemCoverage {
     /** Why there is no such guarantee. */
     readonly obstacle?: "choices" | "unshown" | "bounds" | "sampled";
   };
-  /** Set for a definition with `overlap`. */
+  /** Set if a handler that may overlap has waited, or if `overlap` is a list or `true`. */
   readonly overlaps?: {
     /** How often calls really ran at the same time, and how often one of them was a fault. */
     readonly total: number;
