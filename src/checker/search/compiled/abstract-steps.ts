@@ -1,7 +1,7 @@
 /**
  * Checks refinement steps with the abstract model's own compiled engine. Given two abstract states, it says whether a
- * single step leads from the first to the second. The steps that it finds on the way stay in a direct-mapped cache of
- * limited size. An entry is the words of the source and of the target, which are compared in full.
+ * single step leads from the first to the second. The steps that it finds on the way stay in a hash table, which is
+ * cleared when it has reached its maximum size.
  */
 import { openProbe, type Probe, type ProbeAssembly } from "../../engine/index.ts";
 
@@ -9,21 +9,22 @@ export type AbstractAnswer = "allowed" | "refused" | { readonly crowded: number 
 
 interface AbstractOptions {
   /**
-   * Whether to stop at the first action that has the step, and to keep the cache small. This suits walks, which rarely
-   * return to an abstract state.
+   * Whether to stop at the first action that has the step, and to grow the table only for the steps of one state. This
+   * suits walks, which rarely return to an abstract state.
    */
   readonly isLazy?: boolean;
 }
 
-const cacheWords = { initial: 2 ** 16, max: 2 ** 24 };
+const tableWords = { initial: 2 ** 16, max: 2 ** 24 };
 
 export class AbstractSteps {
   readonly #probe: Probe;
   readonly #wordCount: number;
   readonly #isLazy: boolean;
-  /** An unused entry is all 0, which matches no pair of different states. */
-  #cache: Uint32Array;
-  #mask: number;
+  /** Each entry has an odd hash, or 0 if it is free, and then the words of a step's source and target. */
+  #table: Uint32Array;
+  readonly #entryWords: number;
+  #entries: number;
   #used = 0;
   /** The pair in question, the hash of its source, and whether the step has been found. */
   #images: Uint32Array = new Uint32Array(0);
@@ -34,9 +35,9 @@ export class AbstractSteps {
   constructor(assembly: ProbeAssembly, { isLazy = false }: AbstractOptions = {}) {
     this.#isLazy = isLazy;
     this.#wordCount = assembly.wordCount;
-    const entries = 2 ** Math.max(0, Math.floor(Math.log2(cacheWords.initial / (2 * assembly.wordCount))));
-    this.#cache = new Uint32Array(2 * assembly.wordCount * entries);
-    this.#mask = entries - 1;
+    this.#entryWords = 1 + 2 * assembly.wordCount;
+    this.#entries = 2 ** Math.max(2, Math.floor(Math.log2(tableWords.initial / this.#entryWords)));
+    this.#table = new Uint32Array(this.#entries * this.#entryWords);
     this.#probe = openProbe(assembly, {
       emit: () => this.#addSuccessor(),
       crowded: (capacityId) => {
@@ -48,12 +49,13 @@ export class AbstractSteps {
   /** `images` holds the words of two different abstract states: the source, then the target. */
   allows(images: Uint32Array): AbstractAnswer {
     const size = this.#wordCount;
-    this.#sourceHash = hashOf(0, images, 0, size);
-    const entry = this.#entryOf(hashOf(this.#sourceHash, images, size, size));
-    if (areEqual(this.#cache, entry, images, 0, 2 * size)) return "allowed";
-    // An eighth of the entries are used at most, because a lost one costs another expansion.
-    if (!this.#isLazy && 8 * this.#used > this.#mask && 2 * this.#cache.length <= cacheWords.max) this.#grow();
     this.#images = images;
+    this.#sourceHash = hashOf(0, images, 0, size);
+    if (this.#table[this.#find(this.#hashWith(images, size), images, size)] !== 0) return "allowed";
+    if ((this.#isLazy || !this.#mayGrow) && 8 * this.#used > 3 * this.#entries) {
+      this.#table.fill(0);
+      this.#used = 0;
+    }
     this.#isFound = false;
     this.#probe.load(images);
     if (!this.#isLazy) this.#probe.expand();
@@ -62,36 +64,54 @@ export class AbstractSteps {
     return this.#isFound ? "allowed" : "refused";
   }
 
-  #entryOf(hash: number): number {
-    return 2 * this.#wordCount * (hash & this.#mask);
+  get #mayGrow(): boolean {
+    return 2 * this.#table.length <= tableWords.max;
+  }
+
+  /** The hash of the step from the source to the state at this index of `words`. */
+  #hashWith(words: Uint32Array, from: number): number {
+    return (hashOf(this.#sourceHash, words, from, this.#wordCount) >>> 2) | 1;
+  }
+
+  /** Returns the entry of that step, or else the free entry for it. Without `words`, it only looks for a free entry. */
+  #find(hash: number, words?: Uint32Array, from = 0): number {
+    const [table, size] = [this.#table, this.#wordCount];
+    for (let slot = hash >>> 1; ; slot++) {
+      const entry = this.#entryWords * (slot & (this.#entries - 1));
+      if (table[entry] === 0) return entry;
+      if (table[entry] !== hash || !words) continue;
+      if (areEqual(table, entry + 1, this.#images, 0, size) && areEqual(table, entry + 1 + size, words, from, size))
+        return entry;
+    }
   }
 
   #addSuccessor(): void {
     const size = this.#wordCount;
-    const images = this.#images;
-    const cache = this.#cache;
     const { successor } = this.#probe;
-    this.#isFound ||= areEqual(successor, 0, images, size, size);
-    const entry = this.#entryOf(hashOf(this.#sourceHash, successor, 0, size));
-    let bits = 0;
-    for (let at = 0; at < size; at++) {
-      bits |= cache[entry + at]! | cache[entry + size + at]!;
-      cache[entry + at] = images[at]!;
-      cache[entry + size + at] = successor[at]!;
+    this.#isFound ||= areEqual(successor, 0, this.#images, size, size);
+    if (2 * this.#used >= this.#entries) {
+      if (!this.#mayGrow) return;
+      this.#grow();
     }
-    if (bits === 0) this.#used += 1;
+    const hash = this.#hashWith(successor, 0);
+    const entry = this.#find(hash, successor);
+    const table = this.#table;
+    if (table[entry] !== 0) return;
+    table[entry] = hash;
+    for (let at = 0; at < size; at++) {
+      table[entry + 1 + at] = this.#images[at]!;
+      table[entry + 1 + size + at] = successor[at]!;
+    }
+    this.#used += 1;
   }
 
   #grow(): void {
-    const size = 2 * this.#wordCount;
-    const before = this.#cache;
-    this.#cache = new Uint32Array(2 * before.length);
-    this.#mask = 2 * this.#mask + 1;
-    for (let from = 0; from < before.length; from += size) {
-      let bits = 0;
-      for (let at = 0; at < size; at++) bits |= before[from + at]!;
-      if (bits !== 0) this.#cache.set(before.subarray(from, from + size), this.#entryOf(hashOf(0, before, from, size)));
-    }
+    const before = this.#table;
+    this.#table = new Uint32Array(2 * before.length);
+    this.#entries *= 2;
+    for (let from = 0; from < before.length; from += this.#entryWords)
+      if (before[from] !== 0)
+        this.#table.set(before.subarray(from, from + this.#entryWords), this.#find(before[from]!));
   }
 }
 
