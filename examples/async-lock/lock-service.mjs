@@ -22,6 +22,10 @@ export class RacyLockService {
     await this.send(client, { type: "Grant" });
   }
 
+  async check(client) {
+    if (this.holder === client) await this.send(client, { type: "Grant" });
+  }
+
   async release() {
     await this.db.put("holder", null);
     this.holder = null;
@@ -34,6 +38,10 @@ export class LockService extends RacyLockService {
 
   request(client) {
     return this.#mutex.runExclusive(() => super.request(client));
+  }
+
+  check(client) {
+    return this.#mutex.runExclusive(() => super.check(client));
   }
 
   release() {

@@ -4,7 +4,8 @@ import { LockService, RacyLockService } from "./lock-service.mjs";
 /** @type {import("lockstep").AsyncService<RacyLockService>} */
 const server = {
   start: ({ disk, send }) => new LockService(disk, send).load(),
-  receive: (lock, { type, from }) => (type === "Request" ? lock.request(from) : lock.release()),
+  receive: (lock, { type, from }) =>
+    type === "Request" ? lock.request(from) : type === "Check" ? lock.check(from) : lock.release(),
   shows: (lock) => ({ holder: lock.holder }),
 };
 export default server;

@@ -14,6 +14,7 @@ const server = {
   /** Handles one input. Returns the effects, applied in the order `state`, `store`, `send`; or undefined to ignore it. */
   step(state, input) {
     if (input.type === "Release") return { state: { holder: null }, store: { holder: null } };
+    if (input.type === "Check" && state.holder === input.from) return { send: { type: "Grant", to: input.from } };
     if (input.type !== "Request") return undefined;
     if (state.holder) return { send: { type: "Refuse", to: input.from } };
     const won = { holder: input.from };

@@ -64,8 +64,8 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
     validateComparison(model, processes, goal) ??
     validateMessages(model, protocol) ??
     validateUnchecked(job, protocol) ??
-    validateMatching(model, protocol) ??
     validateSequences(model, protocol) ??
+    validateMatching(model, protocol) ??
     growProblem(suitedGrow(protocol, path, files), model, sourceOf(job, undefined));
   if (problem !== undefined) return { problem };
   return {

@@ -13,6 +13,7 @@ import {
 import { createMachine, isEvaluatorLimit } from "../checker/interpreter/index.ts";
 import { isCutStep } from "../conformance/compare/index.ts";
 import type { Protocol, SharedSettings } from "../conformance/protocol/definition/index.ts";
+import type { DesignScope } from "../conformance/simulation/index.ts";
 import { bundledOriginalOf } from "../host/model-path.ts";
 import { expectedViolations, type Model } from "../language/ir/index.ts";
 import {
@@ -25,7 +26,7 @@ import {
   hasAssertions,
   withCodeWarnings,
 } from "../output/report/conformance/index.ts";
-import { splitTemporalProperty } from "../traces/logs/index.ts";
+import { logProperties, splitTemporalProperty } from "../traces/logs/index.ts";
 import { choicesOf, isLarge } from "../traces/matching/index.ts";
 import { modelSupervisor } from "./code-supervisor.ts";
 
@@ -82,6 +83,23 @@ export async function withDesignCheck(
   };
   const warnings = designWarnings(result, design, isNarrowedByUser ? "note" : "warning");
   return comparisonResult(withCodeWarnings({ ...result, design }, [...(statistics.warnings ?? []), ...warnings]));
+}
+
+/** Returns what simulated runs evaluate of the design. */
+export function designScopeOf(job: Job, { unchecked = [] }: Pick<Protocol, "unchecked">): DesignScope {
+  const { model } = job;
+  const { expected } = selectProperties(job, unchecked);
+  const listed = declaredProperties(model).filter(({ name }) => unchecked === "all" || isListed(name, unchecked));
+  const ignored = [...listed.map(({ name }) => name), ...expected, ...(model.excluded?.names ?? [])];
+  const { evaluated, unevaluated } = logProperties(model, ignored);
+  return {
+    ignored,
+    evaluated: evaluated.map(({ name }) => name),
+    unevaluated: unevaluated.flatMap(({ property: { kind, name }, cause }) =>
+      kind === "reachable" || cause === "ignored" ? [] : name,
+    ),
+    hasAssertions: unchecked !== "all",
+  };
 }
 
 const noBehaviours: Model["behaviours"] = { properties: [], atoms: [], events: [], goals: [], fairness: [] };

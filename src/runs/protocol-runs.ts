@@ -25,6 +25,7 @@ import { link, type Model } from "../language/ir/index.ts";
 import { boundingParameters, growProblem } from "../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { LoadedProtocol } from "./definition.ts";
+import { designScopeOf, validateUnchecked } from "./design-check.ts";
 import { suitedGrow, validateSequences } from "./inherited-settings.ts";
 import { jobForCode, jobsOf, sourceOf, warningsOfJob } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
@@ -72,8 +73,8 @@ export function prepareRuns(
     validateComparison(model, processes) ??
     validateByzantineImplementations(model, definition.protocol) ??
     validateMessages(model, definition.protocol) ??
-    validateMatching(model, definition.protocol) ??
-    validateSequences(model, definition.protocol);
+    validateSequences(model, definition.protocol) ??
+    validateMatching(model, definition.protocol);
   if (problem !== undefined) return usageError(problem);
   const loaded = objectOfProtocol(definition, files);
   if (loaded && !loaded.value) return { diagnostics: loaded.diagnostics };
@@ -135,7 +136,8 @@ export function protocolModels(
   // Parameters that the definition sets in `runs` are exact values, not exploration bounds.
   const own = Object.keys(protocol.runs ?? {});
   const grow = named ?? suitedGrow(protocol, path, files);
-  const problem = growProblem(grow, model, sourceOf(jobs.get(model)!, grow));
+  const problem =
+    growProblem(grow, model, sourceOf(jobs.get(model)!, grow)) ?? validateUnchecked(jobs.get(model)!, protocol);
   if (problem !== undefined) return { diagnostics: [{ rule: "usage", message: problem }] };
   // A number that `grow` does not list is a rule, so a trace has to record it.
   const rules = model.parameters.flatMap(({ name, shown }) =>
@@ -159,6 +161,7 @@ export function protocolModels(
   return {
     model,
     source: sourceOf(jobs.get(model)!, grow),
+    design: designScopeOf(jobs.get(model)!, protocol),
     bounding,
     grow,
     sizes,

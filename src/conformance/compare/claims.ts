@@ -116,7 +116,7 @@ function holds(machine: Machine, { formula }: Property, state: State): boolean {
 }
 
 /** Whether a claim needs more than the states of the search. `enabled` runs actions, which may write ghosts. */
-function readsGhosts({ formula }: Property, lean: Model): boolean {
+export function readsGhosts({ formula }: Property, lean: Model): boolean {
   let found = false;
   eachRead(formula, {
     read: (variable) => {

@@ -88,8 +88,8 @@ export function validateCode(model: Model, processes: Processes): string | undef
     if (uncomputed !== undefined)
       return `\`${uncomputed}\` in the \`shows\` of ${name} must be a function of the state`;
     const { holds, maxHeld, matching } = process;
-    if (matching !== undefined && matching !== "exact")
-      return `\`matching\` of ${name} must be "exact", or be left out to let the code decline requests`;
+    if (matching !== undefined && matching !== "exact" && matching !== "inferred")
+      return `\`matching\` of ${name} must be "exact", or "inferred" to let the code decline requests`;
     if (holds !== undefined && typeof holds !== "function")
       return `\`holds\` of ${name} must be a function that returns the messages that the node is working on`;
     if (maxHeld !== undefined && !(Number.isSafeInteger(maxHeld) && maxHeld > 0))

@@ -16,13 +16,14 @@ import { inputNotes } from "./input-notes.ts";
 import { looseMatchNotes, looseMatchOf } from "./loose-match.ts";
 import { attemptsOf, isEnabled } from "./model/request-status.ts";
 import { comparedRequestOf, type Nearest, nearestTo } from "./nearest-match.ts";
+import type { OptOut } from "./opt-out.ts";
 import { isDeclared } from "./product/activity.ts";
 import type { MatchLimitReached } from "./product/match-limit.ts";
 import type { Disagreement, ModelSide } from "./product/model-side.ts";
 import type { Divergence, ProductState } from "./product/product-state.ts";
 import { nearestRound } from "./product/rounds.ts";
 import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
-import { bootCollisionOf, exactRuleText } from "./requested-result.ts";
+import { bootCollisionOf, exactRuleText, matchingOptOutOf } from "./requested-result.ts";
 import { oneWriteText, splitWriteIn } from "./split-write.ts";
 import {
   actionTexts,
@@ -61,6 +62,8 @@ export interface DivergenceExplanation {
   readonly details?: readonly string[] | undefined;
   readonly differences: readonly Pick<Disagreement, "what" | "code" | "model">[];
   readonly repairs?: Repairs;
+  /** Set if a default may be the cause of the failure. */
+  readonly optOut?: OptOut | undefined;
   /** The data behind the rows, for the web UI. It is a function so that it is omitted from JSON. */
   readonly course?: () => {
     readonly divergence: Divergence;
@@ -95,9 +98,11 @@ export function explainDivergence(
 ): DivergenceExplanation {
   const words = describeDivergence(divergence, nodes, model);
   const collision = bootCollisionOf(divergence);
+  const optOut = words.kind === "model" && matchingOptOutOf(divergence, model);
   return {
     ...words,
     ...uncheckableField(divergence),
+    ...(optOut && { optOut }),
     notes: [
       ...(collision ? [{ label: "note", text: `${collision.message}; ${collision.hint}` }] : []),
       ...words.notes,

@@ -6,6 +6,7 @@ import type { Model } from "../../language/ir/index.ts";
 import type { NodeContext, Protocol } from "../protocol/definition/index.ts";
 import type { ModelNames } from "../protocol/runtime/index.ts";
 import { comparedVariables, uncomparedOf } from "./code/compared-fields.ts";
+import { hasExactMatching } from "./code/validate-matching.ts";
 
 export const modelNamesOf = (
   model: Model,
@@ -16,7 +17,7 @@ export const modelNamesOf = (
     process,
     kind,
     logsSilentRequests:
-      Object.keys(names).some((one) => processes[one]?.matching === "exact") &&
+      Object.keys(names).some((one) => processes[one] && hasExactMatching(model, processes[one])) &&
       Boolean(uncomparedOf(model, processes, kind)?.length),
     actions: model.actions.filter((one) => one.kind === "action" && one.process?.name === kind).map(({ name }) => name),
     variables: comparedVariables(model, kind, uncomparedOf(model, processes, kind)).map(({ name, type }) => ({

@@ -3,6 +3,7 @@ import type { State } from "../../checker/interpreter/index.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { Explained } from "./model/adversary.ts";
 import { attemptsOf, isDisabled, type NamedRequest } from "./model/request-status.ts";
+import type { OptOut } from "./opt-out.ts";
 import type { ModelSide } from "./product/model-side.ts";
 import type { Divergence } from "./product/product-state.ts";
 import { urgentStepsOf } from "./product/urgent-steps.ts";
@@ -28,15 +29,25 @@ export function requestedPaths(
   return paths.slice(0, maxPaths);
 }
 
-/** Says what `matching: "exact"` requires of a step. */
+/** Says what exact matching requires of a step. */
 export function exactRuleText({ node, input, effects }: CodeEvent): string {
   const request = node.requests.namedBy(input);
-  const rule = 'with `matching: "exact"`,';
+  const rule = "with exact matching,";
   const remedy = node.ownInputs() ? "" : "; if clients request only some actions, list those in `inputs`";
   if (!request) return `${rule} only a request can take an action that clients request${remedy}`;
   return effects?.isSilent
     ? `${rule} the code must perform ${request.action} whenever it is requested and enabled${remedy}`
     : `${rule} a request takes ${request.action} once if that is enabled, and only \`urgent\` actions may follow`;
+}
+
+/** Says how to turn off the default of exact matching, if a step that the model does not allow may be due to it. */
+export function matchingOptOutOf({ pair, event, overdue }: Divergence, { machine }: ModelSide): OptOut | undefined {
+  if (event?.kind !== "code") return overdue?.node.matchingOptOut;
+  const { node, input } = event;
+  const request = node.matchingOptOut && node.uncompared.length === 0 && node.requests.namedBy(input);
+  // No rule lets the code act on a disabled request.
+  const isWrongAnyway = request && pair.states.every((state) => isDisabled(attemptsOf(machine, state, node, request)));
+  return isWrongAnyway ? undefined : node.matchingOptOut;
 }
 
 /** Describes a divergence in which the code takes its boot input for a client's request of the same name. */

@@ -21,14 +21,17 @@ export interface SavedTest {
   readonly replaySteps: readonly string[];
 }
 
-/** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have version 1. */
-const replayVersion = 1;
+/** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have the texts of version 1. */
+const replayVersion = 2;
 const replayFormat = `lockstep/replay/${replayVersion}`;
 /** The same for the calls of a definition with `system`. */
 const callsVersion = 3;
 const callsFormat = `lockstep/calls/${callsVersion}`;
 /** A real system may need longer than a test runner allows by default. Each of its calls has a limit of its own. */
 const systemTestMilliseconds = 600_000;
+
+/** Whether a test was saved when matching was inferred by default. Its steps may be impossible under exact matching. */
+export const predatesExactMatching = (format: unknown): boolean => format === "lockstep/replay/1";
 
 /** Returns an error message if a saved test with this `replayFormat` cannot be run. */
 export function validateReplayFormat(format: unknown = replayFormat): string | undefined {

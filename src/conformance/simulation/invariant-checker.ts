@@ -7,7 +7,7 @@ import type { Call, NodeContext, Protocol } from "../protocol/definition/index.t
 import { ImplementationError, type Self, type StepCall } from "../protocol/runtime/index.ts";
 
 export interface RuleViolation {
-  readonly kind: "contract" | "timing" | "property" | "goal" | "output" | "history" | "model" | "code";
+  readonly kind: "contract" | "timing" | "property" | "goal" | "output" | "history" | "model" | "design" | "code";
   /** Set for the kind `code` if the code cannot be checked, and may be right. */
   readonly isUncheckable?: true;
   /** The rule's name in the protocol. */

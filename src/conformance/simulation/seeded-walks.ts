@@ -1,9 +1,9 @@
 /** Takes the model-driven run of each seed at the sizes that it needs, and collects what the runs have in common. */
 import type { Pausable } from "../../base/row-search/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { fixedLimitText } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
-  distinctWarnings,
   hasSilentProgram,
   mergedStatesOf,
   type ProtocolWarning,
@@ -27,9 +27,9 @@ function* allowing(
   seed: number,
   tried: ReadonlySet<WalkSetup>,
 ): Pausable<WalkSetup | undefined> {
-  const { divergence } = outcome;
-  if (!setup.bounds.source.grow || !divergence || divergence.implementationError) return undefined;
-  for (const bounds of setup.alternatives(divergence)) {
+  const { divergence, broken } = outcome;
+  if (!divergence || divergence.implementationError) return undefined;
+  for (const bounds of setup.alternatives(divergence, broken?.property)) {
     const other = setup.withSizes(bounds);
     if (other && !tried.has(other) && (yield* new ModelWalk(other).allows(outcome, seed))) return other;
   }
@@ -70,15 +70,22 @@ export class SeededWalks {
   /** The states that were merged in the setups that have been replaced. */
   #merged: readonly MergedStates[] = [];
   readonly #models: Models;
-  #warnings: ProtocolWarning[] = [];
+  readonly #warnings = new Map<string, ProtocolWarning>();
+  /** Keeps the first warning about each subject, as their reasons vary from run to run. */
+  readonly #warn = (warning: ProtocolWarning): void =>
+    void cached(
+      this.#warnings,
+      warning.rule === "incomplete-simulation" ? `${warning.severity} ${warning.call}` : warning.message,
+      () => warning,
+    );
 
   constructor(protocol: Protocol, models: Models) {
-    this.#first = setUpModelWalk(protocol, models);
+    this.#first = setUpModelWalk(protocol, models, this.#warn);
     this.#models = models;
   }
 
   warnings(): readonly ProtocolWarning[] {
-    return distinctWarnings(this.#warnings);
+    return [...this.#warnings.values()];
   }
 
   merged(): readonly MergedStates[] {
@@ -93,8 +100,9 @@ export class SeededWalks {
     const { outcome } = walked;
     this.#used.add(walked.setup);
     this.#cachedSteps += outcome.path.length;
-    if (outcome.unexpiredTimer !== undefined) this.#warnings.push(longTimerWarning(outcome.unexpiredTimer));
-    if (outcome.guessWarning) this.#warnings.push(guessWarning(outcome.guessWarning));
+    if (outcome.unexpiredTimer !== undefined) this.#warn(longTimerWarning(outcome.unexpiredTimer));
+    if (outcome.guessWarning) this.#warn(guessWarning(outcome.guessWarning));
+    for (const one of walked.setup.sides.model.unsent.warnings()) this.#warn(one);
     return walked;
   }
 
@@ -102,11 +110,10 @@ export class SeededWalks {
     const { protocol } = this.#first;
     if (hasSilentProgram(codeOf(protocol))) return;
     this.#merged = this.merged();
-    this.#warnings = [...this.warnings()];
     this.#used.clear();
     this.#cachedSteps = 0;
     // A stateful program holds nodes for the old setups. The next call restarts it.
     abandonPrograms(codeOf(protocol));
-    this.#first = setUpModelWalk(protocol, this.#models);
+    this.#first = setUpModelWalk(protocol, this.#models, this.#warn);
   }
 }

@@ -9,11 +9,15 @@ import {
   explainDivergence,
   explainDivergenceBriefly,
   guardProtocol,
+  hasExactMatching,
   hasSilentProgram,
+  lineOf,
   NameRecorder,
+  type OptOut,
   type ProtocolWarning,
   parametersOf,
   processesOf,
+  rowsTo,
   type Sequences,
   startFailuresOf,
   uncomparedNames,
@@ -32,6 +36,8 @@ import {
   planForSeed,
   plansForSeed,
 } from "./config.ts";
+import { unsentMessageProbe } from "./crash-probe.ts";
+import { brokenClaimText, type DesignScope, uncheckedOptOut } from "./design-scope.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
 import { startRun } from "./run.ts";
@@ -44,6 +50,7 @@ import { neverTakenIn } from "./taken-actions.ts";
 import { TraceValidator, type TraceVerdict } from "./trace-validator.ts";
 import type { Candidate } from "./validation-sample.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
+import type { BrokenClaim } from "./walk-invariants.ts";
 
 /** A seed whose run violates a rule. */
 export interface SimulatedFailure {
@@ -57,6 +64,8 @@ export interface SimulatedFailure {
   readonly conformance?: Conformance;
   /** Whether the failing run is the one in which nodes join and leave. */
   readonly hasChanges?: boolean;
+  /** Set if a default may be the cause. */
+  readonly optOut?: OptOut | undefined;
   /** The trace that was rejected. */
   readonly trace?: readonly string[];
 }
@@ -104,8 +113,9 @@ export interface SimulationScope extends ReturnType<typeof unofferedRequestsOf> 
   readonly hasWorkload: boolean;
   /** Whether each seed has a second run, in which nodes join and leave. */
   readonly changesMembership: boolean;
-  /** Whether each seed has a further, model-driven run for the sake of `matching: "exact"`. */
+  /** Whether each seed has a further, model-driven run for the sake of exact matching. */
   readonly hasExactWalks: boolean;
+  readonly design: DesignScope;
   /** The names of the `output` checks. */
   readonly outputChecks: readonly string[];
   /** The variables that are left uncompared. */
@@ -147,6 +157,8 @@ export interface Simulator {
    * set up, and for model-driven runs, which the model checks as they go.
    */
   readonly validate?: ((seed: number, maxEvents: number) => Pausable<Validation>) | undefined;
+  /** Looks for crashes that the model cannot express. Absent if there can be none, or if the runs show them anyway. */
+  readonly probeCrashes?: (() => Pausable<readonly ProtocolWarning[]>) | undefined;
   /** `start`, run to its end. */
   run(seed: number, write?: TraceWriter): Attempt;
 }
@@ -162,10 +174,11 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     !protocol.linearizable || evaluateRule("linearizable", protocol.linearizable, parameters) !== false;
   const usual = isModelDriven(protocol, models) ? modelDrivenRuns(protocol, models) : standaloneRuns(protocol, models);
   const hasExactWalks =
-    !usual.isModelDriven && Object.values(protocol.processes).some(({ matching }) => matching === "exact");
+    !usual.isModelDriven && Object.values(protocol.processes).some((code) => hasExactMatching(models.model, code));
   const runs = hasExactWalks ? withExactWalks(usual, protocol, models) : usual;
   const scope = {
     hasExactWalks,
+    design: models.design,
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
     changesMembership: !runs.isModelDriven && changesMembership(protocol),
@@ -184,6 +197,7 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     ...runs,
     start,
     scope,
+    probeCrashes: usual.isModelDriven || hasExactWalks ? undefined : unsentMessageProbe(protocol, models),
     warnings,
     unusedNames,
     hasFailedLate,
@@ -204,7 +218,7 @@ type Runs = Omit<Simulator, "scope" | "warnings" | "unusedNames" | "hasFailedLat
 
 /** The validation of a trace lets the code decline any request, so only a model-driven run can match requests exactly. */
 function withExactWalks(runs: Runs, protocol: Protocol, models: Models): Runs {
-  const walks = modelDrivenRuns({ ...protocol, properties: undefined, timing: undefined }, models);
+  const walks = modelDrivenRuns({ ...protocol, properties: undefined, timing: undefined }, models, true);
   return {
     ...runs,
     merged: walks.merged,
@@ -233,7 +247,9 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
   };
   const config: SimulationConfig = { ...createSimulationConfig(protocol, models, warn), warn };
   const implemented = new Set(config.nodes.flatMap(({ me }) => processesOf(me)));
-  const validator = models.validation && new TraceValidator(models.validation, implemented, protocol);
+  const validator =
+    models.validation &&
+    new TraceValidator(models.validation, implemented, { maxMatchStates: protocol.maxMatchStates, ...models.design });
   const unseen = models.model.processes
     .filter(({ members }) => !config.tracesClients && !members.some((member) => implemented.has(member)))
     .map(({ name }) => name);
@@ -350,16 +366,23 @@ function* validateRun(
   const event = Math.max(1, eventOfLine[verdict.line - 1] ?? 1);
   const run = yield* startRun(config, { seed, plan, maxEvents: event });
   const at = run.eventLog.eventAt(event)?.at ?? run.time;
-  const violation: RuleViolation = { kind: "model", rule: verdict.why, why: "", at, about: [event] };
+  const { conformance, broken } = verdict;
+  const violation: RuleViolation = {
+    kind: broken ? "design" : "model",
+    rule: verdict.why,
+    why: "",
+    at,
+    about: [event],
+  };
   // The run is not shrunk, since each attempt would need a validation. So nothing is known about the faults it needs.
   const explained = { ...explainRun({ ...run, violation }, plan, config), needed: [] };
-  const { conformance } = verdict;
   const failure: SimulatedFailure = {
     seed,
     violation,
     explanation: { kind: "run", run: explained },
     conformance,
     trace,
+    optOut: broken && uncheckedOptOut(broken.name, config.protocol),
     hasChanges: Boolean(plan.changes),
   };
   return { verdict, work, failure: { original: () => failure } };
@@ -389,12 +412,14 @@ function summaryOf({ eventLog, traceEnd }: SimulatedRun): Omit<Candidate, "seed"
   return { events: eventLog.last, kinds: stepKindsOf(eventLog, traceEnd) };
 }
 
-function modelDrivenRuns(protocol: Protocol, models: Models): Runs {
+/** `isForMatching` says that only exact matching calls for these runs. */
+function modelDrivenRuns(protocol: Protocol, models: Models, isForMatching = false): Runs {
   const { model } = models;
   const walks = new SeededWalks(protocol, models);
   function* start(seed: number): Pausable<Attempt> {
     const { setup, outcome } = yield* walks.walk(seed);
-    return attemptOfWalk(setup, seed, outcome);
+    const optOut = isForMatching ? setup.sides.nodes.find((one) => one.matchingOptOut)?.matchingOptOut : undefined;
+    return attemptOfWalk(setup, seed, outcome, optOut);
   }
   // The goal is not checked, because there is no way to tell when the processes that the model simulates have finished.
   return {
@@ -408,7 +433,7 @@ function modelDrivenRuns(protocol: Protocol, models: Models): Runs {
   };
 }
 
-function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attempt {
+function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome, optOut: OptOut | undefined): Attempt {
   const { steps, isActive, violation, matchLimit, taken, declined } = first;
   const sequences = [...play.sides.model.matcher.sequences.values()];
   const attempt = {
@@ -426,12 +451,32 @@ function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attem
   };
   if (!violation) return attempt;
   const failureOf = (found: WalkOutcome, explain: typeof explainDivergence): SimulatedFailure => {
-    const walk = explain(found.divergence!, play.sides.nodes, play.sides.model);
-    return { seed, violation: found.violation!, explanation: { kind: "walk", walk } };
+    const walk = found.broken
+      ? explainBrokenClaim(play, found, found.broken)
+      : explain(found.divergence!, play.sides.nodes, play.sides.model);
+    return { seed, violation: found.violation!, explanation: { kind: "walk", walk }, optOut: walk.optOut ?? optOut };
   };
   function* shrink(): Pausable<SimulatedFailure> {
     if (hasSilentProgram(codeOf(play.protocol))) return failureOf(first, explainDivergence);
     return failureOf(yield* shrinkPath(first, (path) => new ModelWalk(play).replay(path, seed)), explainDivergence);
   }
   return { ...attempt, violation, failure: { original: () => failureOf(first, explainDivergenceBriefly), shrink } };
+}
+
+function explainBrokenClaim(
+  { protocol, sides }: WalkSetup,
+  outcome: WalkOutcome,
+  { property, span, why }: BrokenClaim,
+): DivergenceExplanation {
+  const { machine } = sides.model;
+  const divergence = outcome.divergence!;
+  return {
+    kind: "model",
+    title: brokenClaimText(machine.model.name, property?.name, why),
+    rows: rowsTo(divergence.pair, machine),
+    notes: [{ label: "where", text: lineOf(span, machine.model) }],
+    differences: [],
+    optOut: uncheckedOptOut(property?.name, protocol),
+    course: () => ({ divergence, machine, lastSteps: [] }),
+  };
 }

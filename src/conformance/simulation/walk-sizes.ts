@@ -1,5 +1,5 @@
 /** Chooses other values for the parameters in `grow`, when the model cannot follow a walk. */
-import { type Action, allCodeIn, type Code, type Expr, type Model } from "../../language/ir/index.ts";
+import { type Action, allCodeIn, type Code, type Expr, type Model, type Property } from "../../language/ir/index.ts";
 import {
   choiceDomainsOf,
   countedNames,
@@ -74,14 +74,25 @@ export function raisedFor(bounds: RaisedBounds, bound: Bound, isChoice: boolean)
   );
 }
 
-/** The sizes that may allow a step which these reject: first the set values, then larger ones. `model` has these sizes. */
+/**
+ * The sizes that may allow a step which these reject: first the set values, then larger ones. `model` has these sizes.
+ * `broken` is set if the step is allowed, but violates this invariant.
+ */
 export function* alternativesTo(
   bounds: RaisedBounds,
   model: Model,
   { pair, event }: Divergence,
   isListed: (action: Action) => boolean,
+  broken?: Property,
 ): Generator<RaisedBounds> {
   const { source, all } = bounds;
+  // `sold <= MaxOrders` may be false only because the run is longer than the parameter allows.
+  const read = broken
+    ? allCodeIn(source.written.properties.filter(({ name }) => name === broken.name).map(({ formula }) => formula))
+    : [];
+  const limiting = all.filter((one) => read.some((code) => variesWith(source, code, one))).map(({ name }) => name);
+  if (limiting.length > 0) yield bounds.withValues(new Set(limiting), (value) => Math.max(hugeBounds, value));
+  if (broken || !source.grow) return;
   const counted = countedNames(bounds);
   const asSet = (names: readonly string[]): RaisedBounds =>
     bounds.fork({ raised: all.map((one) => (names.includes(one.name) ? { ...one, to: one.from } : one)) });

@@ -55,22 +55,28 @@ const keyValueStore: Protocol = {
   grow: ["Keys", "Values", "Operations", "InFlight"],
   partialDesign: true,
   set: { Guarantees: true },
+  // Two of the `sizes` have a weaker level. The searches at the strong level check this too.
+  unchecked: ["SameEverywhere"],
   searches: {
-    small: {},
+    small: { unchecked: [] },
     // Only monotonic reads and writes follow reads are requested, and any node restarts.
     "read-guarantees": {
       set: { level: "Eventual", Replicas: 1, Operations: 3, RYW: false, MW: false, "restart.total": 1 },
+      unchecked: [],
     },
     // Only monotonic reads and monotonic writes are requested, and requests and answers arrive late.
-    "late-requests": { set: { level: "Eventual", Replicas: 1, Operations: 3, RYW: false, WFR: false, InFlight: 2 } },
+    "late-requests": {
+      set: { level: "Eventual", Replicas: 1, Operations: 3, RYW: false, WFR: false, InFlight: 2 },
+      unchecked: [],
+    },
     // Two sessions write different keys at the same replica.
-    "shared-replica": { set: { Replicas: 1, Sessions: 2, Keys: 2, Operations: 3 } },
+    "shared-replica": { set: { Replicas: 1, Sessions: 2, Keys: 2, Operations: 3 }, unchecked: [] },
     // A strong put whose updates and acknowledgements are reordered.
-    "late-updates": { set: { Operations: 1, InFlight: 2 } },
+    "late-updates": { set: { Operations: 1, InFlight: 2 }, unchecked: [] },
     // A replica restarts during a strong put, and forgets what its peer has.
-    restarts: { set: { Operations: 1, "restart.total": 1 } },
+    restarts: { set: { Operations: 1, "restart.total": 1 }, unchecked: [] },
     // Two sessions write and read different keys at different replicas.
-    "two-sessions": { set: { Sessions: 2, Keys: 2 } },
+    "two-sessions": { set: { Sessions: 2, Keys: 2 }, unchecked: [] },
     // A session with all guarantees moves between replicas for three operations.
     eventual: { set: { level: "Eventual", Operations: 3 }, unchecked: ["SameEverywhere"] },
     // Without guarantees, three writes to one key arrive in an order that differs from that of their timestamps.
@@ -79,7 +85,7 @@ const keyValueStore: Protocol = {
       unchecked: strongerGuarantees,
     },
     // A strong put waits for two peers.
-    "three-replicas": { set: { Replicas: 3, Operations: 1 } },
+    "three-replicas": { set: { Replicas: 3, Operations: 1 }, unchecked: [] },
     // Writes to one key are concurrent, or reach a third replica before their dependencies.
     causal: { set: { level: "Causal", Guarantees: false, Replicas: 3 }, unchecked: strongerGuarantees },
   },

@@ -115,7 +115,7 @@ $ cat again.test.ts
 |   lockstep({ ...definition, model: "./patient.spec" }, {}, {
 |     config: "default",
 |     set: {"Managers":"2"},
-|     replayFormat: "lockstep/replay/1",
+|     replayFormat: "lockstep/replay/2",
 |     replay: [
 |       "coordinator: start",
 |       "r1: prepare from application",

@@ -6,6 +6,7 @@ export { brokenRules } from "./broken-rules.ts";
 export { byzantineNodes } from "./byzantine.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
+export { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 export { type ExplainingPath, FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export { GuessTest, type GuessWarning, type Trial } from "./guessed-sizes/guess-test.ts";
 export { boundingParameters } from "./guessed-sizes/guessed-parameters.ts";
@@ -17,7 +18,7 @@ export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.
 export { extendedMembers } from "./model/further-members.ts";
 export { largerSizes, triedInVainText, valuesIn } from "./model/larger-sizes.ts";
 export { withoutGhosts } from "./model/lean-model.ts";
-export { splitTemporalProperty, type UnevaluatedProperty } from "./model/log-properties.ts";
+export { logProperties, splitTemporalProperty, type UnevaluatedProperty } from "./model/log-properties.ts";
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { withWidenedChoices } from "./model/open-choices.ts";
 export { brokenRuleText, OutOfBounds } from "./model/out-of-bounds.ts";

@@ -13,6 +13,13 @@ const orderSurvivors = [
   "cancel without `status := Cancelled`",
 ];
 
+const lockSurvivors = [
+  // The server ignores a `Check` from a client that does not hold the lock.
+  "Client.timeOut without `phase = Waiting`",
+  // The client recovers as from a lost reply.
+  "Server.on Request without `reply Grant`",
+];
+
 const harmless: Readonly<Record<string, readonly string[]>> = {
   "order.spec of README.md": orderSurvivors,
   "order.spec of docs/tutorials/one-model.md": orderSurvivors,
@@ -20,6 +27,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     // For any other guest, the action changes nothing.
     "cancel without `guest in seated or guest in waiting`",
   ],
+  "lock.spec of docs/tutorials/pure-functions.md": lockSurvivors,
   "lock.spec of docs/tutorials/model.md": [
     // `current` matters only while there is a holder, and each grant sets it. The reset only saves states.
     "Server.on Release without `current := 0`",
@@ -56,9 +64,8 @@ async function expectSurvivors(model: string, survivors: readonly string[]): Pro
   const { edits } = mutations[0]!;
   expect(edits.length).toBeGreaterThan(survivors.length);
   const others = edits.filter(({ message, limit }) => !(limit === "capacity" && floods.includes(message)));
-  expect(others.filter(({ verdict }) => verdict !== "noticed")).toMatchObject(
-    survivors.map((message) => ({ message, verdict: "survived" })),
-  );
+  const unnoticed = others.flatMap(({ message, verdict }) => (verdict === "noticed" ? [] : `${verdict}: ${message}`));
+  expect(unnoticed.sort()).toEqual(survivors.map((message) => `survived: ${message}`).sort());
 }
 
 it("lists survivors only for models that are shown", () => {
@@ -71,5 +78,5 @@ it.each(["new first", "new protocol first", "new system first"])("`%s`", { tags:
   const host = { ...createFakeHost(new Map()), read: disk.read, packageFolder: "." };
   expect(await main(command.split(" "), host)).toBe(0);
   const [, model] = [...host.files].find(([path]) => path.endsWith(".spec"))!;
-  await expectSurvivors(model, []);
+  await expectSurvivors(model, command.includes("protocol") ? lockSurvivors : []);
 });

@@ -57,9 +57,9 @@ describe("the library", () => {
 
   it("lets an option or a search override a definition's limit", { tags: "slow" }, async () => {
     await expect(lockstep({ ...lock, maxStates: 5 })).rejects.toThrow("`maxStates`");
-    expect((await lockstep({ ...lock, maxStates: 5 }, {}, { maxStates: 1000 })).pairs).toBe(129);
+    expect((await lockstep({ ...lock, maxStates: 5 }, {}, { maxStates: 1000 })).pairs).toBe(738);
     const searches = { whole: { maxStates: 1000 } };
-    expect((await lockstep({ ...lock, maxStates: 5, searches }, {}, { search: "whole" })).pairs).toBe(129);
+    expect((await lockstep({ ...lock, maxStates: 5, searches }, {}, { search: "whole" })).pairs).toBe(738);
   });
 });
 

@@ -109,10 +109,10 @@ describe("lockstep", () => {
 
   it("rejects a saved test in a newer format, and names the format", async () => {
     const replay = ["lamp: toggle from client"];
-    for (const format of [{}, { replayFormat: "lockstep/replay/1" }])
+    for (const format of [{}, { replayFormat: "lockstep/replay/1" }, { replayFormat: "lockstep/replay/2" }])
       expect(await verdicts(lockstep(protocolOf(lamp), {}, { replay, ...format }))).toEqual(["holds"]);
-    const newer = { replay, replayFormat: "lockstep/replay/2", unknownOption: true };
-    await expect(lockstep(protocolOf(lamp), {}, newer)).rejects.toThrow("`lockstep/replay/2` by a newer version");
+    const newer = { replay, replayFormat: "lockstep/replay/3", unknownOption: true };
+    await expect(lockstep(protocolOf(lamp), {}, newer)).rejects.toThrow("`lockstep/replay/3` by a newer version");
   });
 });
 

@@ -65,7 +65,7 @@ function isUpdate(action: Action): boolean {
 }
 
 export class NodeRequests {
-  /** Whether the process has `matching: "exact"`. */
+  /** Whether the process has exact matching. */
   readonly isExact: boolean;
   /** Whether `inputs` lists one that comes from the node itself. */
   readonly hasOwnInputs: boolean;
@@ -89,7 +89,13 @@ export class NodeRequests {
   /** Those actions. Undefined if the code has no `inputs`. */
   readonly #listed: readonly string[] | undefined;
 
-  constructor(node: RequestedNode, actions: readonly Action[], values: Values, code: Processes[string]) {
+  constructor(
+    node: RequestedNode,
+    actions: readonly Action[],
+    values: Values,
+    code: Processes[string],
+    isExact: boolean,
+  ) {
     this.#node = node;
     this.#values = values;
     this.#ruleNames = ruleNamesOf(code);
@@ -97,7 +103,7 @@ export class NodeRequests {
     this.#messageNames = new Set(actions.flatMap(({ receives }) => receives?.message.name ?? []));
     const inputs = node.ownInputs() as readonly Input[] | undefined;
     const types = requestTypesOf(inputs, node.me);
-    this.isExact = code.matching === "exact";
+    this.isExact = isExact;
     this.hasOwnInputs = inputs?.some(({ from }) => node.isCalled(from)) ?? false;
     this.#report = () => code.detector?.(node.me.name)?.type;
     this.#hidden = new Set(actions.filter((one) => mayBeHidden(one, node)).map(({ name }) => name));

@@ -1,4 +1,4 @@
-/** Counts the enabled requests that code without `matching: "exact"` declines, for a note in the verdict. */
+/** Counts the enabled requests that code with inferred matching declines, for a note in the verdict. */
 import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
 import { bindersOf, isLarge } from "../../../traces/matching/index.ts";
@@ -15,7 +15,7 @@ export interface DeclinedRequests {
   readonly declined: number;
   /** The number of them whose effect is hidden, so that the code may or may not have declined them. */
   readonly hidden: number;
-  /** Whether the process can have `matching: "exact"`. */
+  /** Whether to suggest `matching: "exact"`. */
   readonly canBeExact: boolean;
 }
 

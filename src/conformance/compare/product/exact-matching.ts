@@ -1,4 +1,4 @@
-/** Restricts the matches of a node that has `matching: "exact"`. */
+/** Restricts the matches of a node that has exact matching. */
 import type { Machine, State } from "../../../checker/interpreter/index.ts";
 import { exactRule, type MatchProblem } from "../../../traces/matching/index.ts";
 import type { NodeCall, StepEffects } from "../code/node.ts";

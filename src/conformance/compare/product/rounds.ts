@@ -124,7 +124,8 @@ function* matchRound(
 function follow(model: ModelSide, before: State, ways: readonly Explained[], shares: readonly RoundPart[]) {
   const writes = new Map(shares.flatMap(({ effects }) => [...effects.writes]));
   const found: Explained[] = [];
-  let [unsent, isPossible] = [false, false];
+  const unsent: (readonly Envelope[])[] = [];
+  let isPossible = false;
   for (const outcome of ways) {
     const failed = shares.reduce<readonly Explained[]>(
       (all, { node, failure }) => (failure ? all.flatMap((one) => model.fail(failure, one, node)) : all),
@@ -140,10 +141,11 @@ function follow(model: ModelSide, before: State, ways: readonly Explained[], sha
       ),
     );
     const without = agreeing.flatMap((one) => model.lose(one, lost));
-    unsent ||= agreeing.length > 0 && without.length === 0;
+    if (agreeing.length > 0 && without.length === 0) unsent.push(model.envelopesIn(outcome.state, lost));
     found.push(...without);
   }
-  return { found, unsent, isPossible };
+  if (found.length === 0) model.unsent.note(shares, unsent);
+  return { found, unsent: unsent.length > 0, isPossible };
 }
 
 /**

@@ -254,7 +254,7 @@ export class StepMatcher {
   }
 }
 
-/** Returns the call of a step if its node has `matching: "exact"`. */
+/** Returns the call of a step if its node has exact matching. */
 function exactCallOf({ whole, effects }: CodeStep): StepEffects["call"] {
   const { call } = whole ?? effects;
   return call?.node.requests.isExact ? call : undefined;

@@ -51,9 +51,10 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
   readonly assumeValid?: readonly string[];
   /**
    * With `"exact"`, an enabled request must take its action, once and with its arguments, and a disabled one must change
-   * nothing. Only urgent actions may follow. By default, the code may decline any request, and further actions are inferred.
+   * nothing. Only urgent actions may follow. With `"inferred"`, the code may decline any request, and further actions are
+   * inferred. The default is `"exact"` if the model has no messages and the process has no `holds`.
    */
-  readonly matching?: "exact";
+  readonly matching?: "exact" | "inferred";
   /**
    * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
    * same name determines when it may arrive.

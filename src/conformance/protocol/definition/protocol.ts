@@ -44,8 +44,8 @@ export interface Protocol<Kinds = UntypedKinds>
    */
   readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
   /**
-   * The model's properties that are not meant to hold with these settings, so that `compare` does not evaluate them.
-   * `"all"` skips the check of the design, including its assertions.
+   * The model's properties that are not meant to hold with these settings, so that `compare` and `simulate` do not
+   * evaluate them. `"all"` skips the check of the design, including its assertions.
    */
   readonly unchecked?: readonly string[] | "all";
   /**

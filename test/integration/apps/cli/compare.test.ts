@@ -40,8 +40,8 @@ it("reports how much was compared, and what was not", async () => {
     `✓ right conforms to Lock for Clients=1, crash ≤ 1, network ≤ 4
   30 product states · 22 steps of the code · 0.0 s
   the design satisfies OneHolder
-  not checked: 2 crashes between a write and a send: the model has no \`fault
-    loss\`
+  not checked: 2 crashes between a write and a send: the model's budget for
+    lost messages is used up
 `,
   ]);
 });
@@ -80,7 +80,7 @@ import definition from "./forgetful.mjs";
 test("the code takes a step that the model does not allow", () =>
   lockstep(definition, {}, {
     set: {"Clients":"1","crash.total":"2"},
-    replayFormat: "lockstep/replay/1",
+    replayFormat: "lockstep/replay/2",
     replay: [
       "c1: ask",
       "server: Request from c1",

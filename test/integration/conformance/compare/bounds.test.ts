@@ -28,6 +28,7 @@ const counterModel = (type: string, head = "", more = "", body = "") =>
 const repeatedly = { sequences: [["add:", "add+"]] };
 
 const counter: Process = {
+  matching: "inferred",
   recover: () => ({ n: 0 }),
   inputs: () => [{ type: "add" }],
   step: ({ n }, { type }) => (type === "add" ? { state: { n: n + 1 } } : undefined),
@@ -63,6 +64,7 @@ describe("the bound that cuts a step", () => {
       action add { append 4 * len(log) to log }
     }`);
     const appender: Process = {
+      matching: "inferred",
       recover: () => ({ log: [] }),
       step: ({ log }, { type }) => (type === "add" ? { state: { log: [...log, 4 * log.length] } } : undefined),
     };
@@ -84,6 +86,7 @@ describe("the bound that cuts a step", () => {
       process Node as node { action add { send Ping to sink } }
       process Sink as sink { on Ping { } }`);
     const sender: Process = {
+      matching: "inferred",
       recover: () => ({}),
       step: (_, { type }) => (type === "add" ? { send: { type: "Ping", to: "sink" } } : undefined),
     };
@@ -242,6 +245,7 @@ it("uses the model's claims against an empty pass if the configuration lists non
     reachable Done: node.done
     check default { } checks Small expect holds`);
   const code: Process = {
+    matching: "inferred",
     recover: () => ({ n: 0, done: false }),
     step: ({ n }, { type }) => (type === "add" ? { state: { n: n + 1, done: n > 5 } } : undefined),
   };
@@ -269,6 +273,7 @@ it.each([
       on round { pick b in Bool { if b { append 1 to log } }; n := len(log[1..2]) }
     }`);
   const code: Process = {
+    matching: "inferred",
     recover: () => ({ log: [], n: 0 }),
     step: ({ log, n }, { type }) =>
       type === "round" ? { state: { log: [...log, n < 2 ? 1 : 1 - error], n: n + 1 } } : undefined,
@@ -285,6 +290,7 @@ it("does not take the first index for a limit", async () => {
       action add { pick i in Index where i ≤ size { n := i } }
     }`);
   const code: Process = {
+    matching: "inferred",
     recover: () => ({ n: 1, size: 2 }),
     step: (state, { type }) => (type === "add" ? { state: { ...state, n: 0 } } : undefined),
   };

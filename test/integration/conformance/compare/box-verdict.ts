@@ -7,10 +7,10 @@ export const listed =
   () =>
     types.map((type) => ({ type, from: "client" }));
 
-/** Returns "passes" or the report of a check. Both engines and the replay of a failure must agree. */
+/** Returns "passes" or the report of a check, by default with inferred matching. Both engines and the replay of a failure must agree. */
 export async function verdictOf(model: string, Box: Process, options: Options = {}): Promise<string> {
   const run = (more: Options) =>
-    lockstep(model, { Box }, { ...options, ...more }).then(
+    lockstep(model, { Box: { matching: "inferred", ...Box } }, { ...options, ...more }).then(
       () => ({ message: "passes", replay: undefined }),
       (error: Error & { replay?: string[] }) => error,
     );

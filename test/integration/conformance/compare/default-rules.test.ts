@@ -50,7 +50,7 @@ it.each(
 )("%s rejects code that mishandles a request", async (_name, run) => {
   expect((await run(desk())).warnings).toBeUndefined();
   await expect(run(desk("throws"))).rejects.toThrow("already closed");
-  await expect(run(desk("doubles"))).rejects.toThrow("more than once");
+  await expect(run(desk("doubles"))).rejects.toThrow("a request takes raise once");
 });
 
 it("replays such a failure", async () => {

@@ -215,7 +215,9 @@ it("names what was and was not checked in every report", async () => {
   expect((await compare("--set=Guests=3", "--engine=interpreter")).exit).toBe(12);
 });
 
-it("is named as not checked by `simulate`", async () => {
-  const { notChecked } = await simulate(rooms(fits, 'assert booked, "booked"'), { seeds: 1, ...crowded });
-  expect(notChecked).toMatchObject([{ name: "the model's Fits, the model's assertions" }]);
+it("is evaluated by `simulate` too, and named if it is `unchecked`", async () => {
+  const [protocol, options] = [rooms(fits, 'assert booked, "booked"'), { seeds: 1, ...crowded }];
+  await expect(simulate(protocol, options)).rejects.toThrow("the invariant Fits");
+  const { notChecked } = await simulate({ ...protocol, unchecked: ["Fits"] }, options);
+  expect(notChecked).toMatchObject([{ name: "Fits" }]);
 });

@@ -1,4 +1,4 @@
-/** Tests `matching: "exact"`, and what the default rule does with declined, hidden and urgent actions. */
+/** Tests exact matching, and what inferred matching does with declined, hidden and urgent actions. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { withReplacedCode } from "../../../../src/conformance/compare/index.ts";
@@ -177,7 +177,7 @@ process Box as box {
     },
   });
 
-  it.each([undefined, "exact"] as const)("must follow at once or on a timer (matching: %s)", async (matching) => {
+  it.each(["inferred", "exact"] as const)("must follow at once or on a timer (matching: %s)", async (matching) => {
     const verdict = (afterEject: (state: Printer) => object) => verdictOf(model, { ...printer(afterEject), matching });
     expect(await verdict(feed)).toBe("passes");
     expect(await verdict((state) => ({ state, later: { type: "wake", after: 0 } }))).toBe("passes");
@@ -205,7 +205,7 @@ process Box as box {
   action light { lit := True }
   action dim { lit := False }
 }`);
-  const Box = `{ recover: () => ({ lit: false }), step: (_, { type }) => type === "light" ? { state: { lit: true } } : undefined }`;
+  const Box = `{ matching: "inferred", recover: () => ({ lit: false }), step: (_, { type }) => type === "light" ? { state: { lit: true } } : undefined }`;
   writeFileSync(`${model}.mjs`, `export default { model: ${JSON.stringify(model)}, processes: { Box: ${Box} } };`);
   const run = (...flags: string[]) => {
     const session = createSession(300);
@@ -213,7 +213,7 @@ process Box as box {
     return session.run([...command, `${model}.mjs`, ...flags]);
   };
   const { code, text } = await run();
-  expect(text).toMatch(/declined or deferred: 1 dim\n.*add `matching: "exact"` to Box/);
+  expect(text).toContain("declined or deferred: 1 dim\n");
   expect(code).toBe(0);
   expect(JSON.stringify(JSON.parse((await run("--json")).output))).toContain(
     '"declinedRequests":[{"process":"Box","action":"dim","declined":1,"hidden":0}]',
@@ -250,7 +250,7 @@ process Box as box {
   expect(await verdictOf(model, bell(3))).toContain("ring is enabled here");
 });
 
-it("lets a timer take a hidden request under the default rule", async () => {
+it("lets a timer take a hidden request under inferred matching", async () => {
   const model = modelOf(`model Note
 process Box as box {
   volatile saved: Bool = False

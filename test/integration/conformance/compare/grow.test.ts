@@ -158,7 +158,7 @@ function counterWith(actions: string): string {
 describe("a run that the model drives", () => {
   const run = (action: string, next: (n: number) => number) => {
     const step = ({ n }, { type }) => (type === "add" && n < 20 ? { state: { n: next(n) } } : undefined);
-    const processes = { Clerk: { recover: () => ({ n: 0 }), step } };
+    const processes = { Clerk: { matching: "inferred", recover: () => ({ n: 0 }), step } };
     return simulate({ model: counterWith(action), grow: ["Size"], processes }, { seeds: 2 });
   };
 

@@ -17,7 +17,7 @@ const owner = (state: { readonly owner?: string }) => state.owner;
 
 const desk = (code: object, more: object = {}): Protocol => ({
   model: "desk.spec",
-  processes: { Server: { ...server, ...code } },
+  processes: { Server: { ...server, matching: "inferred", ...code } },
   ...more,
 });
 

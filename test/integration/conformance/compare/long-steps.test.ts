@@ -104,6 +104,7 @@ describe("the limit on the search for a match", () => {
   const opened = turns.reduce((at, turn) => (turn === "double" ? 2 * at : 3 * at + 1) % 100_000, 1);
   const dial = (action?: readonly string[]): Process => ({
     inputs: () => [{ type: "open", from: "client" }],
+    matching: "inferred",
     recover: () => ({ position: 1 }),
     step: ({ position }, { type }) =>
       type === "open" && position === 1 ? { state: { position: opened }, action } : undefined,

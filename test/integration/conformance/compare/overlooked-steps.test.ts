@@ -46,7 +46,7 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
       action update { dirty := True }
       action flush when dirty { dirty := False }
     }`),
-    processes: { Server: { recover: () => ({ dirty: false }), step } },
+    processes: { Server: { matching: "inferred", recover: () => ({ dirty: false }), step } },
     goal: {
       missing: (states: ReadonlyMap<string, { readonly dirty: boolean }>) =>
         states.get("server")!.dirty ? "not flushed" : undefined,
@@ -192,7 +192,7 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
         if (type === "lease") return { later: { type: "drop", after } };
         return type === "drop" ? { state: { held: false } } : undefined;
       };
-      return { model, processes: { Server: { recover: () => ({ held: false }), step } } };
+      return { model, processes: { Server: { matching: "inferred", recover: () => ({ held: false }), step } } };
     };
     await expectFailure(waiting(5000), options, "server lets time pass");
     const { replay } = await failureOf(waiting(5000), options);
@@ -212,7 +212,7 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     const selling = (uses: readonly string[]): Protocol => {
       const step: Process["step"] = (_state, { type, shared }) =>
         type === "sell" && (shared?.open ?? true) ? { state: { sold: true } } : undefined;
-      return { model, processes: { Server: { uses, recover: () => ({ sold: false }), step } } };
+      return { model, processes: { Server: { uses, matching: "inferred", recover: () => ({ sold: false }), step } } };
     };
     await expectPass(selling(["open"]), options);
     await expectFailure(selling([]), options, notAllowed);
@@ -247,7 +247,10 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
           if (type === "lease") return { state: { held, over: true }, later: { type: "giveUp", after } };
           return type === "giveUp" && over ? { state: { held: false, over: false } } : undefined;
         };
-        return { model, processes: { Server: { recover: () => ({ held: false, over: false }), step } } };
+        return {
+          model,
+          processes: { Server: { matching: "inferred", recover: () => ({ held: false, over: false }), step } },
+        };
       };
       await expectPass(waiting(0), options);
       await expectFailure(waiting(5000), options, "server lets time pass");
@@ -301,7 +304,11 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
     const crediting = (largest: number): Protocol => {
       const step: Process["step"] = ({ balance }, { type, n }) =>
         type === "deposit" ? { state: { balance: balance + (n === 3 ? largest : n) } } : undefined;
-      return { model, accept: ["widened-type"], processes: { Server: { recover: () => ({ balance: 0 }), step } } };
+      return {
+        model,
+        accept: ["widened-type"],
+        processes: { Server: { matching: "inferred", recover: () => ({ balance: 0 }), step } },
+      };
     };
     await expectPass(crediting(3), options);
     await expectFailure(crediting(6), options, "one request takes deposit more than once");

@@ -4,6 +4,7 @@ import { lockstep, type Process } from "../../../../src/index.ts";
 
 /** The server's own timer, unlike a client's request, resets the counter at the value `resetsAt`. */
 const ticker = (resetsAt?: number): Process => ({
+  matching: "inferred",
   recover: () => ({ count: 0 }),
   step({ count }, { type, from }, me) {
     if (type !== "advance" || count === 220) return undefined;

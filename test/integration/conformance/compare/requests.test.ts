@@ -24,6 +24,7 @@ const shop = (handlers: Handlers, inputs?: readonly object[], action?: string | 
   accept,
   processes: {
     Shop: {
+      matching: "inferred",
       ...(inputs && { inputs: () => inputs.map((input) => ({ ...input, from: "client" })) }),
       recover: (disk) => ({ ...initial, ...disk }),
       step(state, input) {
@@ -40,6 +41,7 @@ const shipsOnPayment: Protocol = {
   model,
   processes: {
     Shop: {
+      matching: "inferred",
       recover: (disk) => ({ ...initial, ...disk }),
       step: rules({
         pay: ({ state, keep }, { id }) => keep({ paid: plus(state.paid, id), shipped: plus(state.shipped, id) }),
@@ -55,6 +57,7 @@ const withDepositTimer = (timer: "repeats" | "defers"): Protocol => ({
   accept,
   processes: {
     Shop: {
+      matching: "inferred",
       recover: (disk) => ({ ...initial, ...disk }),
       step(state, { type, amount, isLate }) {
         if (type !== "deposit") return undefined;
@@ -226,7 +229,7 @@ function step(state, { type }) {
   const store = ${JSON.stringify(changes)}[type];
   return store && { state: { ...state, ...store }, store };
 }
-export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { recover, step, ${options} } } };`,
+export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { matching: "inferred", recover, step, ${options} } } };`,
     );
     const host = { ...createFakeHost(new Map(), { columns: 300 }), ...disk };
     expect(await main(["compare", path], host)).toBe(0);

@@ -17,6 +17,7 @@ it.each(cases)("finds a further request that needs %s", async (_, declared, mayS
   const check = (soldByAudit: number) => {
     const shop: Process = {
       ...declared,
+      matching: "inferred",
       recover: () => ({ stock: 2, audited: false }),
       step({ stock, audited }, input) {
         if (input.type === "audit" && !audited)

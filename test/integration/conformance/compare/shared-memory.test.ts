@@ -10,6 +10,7 @@ interface Votes {
 
 /** A manager that can read all votes. `isAllowed` decides whether it may commit. */
 const manager = (isAllowed: (votes: readonly string[]) => boolean): Process => ({
+  matching: "inferred",
   recover: () => ({}),
   step(_state, { type, shared }, { name }) {
     const votes = Object.values(shared as Votes).map(({ vote }) => vote);
@@ -52,6 +53,7 @@ it("finds a manager that starts late and overwrites the other votes", async () =
 const peterson: Process = {
   uses: ["turns"],
   inputs: () => [{ type: "goOn", from: "client" }],
+  matching: "inferred",
   recover: () => ({ at: "start" }),
   step({ at }, { type, shared }, { name }) {
     if (type !== "goOn") return undefined;

@@ -238,7 +238,7 @@ process Clerk as clerk {
   volatile n: 0..500 = 0
   action add { n += 1 }
 }`),
-    processes: { Clerk: { ...Clerk, inputs } },
+    processes: { Clerk: { ...Clerk, matching: "inferred", inputs } },
   });
   const programOf = (Class: typeof Counter) => statefulProgram(() => new Class(), { identity: "history" });
   const walk = (Clerk: Process, seed: number) => simulatorOf(protocolOf(Clerk)).run(seed);

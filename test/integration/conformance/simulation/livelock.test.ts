@@ -9,6 +9,7 @@ const worker = (next, start: object = { later }) => ({
   model: new URL("backlog.spec", import.meta.url),
   processes: {
     Worker: {
+      matching: "inferred",
       recover: () => ({ done: 0 }),
       inputs: () => [],
       step: (state, input) => (input.type === "start" ? start : next(state, input)),

@@ -38,7 +38,11 @@ ${declarations}`);
     onStep(n, type);
     return { state: { n: n + 1, last: names.indexOf(type) } };
   };
-  return { model, grow: ["Size"], processes: { Clerk: { recover: () => ({ n: 0, last: 0 }), step } } };
+  return {
+    model,
+    grow: ["Size"],
+    processes: { Clerk: { matching: "inferred", recover: () => ({ n: 0, last: 0 }), step } },
+  };
 }
 
 it("counts up from 1 by default, and a failure's seed repeats it", async () => {

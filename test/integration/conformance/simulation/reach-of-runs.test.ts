@@ -27,7 +27,7 @@ ${faults}`);
 /** Nodes whose states must never be `bad`. */
 const nodesWith = (step, more = {}) => ({
   model: switches(),
-  processes: { Node: { recover: (disk) => ({ lit: false, ...disk }), step } },
+  processes: { Node: { matching: "inferred", recover: (disk) => ({ lit: false, ...disk }), step } },
   properties: () => ({ Good: (states) => ([...states.values()].some(({ bad }) => bad) ? "it is bad" : undefined) }),
   sizes: [],
   ...more,

@@ -112,7 +112,7 @@ describe("cluster sizes", () => {
     const { checks, notChecked, warnings } = await simulate(fixed, { seeds, accept: ["incomplete-simulation sizes"] });
     await expect(simulate(fixed, { seeds })).rejects.toThrow('accept: ["incomplete-simulation sizes"],');
     const skipped = { verdict: "not requested", reason: expect.stringContaining(reason) };
-    expect(checks).toMatchObject([{ verdict: "holds" }, { verdict: "holds" }, skipped, skipped]);
+    expect(checks).toMatchObject([...Array(3).fill({ verdict: "holds" }), skipped, skipped]);
     expect(notChecked.slice(0, 2).map((one) => one.reason)).toEqual([skipped.reason, skipped.reason]);
     expect(warnings).toMatchObject([{ rule: "incomplete-simulation", hint: expect.stringContaining("`sizes: []`") }]);
     expect(await messageOf(simulate(fixed, { seeds, sizes: [{ Voters: 4 }] }))).toContain("and Voters=4");
@@ -151,9 +151,10 @@ describe("validation", () => {
     expect((await command(...again, "--validate=none")).exit).toBe(0);
   });
 
-  it("does not blame the code for an invariant that the model itself violates", async () => {
-    const { checks } = await simulate(ballot(), { seed: 1, seeds: 1, set: { Loud: true } });
-    expect(checks.map(({ verdict }) => verdict)).toEqual(["holds", "holds"]);
+  it("blames the design for an invariant that the model itself violates", async () => {
+    const loud = simulate(ballot(), { seeds: 5, validate: "all", set: { Loud: true } });
+    const broken = expect.objectContaining({ rule: "broken-design", reason: expect.stringContaining("Quiet") });
+    await expect(loud).rejects.toMatchObject({ checks: expect.arrayContaining([broken]) });
   });
 
   it("is undecided if a validation reaches a limit, and stops within one at the time limit", async () => {

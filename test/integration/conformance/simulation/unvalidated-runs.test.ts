@@ -135,7 +135,7 @@ it("writes nothing after `end`, reads a stored trace that heals there, and repor
   });
   expect(traces.filter((lines) => !lines.at(-1).startsWith('{"end"'))).toEqual([]);
   const unhealed = traces.find((lines) => lines.findLast((line) => /"heal"|"partition"/.test(line))?.includes("side"));
-  const validator = new TraceValidator(models.validation, new Set(["s1", "s2", "s3"]));
+  const validator = new TraceValidator(models.validation, new Set(["s1", "s2", "s3"]), models.design);
   expect(validator.validate([...unhealed, '{"fault":"heal"}'], false).kind).toBe("accepted");
   expect(() => validator.validate([...unhealed, unhealed.at(-1)], false)).toThrow(InternalError);
 });

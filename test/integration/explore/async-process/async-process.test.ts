@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { type AsyncProcessOptions, asyncProcess, lockstep, type Protocol, simulate } from "../../../../src/index.ts";
 import { RunningSystem } from "../../../unit/conformance/cluster/running-system.ts";
 
-const model = path.resolve("examples/lock/lock.spec");
+const model = path.resolve("test/unit/conformance/compare/lock.spec");
 const example = path.resolve("examples/async-lock/server.mjs");
 
 const lockWith = (file: string, options?: AsyncProcessOptions): Protocol => ({

@@ -29,7 +29,7 @@ it("gives the service the model's clock", async () => {
 });
 
 it("completes disk calls in any order, unless the disk is ordered", async () => {
-  const [model, set] = [path.resolve("examples/lock/lock.spec"), { Clients: 1 }];
+  const [model, set] = [path.resolve("test/unit/conformance/compare/lock.spec"), { Clients: 1 }];
   expect((await lockstep(model, service("ordered"), { set })).never).toEqual([]);
   await expect(lockstep(model, service("unordered"), { set })).rejects.toThrow("server.holder on disk");
 });

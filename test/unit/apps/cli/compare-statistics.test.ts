@@ -30,6 +30,7 @@ const definition = (name: string, missing: string) =>
   write(
     name,
     `const walker = {
+  matching: "inferred",
   recover: ({ n = 0 }) => ({ n }),
   step({ n }, { type, from }) {
     if (type === "up" && n < 3) return { state: { n: n + 1 }, store: { n: n + 1 } };

@@ -33,3 +33,4 @@ fault pause { total: 0 }
 invariant OneLeader: ∀ a, b ∈ Candidate: a.leads ∧ b.leads → a = b
 reachable SomebodyLeads: ∃ c ∈ Candidate: c.leads
 terminal when True
+fault loss { total: 0 }

@@ -4,6 +4,7 @@ import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
 
 const taker = (most: number): Process => ({
+  matching: "inferred",
   recover: () => ({ taken: 0 }),
   step: ({ taken }, { type, number }) =>
     type === "take" && taken === 0 ? { state: { taken: Math.min(number, most) } } : undefined,
@@ -18,6 +19,7 @@ it("takes inputs from every state that the model may be in", async () => {
 
 it("does not explain a wrong value by chaining two model actions", async () => {
   const writer = (written: (next: number) => number): Process => ({
+    matching: "inferred",
     recover: () => ({ mark: 0 }),
     step: (_, { type, next }) => (type === "write" ? { state: { mark: written(next) } } : undefined),
   });
@@ -30,6 +32,7 @@ it("does not explain a wrong value by chaining two model actions", async () => {
 
 it("lets the code ignore an input whose action writes only ghost variables", async () => {
   const lamp: Process = {
+    matching: "inferred",
     recover: () => ({ lit: false }),
     step: (_, { type }) => (type === "light" ? { state: { lit: true } } : undefined),
   };

@@ -100,7 +100,7 @@ import definition from "./lock/index.js";
 test("the code takes a step that the model does not allow", () =>
   lockstep(definition, { Client: program("node client.js") }, {
     set: {"Clients":2},
-    replayFormat: "lockstep/replay/1",
+    replayFormat: "lockstep/replay/2",
     replay: [
       "c1: ask",
     ],

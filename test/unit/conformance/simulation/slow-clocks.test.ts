@@ -5,6 +5,7 @@ import { checkLog, simulated, textOf, verdictOf } from "../../traces/logs/logs.t
 import { firstViolationOf, modelPathOf, simulatorOf } from "./simulators.ts";
 
 const alarm = (after: number): Process => ({
+  matching: "inferred",
   recover: () => ({ phase: "Unset" }),
   inputs: () => [],
   step: (_state, { type }) =>

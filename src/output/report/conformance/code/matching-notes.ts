@@ -1,4 +1,4 @@
-/** The notes on what a check without `matching: "exact"` has let pass. */
+/** The notes on what inferred matching has let pass. */
 import type { DeclinedRequests } from "../../../../conformance/compare/index.ts";
 import type { Sequences } from "../../../../traces/matching/index.ts";
 import { count, plural } from "../../text/numbers.ts";

@@ -79,6 +79,9 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
     const rest = outcome.verdict === "holds" && runsWith(result, "inapplicable");
     if (rest) checks.push(item(`conforms to ${facts.model.name} in the rest of the sample`, notRequested(rest)));
   }
+  const invariants = "satisfies the model's invariants in simulated runs";
+  if (violation("design") || evaluatedProperties(facts).length > 0)
+    checks.push(item(invariants, violation("design") ?? unfinished ?? holds));
   for (const size of result.sizes)
     checks.push(
       item(
@@ -89,6 +92,9 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   if (failure) return checks;
   const hasTimers = !isModelDriven && facts.model.variables.some(({ role }) => role === "timer");
   const design = uncheckedDesign(facts);
+  const listed = declaredProperties(facts.model).flatMap(({ name }) =>
+    scope.design.ignored.includes(name) ? name : [],
+  );
   return [
     ...checks,
     ...assumptionChecks({ ...scope, merged: result.merged }, suite),
@@ -97,15 +103,33 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
       design.length > 0 && [design.join(", "), "check the model itself"],
       cutBy.length > 0 && [`steps beyond ${cutBy.join(", ")}`, "the model's bounds cut them"],
     ]),
+    ...(listed.length > 0
+      ? [item(listed.join(", "), notRequested("listed as `unchecked`, or expected to be violated"))]
+      : []),
     ...modelOmissions(facts.model, suite),
   ];
 }
 
-/** Names the model's properties, and its assertions unless runs are validated. */
-function uncheckedDesign({ model, result }: SimulationReportInput): readonly string[] {
-  const names = declaredProperties(model).map(({ name }) => name);
+const hasWalks = ({ isModelDriven, result }: SimulationReportInput): boolean =>
+  isModelDriven || result.scope.hasExactWalks;
+
+/** Names the model's properties that were evaluated in the states of runs. */
+export function evaluatedProperties(facts: SimulationReportInput): readonly string[] {
+  const { evaluated, unevaluated } = facts.result.scope.design;
+  if (!hasWalks(facts) && validatedRuns(facts.result) === 0) return [];
+  return evaluated.map((name) => (unevaluated.includes(name) ? `the invariant part of ${name}` : name));
+}
+
+/** Names the model's properties and assertions that are meant to hold, but that no run has evaluated. */
+function uncheckedDesign(facts: SimulationReportInput): readonly string[] {
+  const { model, result } = facts;
+  const { design } = result.scope;
+  const isValidated = validatedRuns(result) > 0;
+  const left = [...design.unevaluated, ...(hasWalks(facts) || isValidated ? [] : design.evaluated)];
+  const names = declaredProperties(model).flatMap(({ name }) => (left.includes(name) ? name : []));
   const own = names.length > 0 ? [`the model's ${names.join(", ")}`] : [];
-  return validatedRuns(result) === 0 && hasAssertions(model) ? [...own, assertionsName] : own;
+  const areAsserted = isValidated || (hasWalks(facts) && design.hasAssertions);
+  return !areAsserted && hasAssertions(model) ? [...own, assertionsName] : own;
 }
 
 type SizeResult = CampaignResult["sizes"][number];
@@ -141,17 +165,30 @@ function runsWith(result: CampaignResult, kind: "undecided" | "inapplicable"): s
   return `${runs} could not be validated: ${first.reason}`;
 }
 
-type Claim = "rules" | "history" | "goal" | "output" | "model";
+type Claim = "rules" | "history" | "goal" | "output" | "model" | "design";
 
 const claimOf = ({ violation: { kind }, conformance }: SimulatedFailure): Claim =>
-  conformance ? "model" : kind === "history" || kind === "goal" || kind === "output" ? kind : "rules";
+  kind === "design"
+    ? kind
+    : conformance
+      ? "model"
+      : kind === "history" || kind === "goal" || kind === "output"
+        ? kind
+        : "rules";
 
 function violationOf(failure: NonNullable<CampaignResult["failure"]>): CheckOutcome {
   const reason = `${failureTitle(failure)}${failure.size ? ` (${runName(failure.seed, failure.size)})` : ""}`;
   if (failure.violation.isUncheckable) return uncheckable(reason);
   return {
     verdict: "violated",
-    rule: failure.conformance ? "rejected-trace" : failure.violation.kind === "output" ? "wrong-output" : "broken-rule",
+    rule:
+      failure.violation.kind === "design"
+        ? "broken-design"
+        : failure.conformance
+          ? "rejected-trace"
+          : failure.violation.kind === "output"
+            ? "wrong-output"
+            : "broken-rule",
     reason,
     exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
   };

@@ -44,7 +44,7 @@ export function failureLines(
 export function modelReasons({ conformance }: SimulatedFailure, width = Number.POSITIVE_INFINITY): readonly string[] {
   if (!conformance) return [];
   const { path, rejection, attempt } = conformance;
-  const span = path.failed?.failure.span;
+  const span = path.failed?.failure.span ?? (rejection ? undefined : path.broken?.property.span);
   if (span) return wrap(`the model allows every step up to here, and fails at ${formatLocation(span)}`, width);
   const blocked = rejection?.prefixes[0]?.blocked[0];
   if (!blocked) return wrap(rejection?.unfinished ?? "no sequence of the model's steps matches the run", width);

@@ -101,7 +101,7 @@ it("explore uses a worker's pairs, and reports the same", async () => {
 
 it("reports the same mutation of a variant with settings", async () => {
   const path = join(home, "variant.spec");
-  writeFileSync(path, 'use "lock.spec"\nmodel Variant from Lock\nreplace network unordered capacity 4');
+  writeFileSync(path, 'use "lock.spec"\nmodel Variant from Lock\nreplace network unordered capacity 3 overflow block');
   const mutationWith = async (workers: 1 | 2) => {
     writeFileSync(marks, "");
     const host = {

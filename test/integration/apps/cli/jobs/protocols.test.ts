@@ -21,7 +21,7 @@ function write(path: string, text: string): string {
   return join(home, path);
 }
 
-write("client/lock.spec", readFileSync("examples/lock/lock.spec", "utf8"));
+write("client/lock.spec", readFileSync("test/unit/conformance/compare/lock.spec", "utf8"));
 const searches = "searches: { one: { set: { Clients: 1 } }, two: {}, three: { set: { Clients: 3 } } }";
 
 /** Writes a lock server for the client and for the worker, which has no model. `before` runs at the start of each step. */
