@@ -71,7 +71,7 @@ ${constraint}`);
     },
   };
   expect(await verdictOf(model, Box)).toBe("passes");
-  await simulate({ model, processes: { Box } }, { seeds: 1 });
+  await simulate({ model, processes: { Box: { ...Box, matching: "inferred" } } }, { seeds: 1 });
 });
 
 it("does not require a send to be repeated forever", async () => {

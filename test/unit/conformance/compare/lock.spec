@@ -34,7 +34,7 @@ process Client as c[1..Clients] {
 
 fault crash { of: Server, total: 1 }
 // Without a budget, the search does not follow a crash that loses a Grant. `examples/lock` has the recovery.
-fault loss { of: Grant, total: 0 }
+fault loss { total: 0 }
 fair weak restart
 
 invariant OneHolder: ∀ a, b ∈ Client: a.phase = Holding ∧ b.phase = Holding → a = b
