@@ -8,7 +8,8 @@ import { inlineModels } from "./inline-model.ts";
 
 const modelOf = inlineModels();
 const requests = (...types: string[]) => types.flatMap((type) => [1, 2].map((id) => ({ type, id, from: "client" })));
-const walk = (model: string, Box: Process) => simulate({ model, processes: { Box } }, { seeds: 2 });
+const walk = (model: string, Box: Process) =>
+  simulate({ model, processes: { Box: { matching: "inferred", ...Box } } }, { seeds: 2 });
 
 describe("a write buffer", () => {
   const model = modelOf(`model Cell
