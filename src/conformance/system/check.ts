@@ -80,8 +80,11 @@ export interface SystemOutcome {
 }
 
 const defaultRandomCalls = 2000;
-/** A start costs more than a call, so a run counts as at least this many. Some conflicts need a start for each overlap. */
-const minCallsOfRun = { walk: 20, overlaps: 5 };
+/**
+ * The calls of each random phase, as a multiple of `randomCalls`. A start costs more than a call, so a run counts as at
+ * least `minOfRun` calls. That is low for overlaps, because some conflicts need a start each time.
+ */
+const budgets = { walks: { factor: 1, minOfRun: 20 }, overlaps: { factor: 1.5, minOfRun: 5 } };
 /** One walk in this many is a long one without overlaps. */
 const walksPerPlainWalk = 8;
 
@@ -171,7 +174,7 @@ class SystemCheck {
     }
     const walks = (maxLength: number): Script => walkScript(positions, this.#calls, random, { maxLength });
     return (
-      (await this.#randomCalls(walks, random, minCallsOfRun.walk)) ??
+      (await this.#randomCalls(walks, random, budgets.walks)) ??
       (await this.#overlapOnce()) ??
       (await this.#identify(tours, random)) ??
       (await this.#overlapOnce())
@@ -204,24 +207,20 @@ class SystemCheck {
     if (this.#hasMadeOverlaps || !this.#overlaps.arePossible) return undefined;
     this.#hasMadeOverlaps = true;
     const random = createRandom(this.#seed);
-    return this.#randomCalls(
-      () => this.#overlaps.script(random, { mayEndEarly: true }),
-      random,
-      minCallsOfRun.overlaps,
-    );
+    return this.#randomCalls(() => this.#overlaps.script(random, { mayEndEarly: true }), random, budgets.overlaps);
   }
 
   async #randomCalls(
     scriptOf: (left: number) => Script,
     random: Random,
-    minCalls: number,
+    { factor, minOfRun }: typeof budgets.walks,
   ): Promise<FailedRun | undefined> {
     const tally = this.#tally;
-    for (let left = this.#input.system.randomCalls ?? defaultRandomCalls; left > 0; ) {
+    for (let left = factor * (this.#input.system.randomCalls ?? defaultRandomCalls); left > 0; ) {
       const before = tally.calls;
       const failed = await this.#randomRun(scriptOf(left), random);
       if (failed) return failed;
-      left -= Math.max(minCalls, tally.calls - before);
+      left -= Math.max(minOfRun, tally.calls - before);
     }
     return undefined;
   }

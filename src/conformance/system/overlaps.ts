@@ -22,6 +22,7 @@ const shares = { fault: 0.15, alone: 0.1, anyCalls: 0.15 };
  */
 const independentShare = 0.25;
 const weightOfRare = 0.4;
+const shortRunShare = 0.6;
 const thirdCallShare = 0.2;
 /** There are this many surveys for each action before the first run, and then one more after each of this many plans. */
 const [surveysPerAction, plansPerSurvey] = [3, 100];
@@ -82,7 +83,7 @@ export class Overlaps {
     return this.#actions.length > 0 && (this.#actions.some(this.#hasWaited) || this.#faults.some(this.#hasWaited));
   }
 
-  /** With `mayEndEarly`, the run ends when a conflict needs a new start to get its share, as two creations of a name do. */
+  /** With `mayEndEarly`, runs are short where a new start gives more, as it does for two creations of a name. */
   script(random: Random, { mayEndEarly = false } = {}): Script {
     return (start) => this.#run(start, random, mayEndEarly);
   }
@@ -108,6 +109,8 @@ export class Overlaps {
     this.#missed.clear();
     const relation = this.#nextRelation();
     let position = yield* this.#follow(this.#firstPlan(start, relation, random), start, random);
+    // Only the first overlap of a run meets a system that has not loaded or cached anything.
+    if (mayEndEarly && random.chance(shortRunShare)) return;
     for (let [left, stalls] = [random.pick(lengths), 0]; left > 0 && stalls < maxStalls; left--) {
       const { key } = position;
       this.#planned++;

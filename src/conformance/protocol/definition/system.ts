@@ -63,7 +63,7 @@ export interface System<Instance = any> {
   readonly timeout?: number;
   /** How long after a call the system may need to show its effect, in milliseconds (default 0). */
   readonly settle?: number;
-  /** The number of random calls that `compare` makes after its tours (default 2,000). Overlaps add as many again. */
+  /** The number of random calls that `compare` makes after its tours (default 2,000). Overlaps add 1.5 times as many. */
   readonly randomCalls?: number;
   /**
    * The actions and faults whose calls may overlap, or `false` for none. Some order of their model steps that respects real
