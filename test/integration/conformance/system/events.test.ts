@@ -143,7 +143,7 @@ describe("`skipShows`", () => {
   });
 
   it("finds what reading repairs, and saves which read to skip", async () => {
-    expect((await toured(model, lazy({ skipShows: false }))).system.calls).toBeGreaterThan(200);
+    expect((await toured(model, lazy({ skipShows: false, overlap: false }))).system.calls).toBeGreaterThan(200);
     const { text, replay } = await failureOf(model, lazy({ overlap: false }));
     expect(text).toContain("expire `shows` is not called alive: True → False (model)");
     expect(replay).toEqual(["login {}", "~expire {}", "touch {}"]);
