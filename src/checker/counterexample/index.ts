@@ -27,6 +27,7 @@ export { type Coverage, CoverageCounter, type CoveredPoint, coverageOf, type Gap
 export { recordMarks } from "./coverage-marks.ts";
 export { decisionsOf, type StepDecisions } from "./decisions.ts";
 export { mentionsParameter } from "./disabled-code.ts";
+export { encodeFinding } from "./encode-finding.ts";
 export { executedOn } from "./executed.ts";
 export { culprits, explain } from "./explain.ts";
 export { type Explanation, explainFinding, formulaText } from "./explanation.ts";
@@ -41,7 +42,7 @@ export {
 export { type FullNetwork, fullNetworkHint, fullNetworkOf } from "./full-network.ts";
 export { namedFullNetworks } from "./full-networks.ts";
 export type { RefinementExplanation } from "./image.ts";
-export { encodeFinding, encodeTrace, type ItfDocument, recordedNames, type TraceOrigin } from "./itf/document.ts";
+export { encodeTrace, type ItfDocument, recordedNames, type TraceOrigin } from "./itf/document.ts";
 export { readDocument, storedDocument } from "./itf/file.ts";
 export { decodeValue, encodeValue } from "./itf/values.ts";
 export { sameEnvelope, sameLabel } from "./match.ts";

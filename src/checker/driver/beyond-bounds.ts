@@ -6,6 +6,7 @@
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import { allCodeIn, defaultSampleAbove, type Model, markAccepted } from "../../language/ir/index.ts";
 import { explainFinding, isTraced, runLines, verdictKind } from "../counterexample/index.ts";
+import { hasWebAssembly } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { capacityOf, parametersThatCut, RaisedJobs } from "./cut-sizes.ts";
 import type { CheckerSupervisor } from "./environment.ts";
@@ -28,14 +29,21 @@ import { type SimulatedModel, simulateModel } from "./simulate.ts";
 import { LimitReached, limitOf } from "./stopped.ts";
 
 /**
- * The walks get a share of the search's transitions as their work, so they are the same on every machine. The least work
+ * The work of the walks is a multiple of the search's transitions, so they are the same on every machine. The least work
  * takes about as long as compiling a model.
  */
-const budget = { share: 1, minWork: 30_000 };
+const budget = { perTransition: 1.8, minWork: 100_000 };
 /** Less work does not repay the start of threads. */
 const workWorthThreads = 5_000_000;
 
-const workEarnedBy = ({ verdict }: JobResult): number => budget.share * verdict.statistics.transitions;
+/**
+ * A bug may show as a model error, such as a missing index, before it violates a property. So the walks try this many
+ * seeds before they skip a size, unless the error says that a type or a network is too small.
+ */
+const seedsAfterErrors = 4;
+const rulesOfSize: readonly string[] = ["range", "capacity", "overflow"];
+
+const workEarnedBy = ({ verdict }: JobResult): number => budget.perTransition * verdict.statistics.transitions;
 
 /** Whether the search took long enough to pay for compiling its model again. */
 export const walksAreWorthCompiling = (result: JobResult): boolean => workEarnedBy(result) >= budget.minWork;
@@ -57,8 +65,8 @@ export async function walkBeyondBounds(
     !mismatch &&
     unfinished.length === 0 &&
     !runs.some(({ failure }) => failure);
-  // Guided walks need the compiled engine.
-  if (!hasPassed || request.engine === "interpreter" || verdict.fallback) return result;
+  // Guided walks are always compiled, so that both engines give the same verdict.
+  if (!hasPassed || verdict.fallback || !hasWebAssembly()) return result;
   const walks = new WalksBeyondBounds(result, request, watch);
   try {
     return await walks.run(family ? coveredByMembers(result, family) : []);
@@ -89,6 +97,7 @@ class WalksBeyondBounds {
   readonly #startedAt: number;
   /** The properties whose violation the file expects at a larger size. */
   readonly #expected = new Set<string>();
+  #seed = 1;
 
   constructor(pass: JobResult, request: JobRequest, watch: CheckerSupervisor) {
     this.pass = pass;
@@ -106,6 +115,11 @@ class WalksBeyondBounds {
       const { machine, verdict, simulation } = walked;
       const [finding] = verdict.findings;
       if (!finding) return { ...this.pass, beyondBounds: { raised: this.#raisedOf(sizes), walks: simulation.walks } };
+      const error = finding.kind === "error" && finding.failure.kind === "error" ? finding.failure : undefined;
+      if (error && !rulesOfSize.includes(error.rule) && this.#seed < seedsAfterErrors) {
+        this.#seed += 1;
+        continue;
+      }
       const next = this.#watch.cancellable(() => this.#judge({ sizes, finding, machine }, walked));
       if ("job" in next) return next;
       sizes = next;
@@ -149,6 +163,7 @@ class WalksBeyondBounds {
       ...defaultRequest,
       guided: true,
       maxWork,
+      seed: this.#seed,
       sampleAbove: defaultSampleAbove,
       // A model whose bounds end every run has never had to say with `terminal` where it may stop.
       deadlock: false,
@@ -234,6 +249,16 @@ class WalksBeyondBounds {
       seconds: this.#watch.seconds - this.#startedAt,
     };
     const holds = { kind: "holds", span: own.configuration.span } as const;
-    return { ...rest, job, machine, verdict, growth, expectation: expectation && checkExpectation([holds], verdict) };
+    // A warning that the violation needs a larger capacity would now mislead.
+    const warnings = rest.warnings.filter(({ rule }) => rule !== "size-dependent");
+    return {
+      ...rest,
+      job,
+      machine,
+      verdict,
+      warnings,
+      growth,
+      expectation: expectation && checkExpectation([holds], verdict),
+    };
   }
 }

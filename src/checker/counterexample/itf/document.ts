@@ -8,7 +8,6 @@ import type { Json } from "../../../base/log/index.ts";
 import type { Message, Model, Network, Variable } from "../../../language/ir/index.ts";
 import type { Envelope, Label, State } from "../../interpreter/index.ts";
 import type { Trace } from "../behaviours/trace.ts";
-import { type Finding, findingKind, isWitness } from "../verdict.ts";
 import { encodeValue } from "./values.ts";
 
 /** The metadata of a saved trace. */
@@ -40,19 +39,6 @@ export interface ItfDocument {
 }
 
 const format = "https://apalache-mc.org/docs/adr/015adr-trace.html";
-
-/** Encodes the trace of a finding, and returns it with its whole origin. Undefined if the finding has no trace. */
-export function encodeFinding(
-  finding: Finding,
-  source: Omit<TraceOrigin, "kind" | "property">,
-): { readonly document: ItfDocument; readonly origin: TraceOrigin } | undefined {
-  const kind = findingKind(finding);
-  if (!("trace" in finding) || !finding.trace || kind === "holds" || kind === "inconclusive") return undefined;
-  const property =
-    finding.kind === "error" ? finding.failure.rule : finding.kind === "deadlock" ? undefined : finding.property.name;
-  const origin: TraceOrigin = { ...source, kind: isWitness(finding) ? "witness" : kind, ...(property && { property }) };
-  return { document: encodeTrace(finding.trace, origin, finding.kind === "error" ? finding.label : undefined), origin };
-}
 
 /** Encodes a trace. `failed` is the step from its last state that caused a model error, if any. */
 export function encodeTrace(trace: Trace, origin: TraceOrigin, failed?: Label): ItfDocument {

@@ -69,6 +69,8 @@ export type SimulationResult<State, Step, Label, Failure> =
   | CapacityOverflow;
 
 export const walksPerBlock = 256;
+/** What `maxWork` adds for each walk. Short walks spend most of their time on the archive. */
+const workOfArchive = 100;
 
 /** The model to walk: its probe, and the function that packs an interpreter state for it. */
 export interface WalkableModel<State> {
@@ -165,7 +167,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     for (let from = 0; from < last && workLeft > 0 && !walkFailure && !watch.limit; from += block) {
       watch.show(total.counts);
       const reports = await runner.run(from, Math.min(last, from + block));
-      workLeft -= workOf(reports);
+      workLeft -= workOf(reports) + block * workOfArchive;
       const crowded = reports.find((report) => report.crowded !== undefined)?.crowded;
       if (crowded !== undefined) return { kind: "crowded", crowded };
       walkFailure = total.add(reports);

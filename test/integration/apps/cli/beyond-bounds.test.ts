@@ -1,4 +1,6 @@
 /** Tests the guided walks that follow a pass, with the sizes under `cut by` raised by one. */
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkResult as check } from "../../../check-result.ts";
 import { stoppingAt } from "../../../supervised.ts";
@@ -284,5 +286,16 @@ describe("the setting for a capacity", () => {
       text: link("", "check one { network.capacity = 3 } expect violates InOrder"),
     });
     expect(within).toMatch(/3/);
+  });
+});
+
+describe("Raft", () => {
+  it("fails if a follower always truncates its log, although that also gives a model error", {
+    tags: "slow",
+  }, async () => {
+    const append = "for i in 1..len(msg.entries) {";
+    const text = readFileSync("models/raft.spec", "utf8").replace(append, `log := log[1..msg.prevLogIndex]\n${append}`);
+    const { verdict, growth } = await check({ file: resolve("models/raft.spec"), text }, { workers: 1 });
+    expect([verdict, growth?.trials[1]?.set.MaxLog]).toEqual(["violated", 2]);
   });
 });

@@ -79,10 +79,11 @@ terminal when True
 
   it("states its limits, and names the capacity that refused a duplicate", async () => {
     const text = `${lockout()}invariant Open: s.failures < 5`;
-    const outcome = await check(text);
+    expectOutcome(await check(text), violated, "fails with InFlight=2");
+    const outcome = await run(text, "--grow", "");
     expectOutcome(outcome, holds, "at most 2 waiting, after the first 2 only within capacity");
     expect(outcome.text).toMatch(/cut by +InFlight = 1/);
-    expectOutcome(await run(text, "--verbose"), holds, "InFlight = 1 (refused a duplicate)");
+    expectOutcome(await run(text, "--verbose", "--grow", ""), holds, "InFlight = 1 (refused a duplicate)");
     expectOutcome(await run(text, "--set", "InFlight=3"), violated);
   });
 
