@@ -134,7 +134,13 @@ const cases = [
   { name: "no walks beyond a bound", text: bounded, options: { grow: [] }, exit: 0 },
   {
     name: "a violation that needs another rule",
-    text: bounded.replace("{ n += 1 }", "{ n += Max - 1 }").replace("0..Max", "0..9"),
+    text: `model Counter
+param Wait = 2
+state now: 0..2 * Wait = 0
+state renewed: Bool = False
+action pass when renewed or now < Wait bound now < 2 * Wait { now += 1 }
+action renew when now = Wait and not renewed { renewed := True }
+invariant InTime: now > 2 => renewed`,
     exit: 15,
     messages: ["warning size-dependent"],
   },

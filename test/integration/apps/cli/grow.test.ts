@@ -278,15 +278,15 @@ check default {} expect holds
 terminal when Spare > 0
 check long { Rounds = 3 } expect holds`;
 
-  it("suggests a command with the integer parameters that cut it, and that command runs", async () => {
-    const { output } = await run(bounded, "--model Senders --config long --set Spare=6");
+  it("suggests a command with the integer parameters that cut it, if no walks raised them", async () => {
+    const { output } = await run(bounded, "--model Senders --config long --set Spare=6 --grow=");
     const [, line] = /^ {2}try +check (.*)/m.exec(output)!;
     expect(line).toBe("m.spec --model Senders --config long --set Spare=6 --grow Rounds --grow InFlight --max-time 60");
     expect((await runLine(line!, { "m.spec": bounded })).exit).toBe(12);
   });
 
   it("suggests nothing with --grow or --all, or if nothing was cut", async () => {
-    for (const flags of ["--model Senders --grow Spare", "--all", "--model Other"]) {
+    for (const flags of ["--model Senders --grow Spare", "--all --grow=", "--model Other"]) {
       const { exit, output } = await run(bounded, flags);
       expect([exit, output.includes("--grow")]).toEqual([0, false]);
     }
