@@ -1,4 +1,4 @@
-/** The table about `--grow`: faulty edits of Raft, each of which passes its default check. */
+/** The table about `--grow`: faulty edits of Raft, each of which passes the search of its default check. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { check, count, repeated, root, rounded } from "../measure.js";
@@ -40,7 +40,7 @@ export const growth = {
   columns: ["bug", "violates", "found by", "CPU seconds", "in default checks", "peak MiB"],
   names: Object.keys(bugs),
   rows: Object.entries(bugs).map(([name, edit]) => (build, folder) => {
-    plain ??= repeated(3, () => check(build, [raft, "--workers", "1"]));
+    plain ??= repeated(3, () => check(build, [raft, "--workers", "1", "--grow", ""]));
     const args = [planted(folder, edit), "--workers", "1", ...sizes.flatMap((size) => ["--grow", size])];
     const { cpu, property, growth, mebibytes } = check(build, args, { exits: [12], memory: true });
     const { method, set } = growth.trials.find(({ outcome }) => outcome === "violated");
