@@ -22,7 +22,7 @@ import {
 import { createLibrary, type Files } from "../host/files.ts";
 import { configOf } from "../host/model-path.ts";
 import { link, type Model } from "../language/ir/index.ts";
-import { boundingParameters, growProblem } from "../traces/logs/index.ts";
+import { boundingParameters, growProblem, isOnlyInProperties } from "../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { LoadedProtocol } from "./definition.ts";
 import { designScopeOf, validateUnchecked } from "./design-check.ts";
@@ -155,7 +155,18 @@ export function protocolModels(
     if (!program || !unit || "diagnostics" in selected) return undefined;
     const texts = settingTexts(defined);
     const overrides = parseSettings([...texts.set, ...texts.fault, ...set], fault).value ?? [];
-    const settings = validationSettings(unit, model, [...selected.jobs[0].configuration.settings, ...overrides]);
+    // A header omits these although they size nothing, and an invariant may read them.
+    const pinned = model.parameters.flatMap(({ name, shown }) =>
+      bounding.has(name) && (!Number.isSafeInteger(Number(shown)) || (!grow && isOnlyInProperties(unit, name)))
+        ? name
+        : [],
+    );
+    const settings = validationSettings(
+      unit,
+      model,
+      [...selected.jobs[0].configuration.settings, ...overrides],
+      pinned,
+    );
     return { ...validation, program, unit, settings };
   };
   return {

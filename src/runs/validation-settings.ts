@@ -14,9 +14,18 @@ const countedFaults: readonly string[] = [
 ];
 const ampleBudget = 1_000_000;
 
-/** Returns the fault settings among `settings`, without the budgets, which simulated runs exceed. */
-export function validationSettings(unit: Unit, model: Model, settings: readonly Setting[]): readonly Setting[] {
+/**
+ * Returns the fault settings among `settings`, without the budgets, which simulated runs exceed. It also keeps the `pinned`
+ * parameters.
+ */
+export function validationSettings(
+  unit: Unit,
+  model: Model,
+  settings: readonly Setting[],
+  pinned: readonly string[],
+): readonly Setting[] {
   const kept = settings.filter((setting) => {
+    if (pinned.includes(settingName(setting))) return true;
     const [kind = "", name] = settingName(setting).split(".");
     return name !== undefined && !(countedFaults.includes(kind) && (name === "total" || name === "atOnce"));
   });

@@ -58,7 +58,7 @@ invariant Costly: p.n = 0 or (forall a, b, c, d, e in Digit: a + b + c + d + e +
   "dials.mjs": `const step = ({ x }, { type }) => type === "turn" ? { state: { x: (x + 1) % 10 }, store: { x: (x + 1) % 10 } } : undefined;
 export default {
   model: "dials.spec",
-  processes: { Dial: { recover: ({ x = 0 }) => ({ x }), step, inputs: () => [{ type: "turn" }] } },
+  processes: { Dial: { matching: "inferred", recover: ({ x = 0 }) => ({ x }), step, inputs: () => [{ type: "turn" }] } },
   searches: { few: { set: { N: 1 } }, many: { set: { N: 14 } } },
 };`,
   "systems.mjs": `const system = (count) => ({

@@ -1,9 +1,9 @@
 /** Works out what a request does in the model, so that a report can compare the code's step with that. */
 import type { State } from "../../checker/interpreter/index.ts";
 import type { CodeNode } from "./code/node.ts";
+import type { OptOut } from "./code/opt-out.ts";
 import type { Explained } from "./model/adversary.ts";
 import { attemptsOf, isDisabled, type NamedRequest } from "./model/request-status.ts";
-import type { OptOut } from "./opt-out.ts";
 import type { ModelSide } from "./product/model-side.ts";
 import type { Divergence } from "./product/product-state.ts";
 import { urgentStepsOf } from "./product/urgent-steps.ts";

@@ -8,6 +8,7 @@ import {
   mergedStatesOf,
   type ProtocolWarning,
   sumOfMergedStates,
+  unsentWarnings,
 } from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { codeOf, type Models } from "./config.ts";
@@ -102,7 +103,7 @@ export class SeededWalks {
     this.#cachedSteps += outcome.path.length;
     if (outcome.unexpiredTimer !== undefined) this.#warn(longTimerWarning(outcome.unexpiredTimer));
     if (outcome.guessWarning) this.#warn(guessWarning(outcome.guessWarning));
-    for (const one of walked.setup.sides.model.unsent.warnings()) this.#warn(one);
+    for (const one of unsentWarnings(walked.setup.sides.model)) this.#warn(one);
     return walked;
   }
 

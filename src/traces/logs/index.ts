@@ -9,7 +9,7 @@ export { explainEvent, type ModelEvent } from "./event.ts";
 export { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 export { type ExplainingPath, FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export { GuessTest, type GuessWarning, type Trial } from "./guessed-sizes/guess-test.ts";
-export { boundingParameters } from "./guessed-sizes/guessed-parameters.ts";
+export { boundingParameters, isOnlyInProperties } from "./guessed-sizes/guessed-parameters.ts";
 export { dependedOnLimit } from "./guessed-sizes/readings.ts";
 export type { Item } from "./log/items.ts";
 export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";

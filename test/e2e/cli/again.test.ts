@@ -37,7 +37,7 @@ process P as p {
 terminal when True
 `,
   "step.mjs": `const step = (state) => (state.n === 0 ? { state: { n: 1 }, store: { n: 1 } } : undefined);
-export default { model: "step.spec", processes: { P: { recover: ({ n = 0 }) => ({ n }), step, inputs: () => [{ type: "go" }] } } };
+export default { model: "step.spec", processes: { P: { matching: "inferred", recover: ({ n = 0 }) => ({ n }), step, inputs: () => [{ type: "go" }] } } };
 `,
   "step.py": `import sys
 sys.path.insert(0, ${JSON.stringify(resolve("adapters/python"))})

@@ -26,7 +26,7 @@ const files = {
   "wide.spec":
     "model Wide\nprocess P as p {\n  durable n: 0..1 = 0\n  action tune(a in 0..199, b in 0..199, c in 0..199, d in 0..199) when a + b + c + d = 9999 { n := 1 }\n}\n",
   "wide.mjs": `const step = (state, { type }) => (type === "go" ? { state: { n: 1 }, store: { n: 1 } } : undefined);
-export default { model: "wide.spec", processes: { P: { recover: ({ n = 0 }) => ({ n }), step, inputs: () => [{ type: "go" }] } } };\n`,
+export default { model: "wide.spec", processes: { P: { matching: "inferred", recover: ({ n = 0 }) => ({ n }), step, inputs: () => [{ type: "go" }] } } };\n`,
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 

@@ -48,7 +48,7 @@ const handlers = {
 const definition = `const isSmall = (n) => n < 0 || n >= 0;
 const protocol = {
   model: "counter.spec",
-  processes: { P: { recover: (disk) => ({ n: disk.n ?? 0 }), step: rules(handlers), inputs: () => [{ type: "up" }] } },
+  processes: { P: { matching: "inferred", recover: (disk) => ({ n: disk.n ?? 0 }), step: rules(handlers), inputs: () => [{ type: "up" }] } },
   within: (states, { Max }) => states.get("p").n <= Max,
   contract: { small: ({ after }) => (isSmall(after.n) && unused(0) ? undefined : "large") },
   goal: { requests: [{ type: "read" }], missing: () => undefined },

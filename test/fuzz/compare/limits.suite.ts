@@ -28,7 +28,7 @@ export function limitTests(sample: Sample): void {
           const { text, code, events, nodes } = rolled((dice) => limitedProtocol(dice, growth, bug), at, seed);
           const model = path.join(folder, `${seed} ${bug}.spec`);
           writeFileSync(model, text);
-          const protocol = { model, processes: { Node: code }, accept: ["widened-type"] };
+          const protocol = { model, processes: { Node: { ...code, matching: "inferred" } }, accept: ["widened-type"] };
           const context = `seed ${seed}, ${bug ?? "correct"}\n${text}`;
           const expected = bug ? /^✗/ : growth.isEnumerated ? /^✓|^\?.*cannot be widened/ : /^✓/;
           const compared = lockstep(protocol).then(({ cut }) => expect(cut).toBeGreaterThan(0));

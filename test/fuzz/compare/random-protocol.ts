@@ -182,6 +182,7 @@ export function randomProtocol(dice: Dice): RandomProtocol {
   const total = (states: ReadonlyMap<string, Memory>) => [...states.values()].reduce((sum, { v }) => sum + v, 0);
   const definition = {
     processes,
+    accept: messages.map(({ type }) => `unsent-message ${type}`),
     ...(hasPayload && { messages: { Peer: ({ x }: { x: number }) => ({ x }) } }),
     ...(dice.chance(25) && { within: (states: ReadonlyMap<string, Memory>) => total(states) < 3 || outside }),
     ...(isComplete &&

@@ -22,7 +22,7 @@ const lamp: Process = {
 const idle: Process = { recover: () => ({ lit: false }), step: () => undefined };
 const protocolOf = (code: Process, more: Partial<Protocol> = {}): Protocol => ({
   model,
-  processes: { Lamp: code },
+  processes: { Lamp: { matching: "inferred", ...code } },
   ...more,
 });
 

@@ -148,6 +148,13 @@ describe.each([
     expect(await run(stock("invariant Few: shop.sold < 2\ncheck default { } expect violates Few"))).toBe("passes");
   });
 
+  it("an invariant has the definition's values of the parameters that only it reads", async () => {
+    const model = stock("param Most = 1\nparam Strict = True\ninvariant Few: Strict => shop.sold <= Most");
+    expect(await run(model, { set: { Most: 3 }, grow: undefined })).toBe("passes");
+    expect(await run(model, { set: { Strict: false } })).toBe("passes");
+    expect(await run(model)).toContain("Few of Stock is violated");
+  });
+
   it("an assertion is evaluated", async () => {
     expect(await run(stock("", 'assert sold < 3, "one is left"'))).toContain("an assertion of Stock fails");
   });

@@ -5,9 +5,9 @@ import type { Action, Model } from "../../../language/ir/index.ts";
 import { labelsOf, requestFieldsOf, sequenceText } from "../../../traces/matching/index.ts";
 import type { Processes, Protocol } from "../../protocol/definition/index.ts";
 import { type TypedData, wrapThrown } from "../../protocol/runtime/index.ts";
-import { type OptOut, optOutNotes } from "../opt-out.ts";
 import { isProgram } from "../program/program.ts";
 import { type Membership, nodesOf } from "./membership.ts";
+import { type OptOut, optOutNotes } from "./opt-out.ts";
 
 type Definition = Pick<Protocol, "processes" | "sequences">;
 

@@ -2,12 +2,10 @@
  * Collects the crashes that keep a step from sending a message which the model cannot lose. The search cannot follow them,
  * so a pass says nothing about them.
  */
-import { commandLinePath, positionAt } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import { type Fault, type Model, resettableConnections } from "../../../language/ir/index.ts";
 import type { StepEffects } from "../code/node.ts";
 import type { Actor } from "../model/adversary.ts";
-import type { ProtocolWarning } from "../warning.ts";
 
 /** A step that a fault has interrupted. */
 interface Interruption {
@@ -19,7 +17,7 @@ interface Interruption {
 export class UnsentMessages {
   readonly #model: Model;
   /** For each message type, the first fault that left it unsent. */
-  readonly #faults = new Map<string, Fault>();
+  readonly faults: Map<string, Fault> = new Map();
 
   constructor(model: Model) {
     this.#model = model;
@@ -33,12 +31,8 @@ export class UnsentMessages {
     for (const { message, from } of fewest) {
       const step = steps.find(({ node }) => node.parts.some(({ name }) => name === from));
       const fault = step && this.#observableFaultOf(step);
-      if (fault && !this.#faults.has(message.name)) this.#faults.set(message.name, fault);
+      if (fault && !this.faults.has(message.name)) this.faults.set(message.name, fault);
     }
-  }
-
-  warnings(): readonly ProtocolWarning[] {
-    return [...this.#faults.keys()].sort().map((name) => unsentWarning(name, this.#faults.get(name)!));
   }
 
   /** If a node never returns and has shown nothing of its step, the crash equals one before the step, which is explored. */
@@ -59,15 +53,4 @@ export function isLosable(model: Model, { message, from, to }: Pick<Envelope, "m
   if (discipline === "set" || faults.some(({ kind, of }) => kind === "loss" && of.includes(message.name))) return true;
   const isReset = (ends: readonly string[]): boolean => from !== to && ends.includes(from) && ends.includes(to);
   return discipline === "fifo" && resettableConnections({ ...model, faults }).some(isReset);
-}
-
-function unsentWarning(name: string, { kind, span: { source, start } }: Fault): ProtocolWarning {
-  const place =
-    source.path === commandLinePath ? undefined : { file: source.path, line: positionAt(source, start).line };
-  const where = place ? ` (${place.file.replace(/.*[\\/]/, "")}:${place.line})` : "";
-  return {
-    ...{ rule: "unsent-message", call: name, ...place },
-    message: `\`fault ${kind}\`${where} can interrupt a step before it sends ${name}, but the model cannot lose that message, so such a crash is not checked`,
-    hint: "add `fault loss` to the model; accept the warning only if the step's writes and messages are atomic, as with an outbox",
-  };
 }

@@ -77,6 +77,11 @@ export function boundingParameters(unit: Unit, ignored: ReadonlySet<unknown> = n
   return bounding;
 }
 
+/** Whether the model declares a parameter, and only its properties read it. No run can outgrow such a parameter. */
+export const isOnlyInProperties = ({ declarations }: Unit, name: string): boolean =>
+  declarations.some((node) => node.kind === "param" && node.name.text === name) &&
+  declarations.every((node) => node.kind === "property" || !namesIn(node).includes(name));
+
 /** The parts of a declaration that define behaviour. */
 function behaviourOf(node: Declaration): unknown {
   switch (node.kind) {

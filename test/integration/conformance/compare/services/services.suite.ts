@@ -7,7 +7,8 @@ import { classify } from "./oracle.ts";
 
 export async function verdictOf(service, processes) {
   try {
-    await lockstep(fileOf(service, "spec"), processes, { maxStates: 300 });
+    const inferred = Object.entries(processes).map(([kind, code]) => [kind, { ...code, matching: "inferred" }]);
+    await lockstep(fileOf(service, "spec"), Object.fromEntries(inferred), { maxStates: 300 });
     return "holds";
   } catch (error) {
     if (!error.checks) throw error;
