@@ -314,3 +314,13 @@ it("recommends `simulate` if the tours do not finish", async () => {
   const { text: report } = await rejectionOf(lockstep(definitionOf(text, systemOf(table, {}), { maxStates: 1 })));
   expect(report).toContain("use `simulate` with `seeds`");
 });
+
+it("makes all sequences although a few replies are lost", async () => {
+  const { table, text } = randomMachine(1, 12);
+  const base = systemOf(table, { unknown: () => true });
+  let calls = 0;
+  const lossy = (work) => (s) => (work(s) && ++calls % 50 === 0 ? Promise.reject(new Error("no reply")) : undefined);
+  const actions = Object.fromEntries(Object.entries(base.actions).map(([name, work]) => [name, lossy(work)]));
+  const { identification, unknown } = (await toured(text, { ...base, actions })).system;
+  expect([identification.made, unknown.calls > 0]).toEqual([identification.sequences, true]);
+});
