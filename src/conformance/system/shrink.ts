@@ -177,9 +177,10 @@ class Shrinker {
     const again = await this.#input.replay(calls, { skipsFirstShows: skipsFirstShows === true });
     if (again?.stopError) this.#stopErrors.add(again.stopError);
     this.#runsLeft -= again && hangs(again) ? Math.ceil(this.#input.timeout / millisecondsPerRun) : 1;
+    const { cause, calls: steps } = this.#best.run;
+    // A handler may throw because of a difference that a skipped `shows` has hidden.
+    const kinds = [cause.kind, ...(steps.some(({ isUnshown }) => isUnshown) ? ["difference"] : [])];
     // A failure at the start is another one, such as data that an earlier run has left behind.
-    const isSame =
-      again?.cause.kind === this.#found.cause.kind && again.calls.length > 0 === this.#found.calls.length > 0;
-    return isSame ? again : undefined;
+    return again && kinds.includes(again.cause.kind) && again.calls.length > 0 === steps.length > 0 ? again : undefined;
   }
 }

@@ -30,14 +30,14 @@ export function withoutCycles(calls: FailedRun["calls"]): FailedRun["calls"] {
 }
 
 /**
- * The simpler forms of a step. One calls `shows`. An overlap is made one call at a time, without one call, or with one call
- * before or after the others.
+ * The simpler forms of a step. One calls `shows`. An overlap is made one call at a time in either order, without one call,
+ * or with one call before or after the others.
  */
 export function* simplerForms(call: Call | undefined): Generator<readonly Call[]> {
   if (call?.skipsShows) yield [{ ...call, skipsShows: false }];
   if (!call?.partners) return;
   const members = membersOf(call);
-  yield members;
+  yield* [members, members.toReversed()];
   for (const [at, member] of members.entries()) {
     const [first, second] = members.toSpliced(at, 1) as [Call, Call?];
     const rest = second

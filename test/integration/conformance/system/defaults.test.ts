@@ -96,6 +96,15 @@ it("blames `start` for a wrong initial state, whether or not a walk skips the fi
   }
 });
 
+it("reports the difference that a skipped `shows` has hidden, and not the error that it leads to", async () => {
+  const incr = (s) => (s.n < 0 ? JSON.parse("") : ++s.n);
+  const system = { ...counter(incr), actions: { incr, clear: (s) => (s.n = -1) } };
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const failure = await rejectionOf(simulate(definitionOf(model, system), { seed, seeds: 1 }));
+    expect([failure.text, optOutsIn(failure)]).toEqual([expect.stringContaining("after clear"), []]);
+  }
+});
+
 it("makes the overlaps although the tours do not finish", async () => {
   const large = model.replaceAll("3", "1000");
   expect((await failureOf(large, counter(racy(setImmediate)), { maxStates: 5 })).text).toContain("no order of");
