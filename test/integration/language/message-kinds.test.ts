@@ -143,6 +143,16 @@ describe("a warning", () => {
       counter("action jump when x = 3 { x := N }\ncheck sizes for N in 1..2 { } expect holds"),
       ": jump never runs",
     ],
+    [
+      "size-dependent",
+      `model M
+message Job from Client to Server
+network unordered capacity 1 overflow block
+process Client as client { shared pending: 0..2 = 0  action submit when pending < 2 { send Job to server; pending += 1 } }
+process Server as server { on Job { client.pending -= 1 } }
+invariant One: client.pending <= 1`,
+      ": One is violated with network.capacity=2",
+    ],
     ["only-lemmas", counter("lemma Small: x < 3\nproperty Ends: eventually x = 2"), "", "prove"],
   ];
 

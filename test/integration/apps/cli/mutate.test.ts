@@ -458,6 +458,7 @@ describe("a warning of the check", () => {
   const accepted = "// lockstep-ignore empty-implication: it is small\n";
   const model = (property: string) => `model M
     param N = 2
+    assume N <= 2
     state late: Set<1..3> = {}
     state k: 0..3 = 0
     action go bound k < N { k += 1; if k > 1 { insert k into late } }
@@ -473,7 +474,7 @@ describe("a warning of the check", () => {
 
   it("hides no neighbouring part", async () => {
     const text = model(`${accepted}invariant P: if k < 3 then (k < 2 and (late != {} => k = 1)) else late = {}`);
-    expect(await run(text, "--config small")).toMatchObject(weak("conclusion"));
+    expect(await run(text, "--config small --grow=")).toMatchObject(weak("conclusion"));
   });
 
   it.each([ofLate, "invariant P: (k = 2) => late != {}", "property P: k = 2 leadsto late != {}"])(

@@ -26,8 +26,10 @@ terminal when client.asked
 `;
 
 /** Only the capacity keeps the items in order. */
+const reliedOn = "// lockstep-ignore size-dependent: the capacity is part of the design";
 const window = (claim: string, consume = "") => `
 message Item { number: 1..2 } from Producer to Consumer
+${reliedOn}
 network unordered capacity 1 overflow block carries Item
 process Producer as producer { durable next: 1..3 = 1  action put when next ≤ 2 { send Item { number: next } to consumer; next += 1 } }
 process Consumer as consumer { durable latest: 0..2 = 0  on Item { ${consume}\nlatest := msg.number } }
@@ -122,6 +124,7 @@ describe("a model that relies on its capacity", () => {
 message Tick from Server to Client
 message Begin from Client to Server
 message End from Client to Server
+${reliedOn}
 network unordered capacity 1 overflow block
 process Server as server {
   durable hasBegun: Bool = False
@@ -143,6 +146,7 @@ terminal when True`;
     const disk = `model Pressure
 message Job from Client to Server
 message Write from Server to Disk
+${reliedOn}
 network fifo capacity 1 each overflow block
 fault duplication { of: Job, total: 1 }
 process Client as client { durable done: Bool = False  action submit when ¬done { done := True; send Job to server } }
