@@ -161,6 +161,8 @@ export interface Verdict {
   };
   /** True if the findings of an exhaustive check may have shorter traces. */
   readonly mayHaveShorterTrace?: boolean;
+  /** True if the finding is from the walks beyond the bounds. The statistics are still those of the search. */
+  readonly isBeyondBounds?: boolean;
   /**
    * Present if temporal properties were checked on a part of the state graph, after a limit or random walks. If that
    * found a violation, `again` has the options with which a run finds it again.

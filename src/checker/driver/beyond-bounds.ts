@@ -1,38 +1,41 @@
 /**
  * After a pass, takes guided walks with the sizes that cut the search raised by one. A bound only limits the search, so
  * a violation beyond it replaces the pass. A capacity with `overflow drop` or `block` may be part of the design, and so
- * may a parameter that a guard reads too. A violation that needs those is a warning, and the walks go on without them.
+ * may a parameter that a guard reads too. A violation that needs those is a warning.
  */
 import type { Diagnostic, Span } from "../../base/source/index.ts";
-import { allCodeIn, defaultSampleAbove, type Model, markAccepted } from "../../language/ir/index.ts";
+import { defaultSampleAbove, type Model, markAccepted } from "../../language/ir/index.ts";
 import { explainFinding, isTraced, runLines, verdictKind } from "../counterexample/index.ts";
 import { hasWebAssembly } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
-import { capacityOf, parametersThatCut, RaisedJobs } from "./cut-sizes.ts";
+import { capacityOf, enlargedNetworks, RaisedJobs, withOwnCapacity } from "./cut-sizes.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import { checkExpectation } from "./expectation.ts";
-import { isExpectedElsewhere } from "./expected-elsewhere.ts";
+import { sizeExpectedToViolate } from "./expected-elsewhere.ts";
 import type { GrowthTrial } from "./growth.ts";
 import type { JobResult } from "./job-result.ts";
 import {
   changedRuleOf,
+  largerObjectsFor,
+  retraced,
+  runWithinBounds,
   type SizedFinding,
-  staysWithinBounds,
   withNeededSizes,
-  withOwnCapacity,
 } from "./needed-sizes.ts";
 import { type Size, sizeSetting, sizesOf } from "./neighbours.ts";
-import { isClaim } from "./raised-job.ts";
 import { defaultRequest, type JobRequest } from "./request.ts";
 import type { Family } from "./selection.ts";
-import { type SimulatedModel, simulateModel } from "./simulate.ts";
+import { guidedDefaults, type SimulatedModel, simulateModel } from "./simulate.ts";
 import { LimitReached, limitOf } from "./stopped.ts";
+import { goalOf, goalsOf, withGoals } from "./walk-goals.ts";
 
 /**
  * The work of the walks is a multiple of the search's transitions, so they are the same on every machine. The least work
- * takes about as long as compiling a model.
+ * of a round takes about as long as compiling a model. If capacities have a round of their own, it gets the second share.
  */
-const budget = { perTransition: 1.8, minWork: 100_000 };
+const budget = { perTransition: 1.8, minWork: 100_000, shares: [0.75, 0.25] };
+/** A larger bound makes runs longer, and a walk is no shortest path. Beyond `max` steps, a trace is slow to replay. */
+const depths = { perLevelOfSearch: 3, max: 10_000 };
 /** Less work does not repay the start of threads. */
 const workWorthThreads = 5_000_000;
 
@@ -88,6 +91,15 @@ function coveredByMembers({ job: { member, model } }: JobResult, { members }: Fa
   });
 }
 
+interface Round {
+  readonly sizes: readonly Size[];
+  /** See `goalsOf`. */
+  readonly goals: readonly string[];
+  /** Its part of the work. */
+  readonly share: number;
+  readonly seed: number;
+}
+
 class WalksBeyondBounds {
   /** The result of the search, with the warnings so far. */
   pass: JobResult;
@@ -95,9 +107,8 @@ class WalksBeyondBounds {
   readonly #watch: CheckerSupervisor;
   readonly #jobs: RaisedJobs;
   readonly #startedAt: number;
-  /** The properties whose violation the file expects at a larger size. */
-  readonly #expected = new Set<string>();
-  #seed = 1;
+  /** See `roundsBeyond`. */
+  #planned: readonly (readonly Size[])[] = [];
 
   constructor(pass: JobResult, request: JobRequest, watch: CheckerSupervisor) {
     this.pass = pass;
@@ -107,63 +118,46 @@ class WalksBeyondBounds {
     this.#startedAt = watch.seconds;
   }
 
-  /** Each finding that does not fail the check rules out a size or a property, and the walks start again. */
+  /** A round with a finding that does not fail the check is replaced by rounds that avoid it. */
   async run(kept: readonly string[]): Promise<JobResult> {
-    let sizes = this.#hasGoal ? this.#jobs.sizesBeyond(this.pass.verdict.statistics, kept) : [];
-    while (this.#hasGoal && this.#raisedOf(sizes).length > 0) {
-      const walked = await this.#walk(this.#jobs.at(sizes)!.model);
-      const { machine, verdict, simulation } = walked;
-      const [finding] = verdict.findings;
-      if (!finding) return { ...this.pass, beyondBounds: { raised: this.#raisedOf(sizes), walks: simulation.walks } };
-      const error = finding.kind === "error" && finding.failure.kind === "error" ? finding.failure : undefined;
-      if (error && !rulesOfSize.includes(error.rule) && this.#seed < seedsAfterErrors) {
-        this.#seed += 1;
+    const goals = goalsOf(this.pass.job.model);
+    this.#planned = goals.length > 0 ? this.#jobs.roundsBeyond(this.pass.verdict.statistics, kept) : [];
+    const shares = this.#planned.length > 1 ? budget.shares : [1];
+    const open = this.#planned.map((sizes, at): Round => ({ sizes, goals, share: shares[at]!, seed: 1 }));
+    const passed: Round[] = [];
+    let walks = 0;
+    for (let round = open.shift(); round; round = open.shift()) {
+      if (round.goals.length === 0 || this.#jobs.raisedOf(round.sizes).length === 0) continue;
+      const walked = await this.#walk(round, this.#jobs.modelAt(round.sizes) ?? this.#jobs.at(round.sizes)!.model);
+      if (walked.verdict.findings.length === 0) {
+        passed.push(round);
+        walks += walked.simulation.walks;
         continue;
       }
-      const next = this.#watch.cancellable(() => this.#judge({ sizes, finding, machine }, walked));
+      const next = await this.#judge(round, walked);
       if ("job" in next) return next;
-      sizes = next;
+      open.unshift(...next);
     }
-    return this.pass;
-  }
-
-  get #hasGoal(): boolean {
-    const { model } = this.pass.job;
-    return this.#propertiesOf(model).length > 0 || allCodeIn(model.actions).some(({ kind }) => kind === "assert");
-  }
-
-  /** What a finite trace can violate. */
-  #propertiesOf({ properties }: Model): Model["properties"] {
-    return properties.filter((one) => !isClaim(one) && !this.#expected.has(one.name));
-  }
-
-  /** Leaves out the settings that keep a network at its own capacity, and the parameters that those make idle. */
-  #raisedOf(sizes: readonly Size[]): readonly Size[] {
-    const { model } = this.pass.job;
-    const held = model.networks.filter((one) => sizes.map(sizeSetting).includes(sizeSetting(capacityOf(one))));
-    const { fullNetworks = [], ...statistics } = this.pass.verdict.statistics;
-    const others = fullNetworks.filter(({ network }) => !held.some(({ id }) => id + 1 === network));
-    const idle = new Set([
-      ...held.map((one) => capacityOf(one).name),
-      ...fullNetworks.flatMap((one) => one.parameters),
-    ]);
-    for (const name of parametersThatCut(model, { ...statistics, fullNetworks: others })) idle.delete(name);
-    return sizes.filter(({ name }) => !idle.has(name));
+    if (passed.length === 0) return this.pass;
+    const raised = this.#jobs.raisedOf(passed.flatMap(({ sizes }) => sizes));
+    const hasPassed = (goal: string, size: Size): boolean =>
+      passed.some((one) => one.goals.includes(goal) && one.sizes.map(sizeSetting).includes(sizeSetting(size)));
+    const except = goals.filter((goal) => !raised.every((size) => hasPassed(goal, size)));
+    return { ...this.pass, beyondBounds: { raised, walks, except } };
   }
 
   /** Throws if a limit stops the walks, since a pass would then depend on the machine. */
-  async #walk(model: Model): Promise<SimulatedModel> {
-    const maxWork = Math.max(budget.minWork, workEarnedBy(this.pass));
+  async #walk({ goals, share, seed }: Round, model: Model): Promise<SimulatedModel> {
+    const maxWork = Math.max(budget.minWork, share * workEarnedBy(this.pass));
+    const depth = depths.perLevelOfSearch * this.pass.verdict.statistics.depth;
     const { maxMemory, workers } = this.#request;
-    const behaviours = { ...model.behaviours, properties: [] };
-    const machine = this.#watch.cancellable(() =>
-      createMachine({ ...model, properties: this.#propertiesOf(model), behaviours }),
-    );
+    const machine = this.#watch.cancellable(() => createMachine(withGoals(model, goals)));
     const request = {
       ...defaultRequest,
       guided: true,
       maxWork,
-      seed: this.#seed,
+      seed,
+      depth: Math.min(depths.max, Math.max(guidedDefaults.depth, depth)),
       sampleAbove: defaultSampleAbove,
       // A model whose bounds end every run has never had to say with `terminal` where it may stop.
       deadlock: false,
@@ -178,36 +172,62 @@ class WalksBeyondBounds {
     return walked;
   }
 
-  /** Returns the result of a violation that fails the check, or else the sizes with which to go on. */
-  #judge(found: SizedFinding, walked: SimulatedModel): JobResult | readonly Size[] {
-    const { job } = this.pass;
-    const needed = withNeededSizes(found, job.model, this.#jobs);
+  /** Returns the result of a violation that fails the check, or else the rounds with which to go on. */
+  async #judge(round: Round, walked: SimulatedModel): Promise<JobResult | readonly Round[]> {
+    const [{ job }, jobs] = [this.pass, this.#jobs];
+    const work = <Result>(task: () => Result): Result => this.#watch.cancellable(task);
+    const found = { sizes: round.sizes, finding: walked.verdict.findings[0]!, machine: walked.machine };
+    const error = found.finding.kind === "error" && found.finding.failure.kind === "error" && found.finding.failure;
+    if (error && !rulesOfSize.includes(error.rule) && round.seed < seedsAfterErrors)
+      return [{ ...round, seed: round.seed + 1 }];
+    const largerObjects = work(() => largerObjectsFor(found, jobs));
+    if (largerObjects && !jobs.largerObjects) {
+      jobs.largerObjects = largerObjects;
+      return [round];
+    }
+    const needed = work(() => withNeededSizes(found, job.model, jobs));
     const { finding, network } = needed;
-    const raised = this.#raisedOf(needed.sizes);
-    const without = (size: Size | undefined = this.#raisedOf(found.sizes).at(-1)): readonly Size[] =>
-      this.#jobs.acceptedOf(found.sizes.filter((one) => one !== size));
-    if (finding.kind === "error" && finding.failure.kind !== "assertion") return without(raised.at(-1));
-    if (!network && staysWithinBounds(finding, job.model)) return without(raised.at(-1));
-    if (finding.kind === "violated" && isExpectedElsewhere(job, finding.property.name, raised)) {
-      this.#expected.add(finding.property.name);
-      return found.sizes;
-    }
+    const [goal, raised] = [goalOf(found.finding), jobs.raisedOf(needed.sizes)];
+    const alone: Round = { ...round, goals: goal === undefined ? round.goals : [goal], share: round.share / 2 };
+    const others: Round = { ...round, goals: round.goals.filter((one) => one !== goal) };
+    /** The other goals keep all sizes, and this one keeps the other sizes. */
+    const without = ({ name }: Size = raised.at(-1) ?? jobs.raisedOf(round.sizes).at(-1)!): readonly Round[] => {
+      const sizes = jobs.acceptedOf(round.sizes.filter((one) => one.name !== name));
+      return goal === undefined ? [{ ...round, sizes }] : [others, { ...alone, sizes }];
+    };
+    if (error || largerObjects) return without();
+    const ownRun = network ? undefined : work(() => runWithinBounds(finding, job.model));
+    if (ownRun === "same states") return without();
+    const expected = work(() => sizeExpectedToViolate(goal!, raised, jobs.raisedOf(this.#planned.flat()), job, jobs));
+    if (expected) return without(expected);
     if (network) {
-      this.#warn(needed, network.span, "the capacity");
-      return this.#jobs.acceptedOf(withOwnCapacity(found.sizes, network));
+      this.#warn(needed, network.span, "the capacity is part of the design");
+      // A violation is now known to be near, so it is worth looking again for one at the model's own capacity.
+      const hasOthers = enlargedNetworks(job.model, found.machine.model).length > 1;
+      const sizes = hasOthers ? jobs.acceptedOf(withOwnCapacity(round.sizes, network)) : this.#planned.at(-2);
+      return sizes ? [others, { ...alone, sizes, share: 1, seed: round.seed + 1 }] : [others];
     }
-    const rule = changedRuleOf(needed, job, this.#jobs);
-    if (!rule) return this.#violation(needed, walked);
-    const parameter = job.model.parameters.find(({ name }) => name === rule.name);
-    this.#warn(
-      needed,
-      parameter?.span ?? job.configuration.span,
-      `\`${rule.name}\`, which a guard or a statement reads,`,
-    );
-    return without(rule);
+    // With `capacity Max`, the model says that the capacity grows with the bound, and the trace may need it not to.
+    const held = job.model.networks.find((one) => needed.sizes.map(sizeSetting).includes(sizeSetting(capacityOf(one))));
+    const asWritten = held ? work(() => retraced(finding, raised, jobs)) : needed;
+    if (!asWritten) {
+      this.#warn(needed, held!.span, "the capacity must grow with the bound");
+      return without();
+    }
+    const rule = work(() => changedRuleOf(needed, job, jobs));
+    if (!rule && !ownRun) return this.#violation(asWritten, walked);
+    // Another trace may violate the same goal under the old rules.
+    const again = rule?.withOwnRules && (await this.#walk(alone, rule.withOwnRules));
+    const [other] = again?.verdict.findings ?? [];
+    if (other?.kind === finding.kind && goalOf(other) === goal && !work(() => runWithinBounds(other, job.model)))
+      return this.#violation(work(() => retraced(other, needed.sizes, jobs)) ?? asWritten, walked);
+    const size = rule?.size ?? raised.at(-1)!;
+    const span = job.model.parameters.find(({ name }) => name === size.name)?.span ?? job.configuration.span;
+    this.#warn(needed, span, `\`${size.name}\`, which a guard or a statement reads, is part of the design`);
+    return without(size);
   }
 
-  #warn({ sizes, finding, machine }: SizedFinding, span: Span, size: string): void {
+  #warn({ sizes, finding, machine }: SizedFinding, span: Span, excuse: string): void {
     const { job, warnings } = this.pass;
     const settings = sizes.map(sizeSetting);
     const failure = finding.kind === "violated" ? `${finding.property.name} is violated` : "an assertion fails";
@@ -220,13 +240,19 @@ class WalksBeyondBounds {
       gist,
       found: ["this counterexample:", ...steps, explainFinding(finding, machine).title].join("\n"),
       isFoundList: true,
-      hint: `unless ${size} is part of the design, this is a bug; to see it in full, check with \`${settings.map((one) => `--set ${one}`).join(" ")}\``,
+      hint: `unless ${excuse}, this is a bug; to see it in full, check with \`${settings.map((one) => `--set ${one}`).join(" ")}\``,
     };
-    this.pass = { ...this.pass, warnings: [...warnings, ...markAccepted([warning], job.program().ignoreComments)] };
+    // A later round may meet it again.
+    if (warnings.some(({ message }) => message === gist)) return;
+    const [marked] = markAccepted([warning], job.program().ignoreComments);
+    const shown = marked!.acceptance
+      ? undefined
+      : { sizes, finding, job: { ...this.#jobs.at(sizes)!, member: job.member } };
+    this.pass = { ...this.pass, warnings: [...warnings, marked!], warnedOf: this.pass.warnedOf ?? shown };
   }
 
   #violation({ sizes, finding, machine }: SizedFinding, walked: SimulatedModel): JobResult {
-    const { job: own, verdict: passed, expectation, cannotFail: _, ...rest } = this.pass;
+    const { job: own, verdict: passed, expectation, cannotFail: _, warnedOf: __, ...rest } = this.pass;
     const { member, skippedRuns, otherConfigurations } = own;
     const job = { ...this.#jobs.at(sizes)!, member, skippedRuns, otherConfigurations };
     // The counts are those of the search. Its bounds have other values now.
@@ -237,6 +263,7 @@ class WalksBeyondBounds {
       ...{ symmetry, reduced, partialOrder, statistics: { ...counts, cut: 0 } },
       findings: [finding],
       mayHaveShorterTrace: true,
+      isBeyondBounds: true,
     };
     const trials: readonly GrowthTrial[] = [
       { method: "search", raised: [], outcome: "passed", job: own, states: passed.statistics.states, walks: 0 },

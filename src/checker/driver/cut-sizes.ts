@@ -1,16 +1,20 @@
 /** Chooses the sizes that take walks one step beyond the bounds of a pass. */
 import { spanText, wordsOfText } from "../../base/source/index.ts";
-import { cached } from "../../base/support/index.ts";
+import { cached, distinct } from "../../base/support/index.ts";
 import {
+  allCodeIn,
   type Bound,
   BoundNames,
   capacitySetting,
+  componentsOf,
   cuttingBoundsOf,
   type Expr,
   type Model,
   type Network,
   partsOf,
   polarityOf,
+  type Resizing,
+  type Type,
 } from "../../language/ir/index.ts";
 import type { Statistics } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
@@ -19,6 +23,7 @@ import type { CheckerSupervisor } from "./environment.ts";
 import { neighboursOf, type Size, sizeSetting, sizesOf } from "./neighbours.ts";
 import { raisedJob } from "./raised-job.ts";
 import type { Job } from "./selection.ts";
+import { parseSettings } from "./settings.ts";
 import { countInitialBatches, maxInitialBatches } from "./smaller-models.ts";
 
 /** If the search could not tell which bounds cut steps, any of them may have. */
@@ -38,11 +43,26 @@ export const parametersThatCut = (model: Model, statistics: Statistics): readonl
 /** The setting that gives a network its own capacity, whatever its parameters are. */
 export const capacityOf = ({ id, capacity }: Network): Size => ({ name: capacitySetting(id), value: capacity! });
 
+/** Adds the setting that keeps a network at its own capacity. */
+export const withOwnCapacity = (sizes: readonly Size[], network: Network): readonly Size[] => [
+  ...sizes.filter(({ name }) => name !== capacityOf(network).name),
+  capacityOf(network),
+];
+
+/** Whether its capacity changes what the system does, and so may be part of the design. */
+const dropsOrBlocks = ({ overflow }: Network): boolean => overflow === "drop" || overflow === "block";
+
+/** The networks with `overflow drop` or `block` that have another capacity in `raised`. */
+export const enlargedNetworks = (own: Model, raised: Model): readonly Network[] =>
+  own.networks.filter((one) => dropsOrBlocks(one) && raised.networks[one.id]!.capacity !== one.capacity);
+
 /** The jobs of one configuration at larger sizes. */
 export class RaisedJobs {
   readonly #job: Job;
   readonly #watch: CheckerSupervisor;
   readonly #jobs = new Map<string, Job | null>();
+  /** Set once the objects of the histories have proved too small. `modelAt` then enlarges them. */
+  largerObjects: Resizing | undefined;
 
   constructor(job: Job, watch: CheckerSupervisor) {
     this.#job = job;
@@ -61,11 +81,41 @@ export class RaisedJobs {
     return cached(this.#jobs, sizes.map(sizeSetting).join(), () => this.#watch.cancellable(lower)) ?? undefined;
   }
 
+  /** The model to walk or to replay on, with any further changes. Undefined if it has an error or cannot be walked. */
+  modelAt(sizes: readonly Size[], changes?: Resizing): Model | undefined {
+    const model = this.at(sizes)?.model;
+    if (!model || !(changes ?? this.largerObjects)) return model;
+    const settings = parseSettings(sizes.map(sizeSetting), []).value!;
+    const { value } = this.#watch.cancellable(() =>
+      this.#job.resized!(settings, { ...this.largerObjects, ...changes }),
+    );
+    return value && canBeWalked(value) ? value : undefined;
+  }
+
+  /**
+   * The sizes of each round of walks. A larger `drop` or `block` capacity removes losses and dilutes the walks, so the
+   * first round raises only the other sizes, and the second those too.
+   */
+  roundsBeyond(statistics: Statistics, kept: readonly string[]): readonly (readonly Size[])[] {
+    const { model } = this.#job;
+    const fullNetworks = statistics.fullNetworks?.filter(({ network }) => !dropsOrBlocks(model.networks[network - 1]!));
+    const bounds = this.#sizesBeyond({ ...statistics, fullNetworks }, kept);
+    const enlarged = bounds.length > 0 ? enlargedNetworks(model, this.at(bounds)!.model) : [];
+    const rounds = [this.acceptedOf(enlarged.reduce(withOwnCapacity, bounds)), this.#sizesBeyond(statistics, kept)];
+    return distinct(rounds, (sizes) => sizes.map(sizeSetting).join()).filter((sizes) => sizes.length > 0);
+  }
+
+  /** Each size once, without the settings that keep a network at its own capacity. */
+  raisedOf(sizes: readonly Size[]): readonly Size[] {
+    const own = this.#job.model.networks.map((one) => sizeSetting(capacityOf(one)));
+    return distinct(sizes, sizeSetting).filter((one) => !own.includes(sizeSetting(one)));
+  }
+
   /**
    * Raises by one as many as possible of the sizes that cut the search, apart from those in `kept`. A capacity whose
    * parameter cannot be raised, or that is written as a number, is raised by its own setting.
    */
-  sizesBeyond(statistics: Statistics, kept: readonly string[]): readonly Size[] {
+  #sizesBeyond(statistics: Statistics, kept: readonly string[]): readonly Size[] {
     const { model } = this.#job;
     const { bounds, indices } = cuttingBoundsOf(model);
     const cutting = boundsThatCut(model, statistics);
@@ -102,13 +152,32 @@ export class RaisedJobs {
   }
 }
 
-/** What no bound decides: the processes, the faults, and the rounds of a synchronous network. */
-const settingOf = ({ processes, faults, networks }: Model): string =>
+/** What no bound decides: the processes and other ids, the faults, and the rounds of a synchronous network. */
+export const settingOf = (model: Model): string =>
   JSON.stringify([
-    processes.map(({ members }) => members),
-    faults.map(({ kind, total, atOnce, members }) => [kind, total, atOnce, members]),
-    networks.map(({ rounds, handshake }) => [rounds, handshake]),
+    model.processes.map(({ members }) => members),
+    idsOf(model),
+    model.faults.map(({ kind, of, total, atOnce, members }) => [kind, of, total, atOnce, members]),
+    model.networks.map(({ rounds, handshake }) => [rounds, handshake]),
   ]);
+
+/**
+ * The members of the interchangeable types, such as `symmetric n[1..N]`, which exist from the start as processes do. A
+ * type that `fresh` draws from is left out, because its size is a bound.
+ */
+function idsOf({ variables, messages, actions }: Model): readonly (readonly string[])[] {
+  const holders = [
+    ...variables,
+    ...messages.flatMap(({ fields }) => fields),
+    ...actions.flatMap(({ parameters }) => parameters.map(({ local }) => local)),
+  ];
+  const types = new Set<Type>(holders.map(({ type }) => type));
+  for (const type of types) for (const inner of componentsOf(type)) types.add(inner);
+  for (const code of allCodeIn(actions))
+    if (code.kind === "require" && code.cuts && code.condition.kind === "quantifier")
+      types.delete(code.condition.binders[0]!.local.type);
+  return [...types].flatMap((type) => (type.kind === "symmetric" && !type.ordered ? [type.members] : []));
+}
 
 const canBeWalked = (model: Model): boolean =>
   limitsOf(model).length === 0 &&

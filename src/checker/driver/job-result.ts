@@ -1,6 +1,6 @@
 /** What the phases of a check are given, and their result for one configuration. */
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { Coverage, RunResult, Vacuity, Verdict } from "../counterexample/index.ts";
+import type { Coverage, Finding, RunResult, Vacuity, Verdict } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { Limit, Profile } from "../search/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
@@ -50,8 +50,17 @@ export interface JobResult extends Pick<Vacuity, "usedParts"> {
   readonly disk?: DiskUse;
   /** Present with `--grow`, unless the configuration itself fails. Also present for a violation beyond the bounds. */
   readonly growth?: Growth;
-  /** Present after a pass, if guided walks have gone beyond its bounds and found no violation. */
-  readonly beyondBounds?: { readonly raised: readonly Size[]; readonly walks: number };
+  /**
+   * Present after a pass, if guided walks have gone beyond its bounds and found no violation. `except` has the properties
+   * and assertions that they have left out at some of these sizes.
+   */
+  readonly beyondBounds?: {
+    readonly raised: readonly Size[];
+    readonly walks: number;
+    readonly except: readonly string[];
+  };
+  /** The counterexample of the first `size-dependent` warning that is not accepted, with the job at its sizes. */
+  readonly warnedOf?: { readonly job: Job; readonly sizes: readonly Size[]; readonly finding: Finding } | undefined;
   /** The tasks after the search that a limit stopped. */
   readonly unfinished: readonly UnfinishedTask[];
 }

@@ -1,20 +1,31 @@
 /** Finds out what a trace from beyond the bounds really needs, by replaying it with some of the raised sizes taken back. */
 import {
+  boundedPartsOf,
   type Code,
   calledBodyOf,
   childrenOf,
   codeOf,
+  declaredSizeOf,
   type Expr,
   type Model,
   type Network,
   placeKey,
+  propertyUsesHistory,
+  type Resizing,
 } from "../../language/ir/index.ts";
-import { encodeFinding, type Finding, replayChoices, stateAt, withSavedSamples } from "../counterexample/index.ts";
+import {
+  encodeFinding,
+  type Finding,
+  replayChoices,
+  replaySteps,
+  stateAt,
+  withSavedSamples,
+} from "../counterexample/index.ts";
 import { asSearchable, createMachine, type Machine } from "../interpreter/index.ts";
-import { capacityOf, type RaisedJobs } from "./cut-sizes.ts";
-import { type Size, sizeSetting } from "./neighbours.ts";
+import { enlargedNetworks, type RaisedJobs, withOwnCapacity } from "./cut-sizes.ts";
+import type { Size } from "./neighbours.ts";
 import type { Job } from "./selection.ts";
-import { parseSettings } from "./settings.ts";
+import { withGoals } from "./walk-goals.ts";
 
 /** A finding, with the sizes at which it occurs. */
 export interface SizedFinding {
@@ -28,28 +39,15 @@ const noSource = { source: "", model: "", configuration: "", parameters: {}, set
 function replayOn(model: Model | undefined, finding: Finding) {
   const encoded = encodeFinding(finding, noSource);
   if (!model || !encoded) return undefined;
-  const machine = createMachine(withSavedSamples(model, encoded.document));
-  return { machine, result: replayChoices(encoded.document, encoded.origin, machine) };
+  const machine = createMachine(withSavedSamples(withGoals(model), encoded.document));
+  return { machine, document: encoded.document, result: replayChoices(encoded.document, encoded.origin, machine) };
 }
 
 /** The same finding at other sizes, if it occurs there. */
-function retraced({ finding }: SizedFinding, sizes: readonly Size[], jobs: RaisedJobs): SizedFinding | undefined {
-  const { machine, result } = replayOn(jobs.at(sizes)?.model, finding) ?? {};
+export function retraced(finding: Finding, sizes: readonly Size[], jobs: RaisedJobs): SizedFinding | undefined {
+  const { machine, result } = replayOn(jobs.modelAt(sizes), finding) ?? {};
   return result?.kind === "confirmed" ? { sizes, finding: result.finding, machine: machine! } : undefined;
 }
-
-/** The networks with `overflow drop` or `block` that have another capacity in `raised`. */
-const enlargedNetworks = (own: Model, raised: Model): readonly Network[] =>
-  own.networks.filter(
-    ({ id, overflow, capacity }) =>
-      (overflow === "drop" || overflow === "block") && raised.networks[id]!.capacity !== capacity,
-  );
-
-/** Adds the setting that keeps a network at its own capacity. */
-export const withOwnCapacity = (sizes: readonly Size[], network: Network): readonly Size[] => [
-  ...sizes.filter(({ name }) => name !== capacityOf(network).name),
-  capacityOf(network),
-];
 
 /**
  * Takes back each size that the finding does not need, and the capacities of the design before all others. `network` is
@@ -62,33 +60,57 @@ export function withNeededSizes(
 ): SizedFinding & { readonly network: Network | undefined } {
   const enlarged = ({ machine }: SizedFinding): readonly Network[] => enlargedNetworks(own, machine.model);
   let least = found;
-  for (const network of enlarged(least)) least = retraced(least, withOwnCapacity(least.sizes, network), jobs) ?? least;
+  for (const network of enlarged(least))
+    least = retraced(least.finding, withOwnCapacity(least.sizes, network), jobs) ?? least;
   for (const size of least.sizes) {
     const rest = least.sizes.filter((one) => one !== size);
-    const smaller = rest.length > 0 ? retraced(least, rest, jobs) : undefined;
+    const smaller = rest.length > 0 ? retraced(least.finding, rest, jobs) : undefined;
     if (smaller && enlarged(smaller).length <= enlarged(least).length) least = smaller;
   }
   return { ...least, network: enlarged(least)[0] };
 }
 
 /**
- * Whether the model can take all steps of a violation within its own bounds. The violation is then due to another role
- * of a parameter, as with `invariant stock >= Max`.
+ * Defined if the model can take all steps of a violation within its own bounds. If they lead to the same states, only
+ * the property has changed, as with `invariant stock >= Max`. Otherwise a statement has, such as `n := min(n + 1, Max)`.
  */
-export function staysWithinBounds(finding: Finding, own: Model): boolean {
-  if (finding.kind !== "violated") return false;
-  const { machine, result } = replayOn(own, finding)!;
+export function runWithinBounds(finding: Finding, own: Model): "same states" | "other states" | undefined {
+  if (finding.kind !== "violated") return undefined;
+  const { machine, document, result } = replayOn(own, finding)!;
   const trace = result.kind === "stale" ? result.trace : undefined;
-  if (trace?.steps.length !== finding.trace.steps.length) return false;
+  if (trace?.steps.length !== finding.trace.steps.length) return undefined;
   const { inside } = asSearchable(machine);
-  return trace.steps.map((_, at) => inside(stateAt(trace, at))).every((one) => "value" in one && one.value);
+  if (!trace.steps.map((_, at) => inside(stateAt(trace, at))).every((one) => "value" in one && one.value))
+    return undefined;
+  return replaySteps(document, machine).reason === undefined ? "same states" : "other states";
+}
+
+/** If a history fails to be linearizable only because a range or a capacity of its object is too small, doubles those. */
+export function largerObjectsFor(
+  { sizes, finding, machine: { model } }: SizedFinding,
+  jobs: RaisedJobs,
+): Resizing | undefined {
+  if (finding.kind !== "violated") return undefined;
+  const histories = model.histories.filter((one) => propertyUsesHistory(finding.property, one, model));
+  const limits = new Map<string, number>();
+  for (const type of histories.flatMap(({ object }) => object.fields.flatMap((one) => boundedPartsOf(one.type)))) {
+    const [declared, high] = [declaredSizeOf(type), type.kind === "int" ? type.high : type.max!];
+    if (declared) limits.set(placeKey(declared.declaration), 2 * high + 1);
+  }
+  if (limits.size === 0) return undefined;
+  const larger: Resizing = { limitOf: (span, end) => (end === "high" ? limits.get(placeKey(span)) : undefined) };
+  return replayOn(jobs.modelAt(sizes, larger), finding)?.result.kind === "confirmed" ? undefined : larger;
 }
 
 /**
  * Returns a raised size that is also a rule, if the finding occurs only when the rule changes. With `when now >= Timeout`
- * and `bound now < 2 * Timeout`, it replays the trace with the larger bound and the old guard.
+ * and `bound now < 2 * Timeout`, it replays the trace `withOwnRules`, which has the larger bound and the old guard.
  */
-export function changedRuleOf({ sizes, finding, machine }: SizedFinding, job: Job, jobs: RaisedJobs): Size | undefined {
+export function changedRuleOf(
+  { sizes, finding, machine }: SizedFinding,
+  job: Job,
+  jobs: RaisedJobs,
+): { readonly size: Size; readonly withOwnRules: Model | undefined } | undefined {
   const own = ruleConstantsOf(job.model);
   const ownVersionOf = (expr: Expr): Expr => {
     const [constant, other] = own.get(placeKey(expr.span)) ?? [];
@@ -97,10 +119,11 @@ export function changedRuleOf({ sizes, finding, machine }: SizedFinding, job: Jo
   const changesRules = (model: Model | undefined): boolean =>
     model !== undefined && [...ruleConstantsOf(model).values()].flat().some((one) => ownVersionOf(one) !== one);
   if (!changesRules(machine.model)) return undefined;
-  const settings = parseSettings(sizes.map(sizeSetting), []).value!;
-  const withOwnRules = job.resized!(settings, { rewrite: ownVersionOf }).value;
+  const withOwnRules = jobs.modelAt(sizes, { rewrite: ownVersionOf });
   if (replayOn(withOwnRules, finding)?.result.kind === "confirmed") return undefined;
-  return sizes.find((size) => changesRules(jobs.at([size])?.model)) ?? sizes[0];
+  const raised = jobs.raisedOf(sizes);
+  const size = raised.find((one) => changesRules(jobs.at([one])?.model)) ?? raised[0]!;
+  return { size, withOwnRules };
 }
 
 type Constant = Extract<Expr, { readonly kind: "literal" }>;

@@ -51,8 +51,10 @@ export class FamilySummary {
   warnings: readonly Diagnostic[] = [];
   readonly #family: Family;
   readonly #rows: Row[] = [];
-  readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, audited: 0, seconds: 0 };
+  readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, audited: 0, walked: 0, seconds: 0 };
   readonly #cutBy = new Set<string>();
+  /** What the walks beyond the bounds of any member have left out. */
+  readonly #unwalked = new Set<string>();
   /** The properties that hold in every member so far. */
   #held: readonly string[] = [];
   readonly #notes = new Set<string>();
@@ -89,6 +91,8 @@ export class FamilySummary {
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
     this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));
     this.#total.audited += verdict.audit?.states ?? 0;
+    if (result.beyondBounds) this.#total.walked += 1;
+    for (const name of result.beyondBounds?.except ?? []) this.#unwalked.add(name);
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...partialOrderNotes(result)]) this.#notes.add(note);
     for (const item of omissionsOfResult(result)) this.#omissions.set(`${item.name} ${outcomeCell(item)}`, item);
@@ -199,9 +203,12 @@ export class FamilySummary {
 
   get #scopeNotes(): readonly Footnote[] {
     const held = this.#left === 0 ? this.#held.filter((name) => !this.#cannotFail.includes(name)) : [];
+    const members = `${count(this.#total.walked)} of ${plural(this.#family.members.length, "member")}`;
+    const except = this.#unwalked.size > 0 ? ` (not for ${[...this.#unwalked].join(", ")})` : "";
     return [
       ...listNote(`${plural(held.length, "property holds", "properties hold")}:`, held),
       ...listNote("cut by", [...this.#cutBy]),
+      ...(this.#total.walked > 0 ? listNote("walks went beyond the bounds of", [members + except]) : []),
     ];
   }
 

@@ -29,7 +29,7 @@ import {
 import { firstItems, noteLines } from "./text/lists.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
-import { walksTakenText } from "./verdict/growth-checks.ts";
+import { exceptTexts, walksTakenText } from "./verdict/growth-checks.ts";
 import { namedBoundTexts } from "./verdict/pass-scope.ts";
 import { violationsText } from "./verdict/scenarios.ts";
 import { omissionsOfResult } from "./verdict/search-omissions.ts";
@@ -71,7 +71,9 @@ export function footnotesOf(
     ...undecidedNotes(verdict),
     ...claimNotes(result),
     ...(isUnderPass || verdict.findings.length > 0 ? [] : listNote("cut by", namedBoundTexts(verdict.statistics))),
-    ...(isUnderPass || !result.beyondBounds ? [] : [faint(walksTakenText(result.beyondBounds))]),
+    ...(isUnderPass || !result.beyondBounds
+      ? []
+      : [faint([walksTakenText(result.beyondBounds), ...exceptTexts(result)].join(" "))]),
     ...untestedNotes(result.cannotFail),
     ...(simulation ? unreachedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),

@@ -10,7 +10,10 @@ import {
 import type { CheckRequest } from "./requests.ts";
 
 /** The request that runs one trial alone. */
-export function requestOfTrial({ raised, walkOptions }: GrowthTrial, request: CheckRequest): CheckRequest {
+export function requestOfTrial(
+  { raised, walkOptions }: Pick<GrowthTrial, "raised" | "walkOptions">,
+  request: CheckRequest,
+): CheckRequest {
   const { set, fault } = settingsByFlag(raised.map(sizeSetting));
   return {
     ...request,

@@ -157,7 +157,7 @@ function growthTexts(
 ): readonly string[] {
   const again = (trial: GrowthTrial): string =>
     commandOfJob(trial.job ?? result.job, requestOfTrial(trial, request), host.command);
-  return growthLines(result, { paint, width, again });
+  return growthLines(result, { paint, width, again, withoutWalks: '--grow ""' });
 }
 
 const measurementTexts = (

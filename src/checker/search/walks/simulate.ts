@@ -162,8 +162,10 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   let walkFailure: WalkFailure | undefined;
   try {
     const last = findings.any || starts.length === 0 ? 0 : options.walks;
-    const block = options.maxWork === undefined ? walksPerBlock : walksPerRound;
     let workLeft = options.maxWork ?? Number.POSITIVE_INFINITY;
+    // A whole round of very deep walks would take many times the work.
+    const affordable = Math.min(walksPerRound, Math.ceil(workLeft / (2 * options.depth)));
+    const block = options.maxWork === undefined ? walksPerBlock : affordable;
     for (let from = 0; from < last && workLeft > 0 && !walkFailure && !watch.limit; from += block) {
       watch.show(total.counts);
       const reports = await runner.run(from, Math.min(last, from + block));

@@ -97,7 +97,8 @@ export function untestedText(checks: readonly Checked[]): string | undefined {
 }
 
 export function checkOfWarning(warning: Warning): Checked & { readonly verdict: "violated" } {
-  const { rule, message, span, details } = warning;
+  const { rule, message, span, found, hint, isFoundList } = warning;
+  const details = warning.details ?? (isFoundList ? () => [found, hint].filter(Boolean).join("\n") : undefined);
   const {
     suite = "input",
     file = span?.source.path ?? "",

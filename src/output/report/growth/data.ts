@@ -35,11 +35,18 @@ export const sizeValues = (sizes: readonly Size[]): Readonly<Record<string, numb
 /** The fields about larger sizes. A pass with an undecided larger size becomes inconclusive. */
 export function growthFields({ job, verdict, growth, beyondBounds }: JobResult): {
   readonly growth?: GrowthResult;
-  readonly beyondBounds?: { readonly set: Readonly<Record<string, number>>; readonly walks: number };
+  readonly beyondBounds?: {
+    readonly set: Readonly<Record<string, number>>;
+    readonly walks: number;
+    readonly except?: readonly string[];
+  };
   readonly verdict?: "inconclusive";
   readonly limit?: string;
 } {
-  if (beyondBounds) return { beyondBounds: { set: sizeValues(beyondBounds.raised), walks: beyondBounds.walks } };
+  if (beyondBounds) {
+    const { raised, walks, except } = beyondBounds;
+    return { beyondBounds: { set: sizeValues(raised), walks, ...(except.length > 0 && { except }) } };
+  }
   if (!growth) return {};
   const blocks = blocksOf(growth);
   const dataOf = (trial: GrowthTrial): GrowthResult["trials"][number] => {

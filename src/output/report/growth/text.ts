@@ -20,6 +20,8 @@ export interface GrowthTextOptions {
   readonly width: number;
   /** Returns the command, or the options, that repeat a trial alone. */
   readonly again: (trial: GrowthTrial) => string;
+  /** The option that turns off the walks beyond the bounds. */
+  readonly withoutWalks: string;
 }
 
 /** Returns no lines for a result without `growth`. Blocks and commands are never wrapped, so that they can be pasted. */
@@ -48,7 +50,16 @@ export function growthLines(result: JobResult, options: GrowthTextOptions): read
     ...ofOutcome("error").flatMap((trial) => [...notesOf([trial]), `    ${again(trial)}`]),
     ...notesOf(ofOutcome("skipped")),
     ...blockLines(result, paint),
+    ...(result.verdict.isBeyondBounds ? noteLines(limitText(result, options), (line) => line, width) : []),
   ];
+}
+
+/** A `bound` may be meant as a limit of the design, such as a budget of faults. Only the user can tell. */
+function limitText({ job, growth }: JobResult, { withoutWalks }: GrowthTextOptions): string {
+  const parameters = growth!.sizes.filter(({ name }) => job.model.parameters.some((one) => one.name === name));
+  const lines = parameters.map(({ name, value }) => `\`assume ${name} <= ${value}\``).join(" or ");
+  const declaration = `If the size is a limit of the design, such as a budget of faults, declare it with ${lines}. `;
+  return `${lines && declaration}To check only within the bounds, use \`${withoutWalks}\`.`;
 }
 
 function headline(result: JobResult, { paint, width }: GrowthTextOptions): readonly string[] {

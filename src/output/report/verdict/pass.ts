@@ -12,6 +12,7 @@ import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
 import { conditionalClaims } from "./conditions.ts";
+import { exceptTexts } from "./growth-checks.ts";
 import { cutBoundTexts, environmentTexts, fullNetworkText, heldProperties, mainParameters } from "./pass-scope.ts";
 import { unselectedConfigurations } from "./search-omissions.ts";
 import { passWording, statisticsText, visitedText } from "./verdict-line.ts";
@@ -77,6 +78,7 @@ function rows(result: JobResult, { paint, width, detail, growCommand }: PassOpti
   };
   const { properties, claims } = heldProperties(result);
   const conditional = conditionalClaims(verdict);
+  const except = exceptTexts(result);
   const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
   counted?.push(...fullNetworks.map(fullNetworkText));
   // The number would not include the sends that a full network has affected.
@@ -91,7 +93,17 @@ function rows(result: JobResult, { paint, width, detail, growCommand }: PassOpti
     ...row(properties.length + conditional.length > 0 ? "also" : "holds", factLines(otherResults(result), room)),
     ...row("reached", isFull ? list(claims, 1) : []),
     ...row("cut by", list(counted ?? cutBoundTexts(model, verdict.statistics), 2, [], total)),
-    ...row("beyond", beyond ? list(beyond.raised.map(sizeSetting), 1, [`${plural(beyond.walks, "walk")} with`]) : []),
+    ...row(
+      "beyond",
+      beyond
+        ? list(
+            beyond.raised.map(sizeSetting),
+            except.length > 0 ? 2 : 1,
+            [`${plural(beyond.walks, "walk")} with`],
+            except,
+          )
+        : [],
+    ),
     // The command is never wrapped, so that it can be pasted.
     ...row("try", growCommand ? [growCommand] : []),
     ...row("visited", factLines(searchTexts(result, isFull), room), paint.faint),
@@ -111,7 +123,9 @@ function briefLines(result: JobResult, { paint, width }: PassOptions): readonly 
     ...otherResults(result),
     ...named("cut by", cutBoundTexts(model, result.verdict.statistics)),
   ];
-  const walks = result.beyondBounds ? [`${plural(result.beyondBounds.walks, "walk")} beyond the bounds`] : [];
+  const walks = result.beyondBounds
+    ? [[`${plural(result.beyondBounds.walks, "walk")} beyond the bounds`, ...exceptTexts(result)].join(" ")]
+    : [];
   const search = factLines([...searchTexts(result, false), ...walks], width - 2).map(paint.faint);
   return [...factLines(facts, width - 2), ...search].map((line) => `  ${line}`);
 }

@@ -67,7 +67,7 @@ export function visitedText(verdict: Verdict): string {
 /** Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. */
 export const statisticsText = (statistics: Statistics, verdict: Verdict): string =>
   [
-    visitedText(verdict),
+    verdict.isBeyondBounds ? `at its own sizes: ${visitedText(verdict)}` : visitedText(verdict),
     ...(statistics.queue && verdict.findings.length === 0 ? [`${count(statistics.queue)} in the queue`] : []),
     plural(statistics.transitions, "transition"),
     `depth ${count(statistics.depth)}`,

@@ -45,7 +45,8 @@ async function outcome(text: string, flags = "") {
   const result = JSON.parse(output).results.at(-1);
   const warnings = result.warnings?.map((one: { message: string }) => one.message);
   const [passed, failed] = [result.beyondBounds?.set, result.growth?.trials[1].set];
-  return { exit, passed, failed, warnings: warnings?.length ? warnings : undefined };
+  const except = result.beyondBounds?.except;
+  return { exit, passed, except, failed, warnings: warnings?.length ? warnings : undefined };
 }
 
 const againOf = (output: string): string => /again +check (.*)/.exec(output)![1]!;
@@ -92,6 +93,23 @@ ${counter("")}model Checked from Counter\nrefines Small with { k = n }`;
     expect(await outcome(text, "--model Checked")).toEqual({ exit: 12, failed: { Max: 3 } });
   });
 
+  it("is found however deep the bound lies", async () => {
+    expect(await outcome(counter("invariant Byte: n < 256"), "--set Max=255")).toEqual({
+      exit: 12,
+      failed: { Max: 256 },
+    });
+  });
+
+  it("says whose counts it shows, and ends with the line that declares a limit", async () => {
+    const { output } = await run(counter(low));
+    expect(output).toContain("at its own sizes: 3 states");
+    expect(output.replace(/\s+/g, " ")).toMatch(
+      /`assume Max <= 2`\. To check only within the bounds, use `--grow ""`\. $/,
+    );
+    expect((await check({ file: "m.spec", text: counter(low) })).report).toMatch(/`grow:\s+\[\]`\.$/);
+    expect((await run(counter(low), "--grow Max")).output).not.toContain("assume");
+  });
+
   it("is the same for any number of workers and any seed", async () => {
     const text = counter(
       "state m: 0..7 = 0\naction mix(k in 0..7) { m := (m + k * n) mod 8 }\ninvariant I: n + m < 10",
@@ -102,6 +120,50 @@ ${counter("")}model Checked from Counter\nrefines Small with { k = n }`;
     const [first, second] = await Promise.all(traces);
     expect(first).toBeDefined();
     expect(second).toEqual(first);
+  });
+});
+
+describe("the limits of a specification", () => {
+  const log = (step: string) => `model Log
+param MaxEntries = 2
+state length: 0..9 = 0
+action add bound length < MaxEntries { length += 1 }
+model Primary
+param Max = 3
+state n: 0..Max = 0
+state written: 0..9 = 0
+action write bound n < Max - 1 { n += 1; written += ${step} }
+refines Log with { length = written }`;
+
+  it("do not include the bound of an abstract model", async () => {
+    expect(await outcome(log("1"), "--model Primary")).toEqual({ exit: 0, passed: { Max: 4 } });
+    expect(await outcome(log("if n = 3 then 2 else 1"), "--model Primary")).toEqual({ exit: 12, failed: { Max: 4 } });
+  });
+
+  it("end only the walks for the refinement if the abstract type is too small", async () => {
+    const text = log("1").replace("length: 0..9", "length: 0..MaxEntries");
+    expect((await outcome(text, "--model Primary")).exit).toBe(0);
+    const later = "state late: Bool = False\naction mark { late := n = 3 }\ninvariant Early: not late";
+    expect(await outcome(`${text}\n${later}`, "--model Primary")).toEqual({ exit: 12, failed: { Max: 4 } });
+  });
+
+  const mailbox = (limit: string, result: string) => `use "lockstep/objects/queue"
+model Mailbox
+param Max = 2
+history ops: Queue by User with { Value = Bool, Capacity = 2 }
+state n: 0..9 = 0
+state total: 0..9 = 0
+process User as u[1..1] {
+  action put bound ${limit} < Max { invoke ops.enqueue(True); n += 1; total := min(total + 1, 9); respond ops }
+  action take when n > 0 { invoke ops.dequeue(); respond ops with Some(${result}); n -= 1 }
+}
+invariant OneQueue: linearizable(ops)
+invariant Few: n <= Max`;
+
+  it("give no violation at the capacity of an object, but do for a wrong result", async () => {
+    expect(await outcome(mailbox("n", "True"))).toEqual({ exit: 0, passed: { Max: 3 } });
+    expect(await outcome(mailbox("total", "total < 3"))).toEqual({ exit: 12, failed: { Max: 3 } });
+    expect((await run(mailbox("total", "total < 3"))).output).toMatch(/no order explains dequeue/);
   });
 });
 
@@ -117,6 +179,32 @@ describe("a capacity that may be part of the design", () => {
     expect((await run(text, `--set ${size}`)).exit).toBe(12);
     for (const flags of ["--strict", "--strict --grow="])
       expect((await run(link(`${accept}\nnetwork unordered ${clause}`), flags)).exit).toBe(0);
+  });
+
+  it("saves the trace of the warning, and has it in a JUnit report", async () => {
+    const text = link("network unordered capacity 1 overflow drop");
+    const { files } = await run(text, "--trace-out t.json --junit r.xml");
+    expect(files["r.xml"]).toMatch(/4 receiver: on Data.*--set network.capacity=2/s);
+    const replayed = await runLine("--replay t.json", { ...files, "m.spec": text });
+    expect([replayed.exit, replayed.output]).toEqual([0, expect.stringContaining("still")]);
+  });
+
+  const lossy = (capacity: string, lag: number) => `model Lossy
+param Max = 2
+message Item from Sender to Receiver
+network fifo capacity ${capacity} overflow drop
+process Sender as sender { shared n: 0..Max = 0  action post bound n < Max { n += 1; send Item to receiver } }
+process Receiver as receiver { durable got: 0..Max = 0  on Item { got += 1 } }
+invariant Lag: not inFlight(Item) => sender.n - receiver.got <= ${lag}`;
+
+  it("keeps its losses while the bounds are raised", async () => {
+    expect(await outcome(lossy("1", 1))).toEqual({ exit: 12, failed: { Max: 3 } });
+    expect(await outcome(lossy("1", 2))).toEqual({ exit: 0, passed: { Max: 3, "network.capacity": 2 } });
+  });
+
+  it("gives a warning if the losses need it to lag behind its parameter", async () => {
+    const warnings = ["Lag is violated with Max=3, network.capacity=2"];
+    expect(await outcome(lossy("Max", 0))).toMatchObject({ exit: 15, warnings });
   });
 
   const later = (limit: string) => `state n: 0..60 = 0
@@ -146,10 +234,24 @@ describe("a parameter with another role", () => {
     ["a fault budget", `${node.replace("COUNT", "1")}\nfault restart { total: Max }`],
     ["the source of a fault budget", `param F = Max - 1\n${node.replace("COUNT", "1")}\nfault restart { total: F }`],
     ["a number of processes", node.replace("COUNT", "Max")],
+    [
+      "a number of ids",
+      "type Id = symmetric id[1..Max]\nstate ids: Set<Id> = {}\naction add(id in Id) { ids := {id} }",
+    ],
     ["limited by an assumption", "assume Max <= 2"],
   ])("is not raised if it is %s, but the others are", async (_name, role) => {
     const other = "param Other = 1\nstate m: 0..Other = 0\naction more bound m < Other { m += 1 }";
     expect(await outcome(counter(`${role}\n${other}\n${low}`))).toEqual({ exit: 0, passed: { Other: 2 } });
+  });
+
+  it("is raised if it is a supply of fresh values", async () => {
+    const text = `model Ids
+param Max = 2
+type Id = symmetric id[1..Max]
+state ids: Set<Id> = {}
+action add { pick id in fresh(Id); ids := ids ∪ {id} }
+invariant Few: len(ids) <= 2`;
+    expect(await outcome(text)).toEqual({ exit: 12, failed: { Max: 3 } });
   });
 
   it("is not raised if it is a lower limit", async () => {
@@ -165,7 +267,15 @@ describe("a parameter with another role", () => {
 
   it("rises in an invariant too, and is given up if that fails within the bounds", async () => {
     expect(await outcome(counter(""))).toEqual({ exit: 0, passed: { Max: 3 } });
-    expect((await outcome(counter("invariant Room: n + Max <= 4"))).exit).toBe(0);
+    const room = "invariant Room: Max <= 2";
+    expect(await outcome(counter(room))).toMatchObject({ exit: 0, passed: { Max: 3 }, except: ["Room"] });
+    expect((await run(counter(room))).output).toMatch(/walks with Max=3 \(not for Room\)/);
+    expect(await outcome(counter(`${room}\n${low}`))).toMatchObject({ exit: 12, failed: { Max: 3 } });
+  });
+
+  it("gives a warning if the same steps lead to other states", async () => {
+    const text = counter("state m: 0..Max = 0\naction more { m := min(m + 1, Max) }\ninvariant Two: m <= 2");
+    expect(await outcome(text)).toMatchObject({ exit: 15, warnings: ["Two is violated with Max=3"] });
   });
 
   const lease = (claim: string) => `model Lease
@@ -182,6 +292,16 @@ invariant Claim: ${claim}
     expect(await outcome(text)).toEqual({ exit: 15, warnings: ["Claim is violated with Wait=3"] });
     expect((await run(text.replace("param", `${accept}\nparam`))).exit).toBe(0);
   });
+
+  it.each(["invariant Early: now > 2 => renewed", 'action look { assert now <= 2 or renewed, "late" }'])(
+    "hides no other violation once the warning for `%s` is accepted",
+    async (early) => {
+      const text = (claim: string) => `${lease(claim).replace("param", `${accept}\nparam`)}${early}`;
+      expect(await outcome(text("now != 7"))).toMatchObject({ exit: 0, passed: { Wait: 3 } });
+      // Each trace to this has the steps of the new guard, but the old guard allows another.
+      expect(await outcome(text("now != 5"))).toMatchObject({ exit: 12, failed: { Wait: 3 } });
+    },
+  );
 
   it("fails if the violation also occurs with the old guard", async () => {
     const text = counter(`state m: 0..9 = 0\naction note when m < Max { m += 1 }\n${low}`);
@@ -217,6 +337,32 @@ describe("other configurations", () => {
     expect((await run(text)).exit).toBe(12);
   });
 
+  it.each(["Quorum = 1", "restart.total = 2"])("is not excused by a configuration that also has %s", async (other) => {
+    const text = checks(`param Quorum = 2
+process Node as p { volatile votes: 0..Quorum = 0  action vote when votes < Quorum { votes += 1 } }
+fault restart { total: 1 }
+check other { ${other}, Max = 3 } expect violates Low`);
+    expect(await outcome(text)).toMatchObject({ exit: 12, failed: { Max: 3 } });
+  });
+
+  it("names the excused property, and still checks it with the other sizes", async () => {
+    const text = (limit: number) =>
+      counter(`param Other = 1
+param Twice = 2 * Max
+state m: 0..Other = 0
+action more when n = 2 bound m < Other { m += 1 }
+invariant Low: n <= 2 and m <= ${limit}
+check default { } expect holds
+check three { Max = 3 } expect violates Low`);
+    expect(await outcome(text(2))).toEqual({ exit: 0, passed: { Max: 3, Other: 2 }, except: ["Low"] });
+    expect(await outcome(text(1))).toEqual({ exit: 12, failed: { Other: 2 } });
+  });
+
+  it("says how many members of a large family had walks", async () => {
+    const { output } = await run(counter("param K = 1\ncheck many for K in 1..14 { } expect holds"), "--config many");
+    expect(output).toContain("walks went beyond the bounds of 1 of 14 members");
+  });
+
   it("blames only the last member of a family, with a command that runs", async () => {
     const text = counter(`${low}\ncheck sizes for Max in 1..2 { } expect holds`);
     const { output } = await run(text, "--config sizes --json");
@@ -237,7 +383,8 @@ fault restart { total: 1 }`);
       /^ {2}beyond +[\d,]+ walks with Max=3\n {2}try +check m.spec --grow Nodes --grow restart.total /m,
     );
     expect((await run(text, "--grow=")).output).not.toContain("beyond");
-    expect((await check({ file: "m.spec", text }, { grow: [] })).beyondBounds).toBeUndefined();
+    for (const grow of [[], [""]])
+      expect((await check({ file: "m.spec", text }, { grow })).beyondBounds).toBeUndefined();
   });
 
   it("stands if the model only stops beyond a bound", async () => {
@@ -264,7 +411,7 @@ fault restart { total: 1 }`);
   });
 
   it("has more walks after a larger search", async () => {
-    const wide = counter("param Side = 2\nstate x: 0..Side = 0\naction move { x := (x + 1) mod Side }");
+    const wide = counter("param Side = 2\nstate x: 0..Side = 0\naction move(k in 0..1) { x := (2 * x + k) mod Side }");
     const walksAt = async (Side: number) =>
       (await check({ file: "m.spec", text: wide }, { set: { Side } })).beyondBounds!.walks;
     expect(await walksAt(100_000)).toBeGreaterThan(2 * (await walksAt(300)));
