@@ -233,6 +233,8 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
   readonly beyondBounds?: {
     readonly set: Readonly<Record<string, number>>;
     readonly walks: number;
+    /** The properties and assertions that they have left out at some of these sizes. */
+    readonly except?: readonly string[];
   };
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.

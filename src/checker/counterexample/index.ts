@@ -31,6 +31,7 @@ export { encodeFinding } from "./encode-finding.ts";
 export { executedOn } from "./executed.ts";
 export { culprits, explain } from "./explain.ts";
 export { type Explanation, explainFinding, formulaText } from "./explanation.ts";
+export { failingProperties } from "./failing-property.ts";
 export {
   type FormattedTrace,
   formatTrace,

@@ -187,7 +187,7 @@ class WalksBeyondBounds {
     }
     const needed = work(() => withNeededSizes(found, job.model, jobs));
     const { finding, network } = needed;
-    const [goal, raised] = [goalOf(found.finding), jobs.raisedOf(needed.sizes)];
+    const [goal, raised] = [goalOf(found.finding, found.machine), jobs.raisedOf(needed.sizes)];
     const alone: Round = { ...round, goals: goal === undefined ? round.goals : [goal], share: round.share / 2 };
     const others: Round = { ...round, goals: round.goals.filter((one) => one !== goal) };
     /** The other goals keep all sizes, and this one keeps the other sizes. */
@@ -219,7 +219,11 @@ class WalksBeyondBounds {
     // Another trace may violate the same goal under the old rules.
     const again = rule?.withOwnRules && (await this.#walk(alone, rule.withOwnRules));
     const [other] = again?.verdict.findings ?? [];
-    if (other?.kind === finding.kind && goalOf(other) === goal && !work(() => runWithinBounds(other, job.model)))
+    if (
+      other?.kind === finding.kind &&
+      goalOf(other, again!.machine) === goal &&
+      !work(() => runWithinBounds(other, job.model))
+    )
       return this.#violation(work(() => retraced(other, needed.sizes, jobs)) ?? asWritten, walked);
     const size = rule?.size ?? raised.at(-1)!;
     const span = job.model.parameters.find(({ name }) => name === size.name)?.span ?? job.configuration.span;

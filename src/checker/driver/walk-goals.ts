@@ -1,7 +1,8 @@
 /** The goals of the walks beyond the bounds, which are the properties and assertions, and the model that has only some. */
 import { cached } from "../../base/support/index.ts";
 import { allCodeIn, type Model, type Property, type Stmt } from "../../language/ir/index.ts";
-import type { Finding } from "../counterexample/index.ts";
+import { type Finding, failingProperties } from "../counterexample/index.ts";
+import type { Machine } from "../interpreter/index.ts";
 import { isClaim } from "./raised-job.ts";
 
 const assertionGoal = (why: string): string => `the assertion "${why}"`;
@@ -13,12 +14,12 @@ export const goalsOf = ({ properties, actions }: Model): readonly string[] => [
 ];
 
 /** The goal that is violated, or that cannot be evaluated. Undefined for a model error in a step. */
-export const goalOf = (finding: Finding): string | undefined =>
-  finding.kind === "error" && finding.failure.kind === "assertion"
-    ? assertionGoal(finding.failure.message)
-    : "property" in finding
-      ? finding.property?.name
-      : undefined;
+export function goalOf(finding: Finding, machine: Machine): string | undefined {
+  if (finding.kind !== "error") return "property" in finding ? finding.property.name : undefined;
+  if (finding.failure.kind === "assertion") return assertionGoal(finding.failure.message);
+  const [first] = finding.trace && !finding.label ? failingProperties(finding.trace, machine) : [];
+  return first?.property.name;
+}
 
 /**
  * An assertion that is not among `goals` blocks the steps in which it would fail. Abstract models lose their bounds,
