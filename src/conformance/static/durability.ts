@@ -12,7 +12,7 @@ import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { Model, Type } from "../../language/ir/index.ts";
 import { calleeOf, declarationOf, type FunctionNode, isFunction, nameOf } from "./calls.ts";
 import type { Codebase } from "./code.ts";
-import type { CodeNames } from "./names.ts";
+import { type CodeNames, isNamed } from "./names.ts";
 import {
   initialPathState,
   mapPaths,
@@ -58,7 +58,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
   const unfollowed: Durability["unfollowed"][number][] = [];
   const isRestoring = (node: Node) =>
     node.getAncestors().some((one) => isFunction(one) && names.restore.includes(nameOf(one)));
-  /** The functions that persist. What they do with the data is taken on trust. */
+  /** The functions that persist. Which data they write is taken on trust. */
   const writers = new Set<Node>();
   const addUnfollowed = (node: Node, variables: Iterable<string>, reason: string) => {
     for (const name of new Set(variables))
@@ -78,6 +78,10 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     send: (call: CallExpression, paths: PathStates) => keep(sent, call, paths),
     reportUnawaited: (call) => void unawaited.add(call),
     reportUnknown: (call) => void unknownWrites.add(call),
+    isTracePoint(call) {
+      const callee = calleeOf(call);
+      return callee !== undefined && isNamed(names.trace, callee.name, callee.receivers);
+    },
     isExcused(node) {
       if (isRestoring(node)) return true;
       const reason = reasonAt(node);
@@ -131,7 +135,10 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     sends: seen.sends.size,
     persists: seen.persists.size,
     excuses: [...excuses].map(([node, reason]) => ({ span: code.spanOf(node), reason })),
-    unknownWrites: [...unknownWrites].map((call) => ({ name: calleeOf(call)!.name, span: code.spanOf(call) })),
+    unknownWrites: [...unknownWrites].map((call) => ({
+      name: calleeOf(call)?.name ?? call.getExpression().getText(),
+      span: code.spanOf(call),
+    })),
     unfollowed,
   };
 

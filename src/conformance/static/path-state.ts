@@ -26,17 +26,27 @@ interface Change {
   readonly promise?: string | undefined;
 }
 
+export type Holders = readonly string[];
+
+/** Among `Holders`, it stands for the value that is on its way to an `await`, a `.then` or a caller. */
+export const currentValue = "(value)";
+
 export interface PathState {
   /** The unpersisted changes, keyed by variable name and source location. */
   readonly changed: ReadonlyMap<string, Change>;
   /** Local variables that were set to `true` or `false`, keyed by the location of their declaration. */
   readonly flags: ReadonlyMap<string, boolean>;
   readonly steps: readonly Waypoint[];
-  /** The latest write, if its type is unknown and nothing has waited for it yet. */
-  readonly unknownWrite?: CallExpression | undefined;
+  /** The writes of unknown type that nothing has waited for, each with the variables and fields that hold its result. */
+  readonly unknownWrites: ReadonlyMap<CallExpression, Holders>;
 }
 
-export const initialPathState: PathState = { changed: new Map(), flags: new Map(), steps: [] };
+export const initialPathState: PathState = {
+  changed: new Map(),
+  flags: new Map(),
+  steps: [],
+  unknownWrites: new Map(),
+};
 
 /** A set of paths with distinct abstract states, keyed by `pathKey`. */
 export type PathStates = ReadonlyMap<string, PathState>;
@@ -50,8 +60,8 @@ export function pathKey(path: PathState): string {
     .map(([cause, { isBeingWritten, promise = "" }]) => (isBeingWritten ? `${cause}…${promise}` : cause))
     .sort();
   const flags = [...path.flags].map(([name, value]) => `${name}=${value}`).sort();
-  const write = path.unknownWrite;
-  return `${changed.join(" ")}|${flags.join(" ")}|${write ? placeOf(write) : ""}`;
+  const writes = [...path.unknownWrites].map(([write, holders]) => `${placeOf(write)}=${holders}`).sort();
+  return `${changed.join(" ")}|${flags.join(" ")}|${writes.join(" ")}`;
 }
 
 export const pathStatesOf = (paths: Iterable<PathState>): PathStates => {
@@ -103,12 +113,17 @@ export function withChange(path: PathState, name: string, node: Node): PathState
   return { ...path, changed: changed.set(cause, { name, node, at: path.steps.length }) };
 }
 
-/** Adds the changes of `start` that `end` has written, as changes whose write is still in progress. */
+/** Adds what `end` has written or waited for since `start`, as writes that are still in progress. */
 export function withUnfinishedWrites(end: PathState, start: PathState, promise?: string): PathState {
   const written = [...start.changed].map(
     ([cause, change]) => [cause, { ...change, isBeingWritten: true, promise }] as const,
   );
-  return { ...end, changed: new Map<string, Change>([...written, ...end.changed]) };
+  const awaited = [...start.unknownWrites].map(([write, holders]) => [write, withHolder(holders, promise)] as const);
+  return {
+    ...end,
+    changed: new Map<string, Change>([...written, ...end.changed]),
+    unknownWrites: new Map([...awaited, ...end.unknownWrites]),
+  };
 }
 
 /** Removes the changes whose write is complete once the promise in `stored` has settled. */
@@ -121,8 +136,24 @@ export function withFinishedWrites(paths: PathStates, stored: Node): PathStates 
   }));
 }
 
-export const withUnknownWrite = (paths: PathStates, unknownWrite: CallExpression | undefined): PathStates =>
-  mapPaths(paths, (path) => ({ ...path, unknownWrite }));
+export const withHolder = (holders: Holders, holder: string | undefined): Holders =>
+  holder === undefined || holders.includes(holder) ? holders : [...holders, holder].sort();
+
+/** Gives new holders to each unknown write that `holder` holds. If `change` returns `undefined`, the write has finished. */
+export function mapHeldWrites(
+  paths: PathStates,
+  holder: string,
+  change: (holders: Holders, write: CallExpression) => Holders | undefined,
+): PathStates {
+  if (![...paths.values()].some(({ unknownWrites }) => unknownWrites.size > 0)) return paths;
+  return mapPaths(paths, (path) => {
+    const writes = [...path.unknownWrites].flatMap(([write, holders]) => {
+      const next = holders.includes(holder) ? change(holders, write) : holders;
+      return next ? [[write, next] as const] : [];
+    });
+    return { ...path, unknownWrites: new Map(writes) };
+  });
+}
 
 export function withoutChanges(
   path: PathState,

@@ -5,8 +5,9 @@ import { calleeOf, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts
 /** What a call or another expression gives. The types of packages are unknown, like `any`. */
 type ResultKind = "promise" | "value" | "unknown";
 
-/** The functions with which Node's `fs` writes synchronously. */
-const synchronousWrite = /^(?:writeFile|appendFile|writev?|fsync|fdatasync|rename|close)Sync$/;
+/** The functions with which Node's `fs` changes files synchronously. */
+const synchronousWrite =
+  /^(?:writeFile|appendFile|writev?|fsync|fdatasync|rename|open|close|mkdir|rm|rmdir|unlink|link|symlink|f?truncate|copyFile|cp|f?chmod)Sync$/;
 
 /**
  * It is a promise if the callee is `async`, is declared to return one, or returns the result of such a call. A callee that
@@ -75,7 +76,7 @@ export function isReturned(call: Node): boolean {
 }
 
 /** Returns the node that receives a value, through parentheses, casts, and the branches of `?:`, `&&`, `||` and `??`. */
-function userOf(value: Node): Node {
+export function userOf(value: Node): Node {
   const node = withWrappers(value);
   const parent = node.getParentOrThrow();
   const isBranch = Node.isConditionalExpression(parent)
@@ -86,10 +87,17 @@ function userOf(value: Node): Node {
   return isBranch ? userOf(parent) : parent;
 }
 
-/** Whether the call may report its end to a callback: it is passed a closure, or is inside `new Promise(…)`. */
-export const hasCallback = (call: CallExpression): boolean =>
-  call.getArguments().some(isClosure) ||
+/** Whether the call is in the function that `new Promise(…)` runs, and so may settle that promise through a callback. */
+export const isInNewPromise = (call: Node): boolean =>
   call.getFirstAncestor(isFunction)?.getParentIfKind(SyntaxKind.NewExpression)?.getExpression().getText() === "Promise";
+
+/** Whether a value goes on to an `await`, a caller or a chain such as `.catch(…)`, directly or through `Promise.all`. */
+export function isPassedOn(value: Node): boolean {
+  const user = userOf(value);
+  const outer = Node.isPropertyAccessExpression(user) ? user.getParent() : undefined;
+  if (Node.isCallExpression(outer) && isChained(outer)) return true;
+  return isAwaited(isPromiseArgument(value) ? user : value);
+}
 
 /** Returns the signature of a callee that has no body, such as a method of an interface. */
 function signatureOf(target: Node): Node | undefined {
@@ -112,7 +120,7 @@ export const isPromiseArgument = (node: Node): boolean =>
   /^Promise\./.test(node.getParentIfKind(SyntaxKind.CallExpression)?.getExpression().getText() ?? "");
 
 /** Returns the text of the variable or field that receives the call's result. */
-export function storedAs(call: CallExpression): string | undefined {
+export function storedAs(call: Node): string | undefined {
   const parent = call.getParent();
   if (Node.isVariableDeclaration(parent)) return parent.getName();
   const isAssignment = Node.isBinaryExpression(parent) && parent.getOperatorToken().isKind(SyntaxKind.EqualsToken);

@@ -5,7 +5,10 @@
  */
 import { type BinaryExpression, type CallExpression, Node, SyntaxKind } from "ts-morph";
 import { calleeOf, declarationOf, type FunctionNode, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
+import { droppedCallsOf } from "./dropped-calls.ts";
 import {
+  currentValue,
+  mapHeldWrites,
   mapPaths,
   mergePaths,
   type PathState,
@@ -13,15 +16,16 @@ import {
   pathStatesOf,
   withChange,
   withFinishedWrites,
+  withHolder,
   withoutChanges,
   withUnfinishedWrites,
-  withUnknownWrite,
 } from "./path-state.ts";
 import {
   dropsPromises,
-  hasCallback,
   isAwaited,
   isChained,
+  isInNewPromise,
+  isPassedOn,
   isPromiseArgument,
   isReturned,
   resultKindOf,
@@ -40,7 +44,8 @@ export interface WalkContext {
   reportUnawaited(call: CallExpression): void;
   /** Called at a persist call that would have to be awaited if it returned a promise, which is unknown. */
   reportUnknown(call: CallExpression): void;
-  /** Whether this change is exempt from the durability check, for example by an annotation. */
+  isTracePoint(call: CallExpression): boolean;
+  /** Whether this change or dropped call is exempt from the durability check, for example by an annotation. */
   isExcused(node: Node): boolean;
 }
 
@@ -54,9 +59,13 @@ export class ExpressionWalker {
   walk(node: Node, paths: PathStates): PathStates {
     if (paths.size === 0 || isFunction(node) || Node.isClassExpression(node)) return paths;
     if (Node.isCallExpression(node))
-      return isChained(node) && (isDiscarded(node) || storedAs(node))
-        ? this.#detached(node, paths)
-        : this.#call(node, paths);
+      return this.#received(
+        node,
+        paths,
+        isChained(node) && (isDiscarded(node) || storedAs(node))
+          ? this.#detached(node, paths)
+          : this.#call(node, paths),
+      );
     // The items of `Promise.all([…])` do not wait for each other.
     if (Node.isArrayLiteralExpression(node) && isPromiseArgument(node))
       for (const item of node.getElements()) this.walk(item, paths);
@@ -81,11 +90,16 @@ export class ExpressionWalker {
         this.walk(node.getExpression(), paths),
       );
     const after = node.forEachChildAsArray().reduce((before, child) => this.walk(child, before), paths);
-    if (Node.isAwaitExpression(node)) return withUnknownWrite(after, undefined);
-    // Any use of a stored promise is assumed to wait for it.
-    if (Node.isIdentifier(node) || Node.isPropertyAccessExpression(node)) return withFinishedWrites(after, node);
+    if (Node.isAwaitExpression(node)) return afterWaiting(after);
+    if (Node.isIdentifier(node) || Node.isPropertyAccessExpression(node)) {
+      // Any use of a stored promise is assumed to wait for it. With an unknown write, that must be visible.
+      const used = withFinishedWrites(after, node);
+      return mapHeldWrites(used, node.getText(), (holders) =>
+        isPassedOn(node) ? withHolder(holders, currentValue) : holders,
+      );
+    }
     if (Node.isNewExpression(node) && node.getExpression().getText() === "Promise")
-      return this.#runCallbacks(node.getArguments().filter(isFunction), after);
+      return this.#received(node, paths, this.#runCallbacks(node.getArguments().filter(isFunction), after));
     return this.#change(this.#context.effects.replacedBy(node), node, after);
   }
 
@@ -149,10 +163,11 @@ export class ExpressionWalker {
       const fn = isFunction(given) ? given : Node.isIdentifier(given) ? declarationOf(given) : undefined;
       return fn ? [fn] : [];
     });
-    if (isChained(call)) after = withUnknownWrite(after, undefined);
+    if (isChained(call)) after = afterWaiting(after);
     switch (kind) {
       case "send":
-        for (const { unknownWrite } of after.values()) if (unknownWrite) this.#context.reportUnknown(unknownWrite);
+        for (const { unknownWrites } of after.values())
+          for (const write of unknownWrites.keys()) this.#context.reportUnknown(write);
         this.#context.send(call, after);
         return after;
       case "update":
@@ -172,37 +187,56 @@ export class ExpressionWalker {
     if (isAwaited(call)) return this.#context.enter(fn, given, call);
     const result = resultKindOf(call);
     if (result === "promise") return this.#enterUnawaited(fn, given, call);
-    return mapPaths(this.#context.enter(fn, given, call), (path) => {
-      const write = path.unknownWrite;
-      if (!write || !isReturned(write) || hasCallback(write)) return path;
+    return mapResults(given, this.#context.enter(fn, given, call), (holders, write) => {
       // The function passes on the result of the write, so its return type can declare that.
-      if (
-        result === "value" &&
-        fn.containsRange(write.getPos(), write.getEnd()) &&
-        fn.getSourceFile() === write.getSourceFile()
-      )
-        return { ...path, unknownWrite: undefined };
+      if (result === "value") return undefined;
       if (isDiscarded(call)) this.#context.reportUnknown(write);
-      return path;
+      return holders;
     });
+  }
+
+  /** Unless `node` is passed on, the unknown writes whose result it has are now held by its variable, or by nothing. */
+  #received(node: Node, before: PathStates, after: PathStates): PathStates {
+    return mapResults(before, after, (holders) =>
+      isPassedOn(node) || isInNewPromise(node)
+        ? holders
+        : withHolder(
+            holders.filter((one) => one !== currentValue),
+            storedAs(node),
+          ),
+    );
   }
 
   /**
    * A write of unknown type is reported at once if its result is dropped. If the result is kept or returned, or a callback
-   * may get it, it is reported only at a send that comes before the next `await`.
+   * may get it, it is reported only at a send before which nothing has waited for it.
    */
   #persist(call: CallExpression, closures: readonly FunctionNode[], paths: PathStates): PathStates {
+    const context = this.#context;
     const result = isAwaited(call) && !isReturned(call) ? "value" : resultKindOf(call);
-    if (result === "promise" && !isAwaited(call)) {
-      this.#context.reportUnawaited(call);
-      return paths;
-    }
-    const names = this.#context.effects.persistedBy(call);
+    const dropped = droppedCallsOf(call, (one) => context.isTracePoint(one) || context.isExcused(one));
+    const unawaited = result === "promise" && !isAwaited(call) ? [call] : closures.length > 0 ? [] : dropped.promise;
+    for (const one of unawaited) context.reportUnawaited(one);
+    if (unawaited.length > 0) return paths;
+    const names = context.effects.persistedBy(call);
     const written = mapPaths(paths, (path) => withoutChanges(path, names));
-    if (result !== "unknown" || ![...paths.values()].some(({ changed }) => changed.size > 0))
-      return this.#runCallbacks(closures, written);
-    if (isDiscarded(call) && closures.length === 0 && !hasCallback(call)) this.#context.reportUnknown(call);
-    return withUnknownWrite(this.#runCallbacks(closures, withUnknownWrite(written, undefined)), call);
+    const inner = [...dropped.promise, ...dropped.unknown];
+    if (result !== "unknown" && inner.length === 0) {
+      const finished = mapPaths(written, (path) => (names === "all" ? { ...path, unknownWrites: new Map() } : path));
+      return this.#runCallbacks(closures, finished);
+    }
+    const after = this.#runCallbacks(closures, written);
+    if (![...paths.values()].some(({ changed }) => changed.size > 0)) return after;
+    const hasCallback = closures.length > 0 || isInNewPromise(call);
+    const lost = [...inner, ...(result === "unknown" && isDiscarded(call) ? [call] : [])];
+    if (!hasCallback && lost.length > 0) {
+      for (const one of lost) context.reportUnknown(one);
+      return after;
+    }
+    // `new Promise((done) => { disk.persist(done); })` stands for the write.
+    const holders = isInNewPromise(call) || result === "unknown" ? [currentValue] : [];
+    const write = result === "unknown" ? call : inner[0]!;
+    return mapPaths(after, (path) => ({ ...path, unknownWrites: new Map(path.unknownWrites).set(write, holders) }));
   }
 
   /** Analyses a chain such as `save().then(…)` that is not awaited. The statements after it run before it has written. */
@@ -251,6 +285,17 @@ export class ExpressionWalker {
     return known;
   }
 }
+
+/** Finishes the unknown writes whose result is being awaited. */
+const afterWaiting = (paths: PathStates): PathStates => mapHeldWrites(paths, currentValue, () => undefined);
+
+/** Changes the unknown writes whose result has become the current value between `before` and `after`. */
+const mapResults = (before: PathStates, after: PathStates, change: Parameters<typeof mapHeldWrites>[2]): PathStates =>
+  mapHeldWrites(after, currentValue, (holders, write) =>
+    [...before.values()].some(({ unknownWrites }) => unknownWrites.get(write)?.includes(currentValue))
+      ? holders
+      : change(holders, write),
+  );
 
 const isObject = (node: Node): boolean => Node.isObjectLiteralExpression(unwrap(node)) || isAssignedCopy(node);
 

@@ -27,7 +27,7 @@ it.each([
   ["disk: { persist(): void };", []],
   ["disk?: { persist: () => boolean };", []],
   ["disk: Store<number>;", []],
-  ["disk = { persist() { files.write(); } };", []],
+  ["disk = { persist() { files.write(); } };", ["unknown"]],
   ["disk = { persist: (): void => files.write() };", []],
   ["disk = { persist: () => files.writeFileSync() };", []],
 ])("a dropped write to `%s` gives %j", (members, expected) => {
@@ -43,6 +43,31 @@ it.each([
   ["this.disk.persist(() => {});", ["unknown"]],
   ["this.save();", ["unknown"]],
   ["this.saveAgain(); await flag;", ["unknown"]],
+  ["const done = this.disk.persist(); other().then(() => {});", ["unknown"]],
+  ["const done = this.disk.persist(); this.disk.flush().catch(() => {});", ["unknown"]],
+  ["const done = this.disk.persist(); done.catch(() => {});", ["unknown"]],
+  ["const done = this.disk.persist(); this.log();", ["unknown"]],
+  ["const done = this.disk.persist(); await this.log();", ["unknown"]],
+  ["const done = this.disk.persist(); await flag;", ["unknown"]],
+  ["const done = this.disk.persist(); flag.push(done);", ["unknown"]],
+  ["const done = this.disk.persist(); if (flag) await done;", ["unknown"]],
+  ["const done = this.save(); await flag;", ["unknown"]],
+  ["this.done = this.disk.persist(); this.wait();", ["unknown"]],
+  ["this.disk.persist(() => {}); await flag;", ["unknown"]],
+  [
+    "const one = this.disk.persist({ x: 1 }); this.z = 1; const two = this.disk.persist({ z: 1 }); await two;",
+    ["unknown"],
+  ],
+  ["const done = this.disk.persist(); this.log(); done.catch(() => {}); await done;", []],
+  ["const done = this.disk.persist(); await Promise.all([done, this.log()]);", []],
+  ["const done = this.disk.persist(); const next = done.then(() => {}); await next;", []],
+  ["const done = this.disk.persist(); return done.then(() => send());", []],
+  ["const done = this.save(); await done;", []],
+  ["this.done = this.disk.persist(); await this.wait();", []],
+  ["await this.disk.persist().catch(fail);", []],
+  ["this.disk.persist(() => {}); await this.disk.persist();", []],
+  ["await this.save(); await Promise.all(flag.map(() => { this.z = 1; return this.disk.persist(); }));", []],
+  ["await this.save(); await new Promise((done) => { this.z = 1; this.disk.persist(done); });", []],
   ["await this.disk.persist();", []],
   ["await (this.disk.persist() as any);", []],
   ["await (flag ? this.disk.persist() : this.other.persist());", []],
@@ -55,6 +80,7 @@ it.each([
   ["this.disk.persist() as void;", []],
 ])("`%s` without types gives %j", (body, expected) => {
   const members = `disk: any; save() { return this.disk.persist(); } saveAgain() { return this.save(); }
+    async log() { await this.disk.print(); } async wait() { await this.done; }
     saveNow(): void { return this.disk.persist(); }`;
   expect(writeVerdicts(classWith(members, body))).toEqual(expected);
 });
@@ -67,6 +93,38 @@ it.each([
   ["/** @returns {void} */ persist() { return files.write(); }", "this.persist();", []],
   ["", "/** @type {void} */ (this.disk.persist());", []],
 ])("JavaScript with `%s` and `%s` gives %j", (members, body, expected) =>
+  expect(writeVerdicts(classWith(members, body), "snippet.js")).toEqual(expected),
+);
+
+it.each([
+  ["persist() { this.disk.put(this.x); }", ["unknown"]],
+  ["persist(): void { fs.promises.writeFile(file, this.x); }", ["unknown"]],
+  ["persist() { fs.writeFile(file, this.x, () => {}); }", ["unknown"]],
+  ["persist() { this.write(); } write() { this.disk.put(); }", ["unknown"]],
+  ["persist() { this.disks.forEach((disk) => disk.put()); }", ["unknown"]],
+  ["async persist() { await this.disk.open(); void this.disk.put(); }", ["unknown"]],
+  ["persist() { this.write(); } async write() {}", unawaited],
+  ["persist() { this.disk.put().catch(fail); }", unawaited],
+  ["persist() { this.queue = this.queue.then(() => this.disk.put()); }", unawaited],
+  ["persist() { this.disks.forEach(async (disk) => { await disk.put(); }); }", unawaited],
+  ["persist() { this.queue = this.queue.then(() => this.disk.put()); return this.queue; }", []],
+  ["persist() { console.log(1); trace(2); fs.mkdirSync(dir); fs.writeFileSync(file, JSON.stringify(this)); }", []],
+  ["persist() { if (!exists(file)) return; const text = encode(this); this.disk.put(text) as void; }", []],
+  ["store: { put(): void }; persist() { this.store.put(); this.persistAgain(); } persistAgain() {}", []],
+  ["rows = []; keys: Map<string, number>; persist() { this.rows.push(1); this.keys.set(key, 1); }", []],
+  ["async persist() { await this.disk.put(); }", []],
+  ["persist() { return new Promise((done) => { fs.writeFile(file, this.x, done); }); }", []],
+  ["async persist() { await this.disk.put();\n// not durable: only statistics\nthis.metrics.count(); }", []],
+])("awaiting `%s` gives %j", (members, expected) =>
+  expect(writeVerdicts(classWith(members, "await this.persist();"))).toEqual(expected),
+);
+
+it.each([
+  ["persist() { this.disk.put(); }", "this.persist();", ["unknown"]],
+  ["persist(done) { fs.writeFile(file, this.x, done); }", "this.persist(() => {});", ["unknown"]],
+  ["persist(done) { fs.writeFile(file, this.x, done); }", "return this.persist(() => send());", []],
+  ["constructor() { this.rows = new Map(); } persist() { this.rows.set(1, 2); }", "this.persist();", []],
+])("JavaScript with its own `%s` and `%s` gives %j", (members, body, expected) =>
   expect(writeVerdicts(classWith(members, body), "snippet.js")).toEqual(expected),
 );
 
