@@ -31,7 +31,10 @@ export class Condition {
     const source = String(this.#fn)
       .replace(/\(0,\s*__vi\w+\.(\w+)\)|__vi\w+\.(\w+)/g, "$1$2")
       .replace(/\s+/g, " ");
-    const rule = value === false ? "" : "\nA condition must return true or false, or else assert and return nothing.";
+    const rule =
+      value === false
+        ? ""
+        : `\nA condition must return true or false, or else assert and return nothing.${remedyFor(value)}`;
     return { kind, message: `${kind} returned ${textOf(value)}${source.length > 200 ? "" : `: ${source}`}${rule}` };
   }
 
@@ -64,6 +67,13 @@ const textOf = (value: unknown): string =>
 /** In Vitest and Chai, `({ db }) => expect(db.size).toBe(1)` returns the assertion, so that more can be chained. */
 const isAssertion = (value: unknown): boolean =>
   /Assertion$/.test(Object.getPrototypeOf(Object(value))?.constructor?.name);
+
+/** What to write if the condition was meant to assert. */
+function remedyFor(value: unknown): string {
+  if (value === undefined) return "\nTo assert only in some states, write `{ if (…) assert(…); }`.";
+  const isOfAssertions = Array.isArray(value) && value.every((item) => item === undefined || isAssertion(item));
+  return isOfAssertions ? "\nTo wait for several assertions, write `async (…) => { await Promise.all(…); }`." : "";
+}
 
 /** Correct code may fail `atUntil` if a fault leaves it no time. That is suspected in the last quarter of a run. */
 export function lateFaultNotes({ violation, steps }: Counterexample, { until }: Settings): readonly string[] {

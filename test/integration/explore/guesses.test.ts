@@ -147,6 +147,13 @@ describe("a condition that returns `undefined` in every state", () => {
   it.each([
     ({ db }) => db.get("paid"),
     ({ db }) => db.get("sent") && db.get("order")?.isPaid,
+    ({ db }) => db.get("orders")?.some((order) => order.isPaid),
+    ({ db }) => db.get("order")?.items.isEmpty(),
+    ({ db }) => db.get("order") && [1].includes(db.get("order")),
+    ({ db }) => db.get("order") && Number.isInteger(db.get("order").total),
+    ({ db }) => {
+      if (db.has("order")) return db.get("order").includes(1);
+    },
     ({ a }) => a,
     ({ db }) => isPaid(db),
     ({ orders }) => orders.lookUp(1),
@@ -163,11 +170,22 @@ describe("a condition that returns `undefined` in every state", () => {
     expect((await outcomeOf({ ...options, atEnd, replay })).verdict).toBe("violated");
   });
 
+  it("says how to wait for several assertions", async () => {
+    const atEnd = ({ db }) => Promise.all([...db.values()].map(async (value) => expect(value).toBe(true)));
+    const { violation } = (await outcomeOf({ ...options, atEnd })).counterexample;
+    expect(violation.message).toContain("write `async (…) => { await Promise.all(…); }`");
+  });
+
   it.each([
     ({ db }) => expect(db.size).toBe(1),
     ({ db }) => db.get("order") && expect(db.size).toBe(2),
     ({ db }) => db.forEach((value) => void expect(value).toBe(true)),
     ({ db }) => verify(db),
+    ({ db }) => db.get("sent") && verify(db),
+    ({ db }) => db.get("orders")?.forEach((order) => void expect(order.isPaid).toBe(true)),
+    async ({ db }) => {
+      await Promise.all([...db.values()].map(async (value) => expect(value).toBe(true)));
+    },
     ({ orders }) => orders.verify(),
     ({ db }) => {
       if (db.size === 0) return;
