@@ -45,6 +45,12 @@ export interface PostgresOptions extends ServerOptions {
   readonly collation?: string;
 }
 
+/** Options of {@link redis}. */
+export interface RedisOptions extends ServerOptions {
+  /** Whether `SCAN` and its relatives return `COUNT` items at a time (`"pages"`, the default), or all at once (`"whole"`). */
+  readonly scans?: "pages" | "whole";
+}
+
 /** A private server. Nodes connect to it with their own clients, and conditions see its committed `Data`. */
 export interface ServerStore<Data> {
   readonly url: string;
@@ -86,7 +92,7 @@ export function postgres<Data = PostgresData>(options: PostgresOptions = {}): Pr
 }
 
 /** Like {@link postgres}, for Redis or Valkey. */
-export function redis<Data = RedisData>(options: ServerOptions = {}): Promise<ServerStore<Data>> {
+export function redis<Data = RedisData>(options: RedisOptions = {}): Promise<ServerStore<Data>> {
   return enqueue("redis", options, callerOf(redis));
 }
 
@@ -95,7 +101,7 @@ function problemWith(kind: ServerKind, options: unknown): string | undefined {
   const isAddress = (name: string) => /^(?:url|uri|connection\w*|host|port|database|socket)$/.test(name);
   if (!isOptionsObject(options) || Object.keys(options).some(isAddress))
     return "expected options such as `{ setup }`. Lockstep starts a private server, and accepts no URL of an existing one";
-  const validated = validateOptions(kind === "postgres" ? kind : "server", options);
+  const validated = validateOptions(kind, options);
   return "problem" in validated ? validated.problem : undefined;
 }
 
@@ -103,7 +109,11 @@ let sharedThread: DatabaseThread | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Each `setup` has the environment to itself. */
-async function enqueue<Data>(kind: ServerKind, options: PostgresOptions, caller: Caller): Promise<ServerStore<Data>> {
+async function enqueue<Data>(
+  kind: ServerKind,
+  options: PostgresOptions & RedisOptions,
+  caller: Caller,
+): Promise<ServerStore<Data>> {
   const activity = currentActivity();
   if (activity)
     throw activity.refuse("usage", `calls \`${kind}()\``, `Call it before the search: \`const db = await ${kind}()\`.`);
@@ -123,7 +133,16 @@ async function enqueue<Data>(kind: ServerKind, options: PostgresOptions, caller:
 
 async function createStore<Data>(
   kind: ServerKind,
-  { setup, allow = [], bin, exact = false, now: time, overlap = "commits", collation }: PostgresOptions,
+  {
+    setup,
+    allow = [],
+    bin,
+    exact = false,
+    now: time,
+    overlap = "commits",
+    collation,
+    scans,
+  }: PostgresOptions & RedisOptions,
 ): Promise<ServerStore<Data>> {
   if (!sharedThread || sharedThread.failure)
     sharedThread = new DatabaseThread(join(files.packageFolder, "dist", "database-thread.js"));
@@ -162,6 +181,6 @@ async function createStore<Data>(
   const { hostname: host, username: user, password, pathname } = new URL(url);
   const store = Object.freeze({ url, host, port, user, password, database: pathname.slice(1), close });
   for (const constant of [store, close]) heldValues.set(constant, () => []);
-  servers.set(store, { kind, port, thread, isExact: exact, now, overlap });
+  servers.set(store, { kind, port, thread, isExact: exact, now, overlap, hasWholeScans: scans === "whole" });
   return store;
 }

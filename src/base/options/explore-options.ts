@@ -60,7 +60,7 @@ const operationCase: types.ValueType = {
 };
 
 /** The options of `postgres` and `redis`. */
-export const server = {
+const server = {
   setup: {
     library: types.valueType("text or a function", (value) => typeof value === "string" || typeof value === "function"),
   },
@@ -69,6 +69,8 @@ export const server = {
   exact: { library: types.boolean },
   now: { library: time },
 };
+
+export const redis = { ...server, scans: { library: types.oneOf("pages", "whole") } };
 
 export const postgres = {
   ...server,

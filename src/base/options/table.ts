@@ -1,7 +1,7 @@
 /** The options of every command and library function. The function `lockstep` has those of `compare`. */
 import { cluster, node } from "./cluster-options.ts";
 import { asyncProcess, code, compare, simulate } from "./code-options.ts";
-import { explore, postgres, server } from "./explore-options.ts";
+import { explore, postgres, redis } from "./explore-options.ts";
 import { conform, history, merge } from "./log-options.ts";
 import { check, evaluate, fmt, load, prove, view } from "./model-options.ts";
 import type { OptionSpec, OptionSpecs } from "./option.ts";
@@ -15,7 +15,7 @@ export const optionTable = {
   fmt,
   eval: evaluate,
   explore,
-  server,
+  redis,
   postgres,
   compare,
   simulate,

@@ -6,10 +6,11 @@ export interface Server {
   readonly kind: ServerKind;
   readonly port: number;
   readonly thread: DatabaseThread;
-  /** The options `exact`, `now` and `overlap`. */
+  /** The options `exact`, `now`, `overlap` and `scans`. */
   readonly isExact: boolean;
   readonly now: number | undefined;
   readonly overlap: Overlap;
+  readonly hasWholeScans: boolean;
 }
 
 export const servers = new WeakMap<object, Server>();

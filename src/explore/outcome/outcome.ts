@@ -177,6 +177,8 @@ export interface SavedFailure {
   readonly dataTime?: number;
   /** The conditions that are known to be predicates, so that `undefined` fails in the replay too. */
   readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
+  /** The Redis stores that had `scans: "whole"`. */
+  readonly wholeScans?: readonly string[];
   /** With `operations`: where it has happened. */
   readonly case?: SavedCase;
   readonly steps: readonly string[];
@@ -316,7 +318,7 @@ export interface UnreachedPart {
 export interface Remark {
   readonly severity: "warning" | "advice" | "note";
   readonly message: string;
-  /** For a warning: the line of the options that accepts it. */
+  /** The line of the options that accepts a warning, or that turns off the default which the advice is about. */
   readonly accept?: string;
   /** Set if it is about something that the search has not reached. */
   readonly kind?: UnreachedPart["kind"];

@@ -28,6 +28,7 @@ import { elapseLabel, precedesFifthFormat } from "../trace/saved-failure.ts";
 import { Counts } from "./findings.ts";
 import { clientTimeNotes } from "./omissions.ts";
 import { SearchAttempt, type Verdict } from "./search-attempt.ts";
+import { unfinishedScanAdvice } from "./unfinished-scans.ts";
 
 export interface ExplorationInput {
   readonly settings: Settings;
@@ -87,8 +88,14 @@ class Exploration {
     this.#mode = saved ? "replay" : searchModeOf(settings);
     this.#code = new UserCode(runtime, settings, source);
     this.#plan = firstPlan(settings, this.#code.servers.size > 0);
-    for (const server of this.#code.servers.values())
-      server.hasWholeScans = precedesFifthFormat(settings.staging?.replayed ?? saved);
+    const replayed = settings.staging?.replayed ?? saved;
+    const isOlder = precedesFifthFormat(replayed);
+    for (const search of this.#code.servers.values()) {
+      search.allowsInexactSettings = isOlder;
+      search.hasWholeScans = replayed
+        ? isOlder || !!replayed.wholeScans?.includes(search.name)
+        : search.server.hasWholeScans;
+    }
     for (const kind of saved?.predicates ?? []) this.#learned.predicates.add(kind);
     this.#follower =
       input.machine && new ModelFollower(input.machine, settings.sequences ?? [], () => runtime.realNow());
@@ -190,6 +197,7 @@ class Exploration {
       ...(verdict.verdict === "holds" && this.#mode !== "replay" ? code.unusedStandIns : []),
       ...(code.modules?.packages.advice ?? []).map((message) => asAdvice(message)),
       ...notes.map(asNote),
+      ...(verdict.verdict === "violated" ? unfinishedScanAdvice(verdict.counterexample.steps) : []),
     ];
   }
 

@@ -19,6 +19,7 @@ import {
   fourthFormat,
   hasPlainHttpCalls,
   isFirstFormat,
+  precedesFifthFormat,
   precedesFourthFormat,
   savedFailureOf,
 } from "../trace/saved-failure.ts";
@@ -257,9 +258,11 @@ export class SearchAttempt {
 
   *#violated({ failure: { thrown, ...violation }, run, seed, isShortest = false }: Violated): Pausable<Verdict> {
     const { inspector } = this.#runtime;
-    const { saved, start, learned, code } = this.#input;
+    const { settings, saved, start, learned, code } = this.#input;
     const { now, dataTime } = start;
-    const hasPages = [...code.servers.values()].some((one) => one.server.kind === "redis" && !one.hasWholeScans);
+    const servers = [...code.servers.values()];
+    const isFifthFormat = servers.length > 0 && !precedesFifthFormat(settings.staging?.replayed ?? saved);
+    const wholeScans = servers.flatMap(({ name, hasWholeScans }) => (isFifthFormat && hasWholeScans ? name : []));
     const predicates = [...learned.predicates].filter((kind) => learned.silentConditions.has(kind));
     this.thrown = thrown;
     yield* settleStatementLines(run);
@@ -276,7 +279,8 @@ export class SearchAttempt {
               now,
               dataTime,
               predicates: predicates.length > 0 ? predicates : undefined,
-              format: hasPages ? format : run.checked.system.connectsForFail ? fourthFormat : undefined,
+              wholeScans: wholeScans.length > 0 ? wholeScans : undefined,
+              format: isFifthFormat ? format : run.checked.system.connectsForFail ? fourthFormat : undefined,
             }),
     };
     return { verdict: "violated", counterexample };

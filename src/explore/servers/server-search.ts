@@ -57,6 +57,8 @@ export class ServerSearch {
   listsPublished = false;
   /** See `ServerRequest`. It is set before the first step. */
   hasWholeScans = false;
+  /** See `ServerRequest`. It is set before the first step. */
+  allowsInexactSettings = false;
   #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
   /** By state and request. A step that draws random values is also kept by seed. */
   readonly #steps = new Map<string, ServerStep>();
@@ -120,6 +122,7 @@ export class ServerSearch {
           hasCoarseClock: this.hasCoarseClock,
           listsPublished: this.listsPublished,
           hasWholeScans: this.hasWholeScans,
+          allowsInexactSettings: this.allowsInexactSettings,
         }),
       ),
     );

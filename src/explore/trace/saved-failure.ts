@@ -15,7 +15,7 @@ export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved
 /** Before format 4, connecting is a call only with `outage`, and `fail` always resets a connection. */
 export const precedesFourthFormat = (saved: SavedFailure | undefined): boolean => /\/[123]$/.test(saved?.format ?? "");
 
-/** Before format 5, a scan of Redis returns everything in its first page. */
+/** Before format 5, a scan of Redis returns everything in its first page, and fewer uses of PostgreSQL's settings are refused. */
 export const precedesFifthFormat = (saved: SavedFailure | undefined): boolean => /\/[1-4]$/.test(saved?.format ?? "");
 
 /** Whether a label runs a request to a server only until its next pause. Format 3 adds these labels. */
@@ -77,7 +77,7 @@ function oldestFormat(steps: readonly string[], predicates: SavedFailure["predic
   return `lockstep/explore/${steps.some(needsThirdFormat) || predicates?.includes("atUntil") ? 3 : 2}`;
 }
 
-type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "case">>;
+type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "wholeScans" | "case">>;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
   format: oldestFormat(steps, extras.predicates),
@@ -88,7 +88,7 @@ export const savedFailureOf = (steps: readonly string[], seed: number, extras: E
 
 /** `name` says where the data comes from. */
 export function readSavedFailure(data: unknown, name: string): SavedFailure | { readonly problem: string } {
-  const { format: given, steps, seed = 0, now, dataTime, predicates, case: where } = Object(data);
+  const { format: given, steps, seed = 0, now, dataTime, predicates, wholeScans, case: where } = Object(data);
   const givenVersion = /^lockstep\/explore\/([1-9]\d*)$/.exec(String(given))?.[1];
   if (givenVersion === undefined)
     return { problem: `${name} is not a saved failure of \`explore\`: its \`format\` is not "${format}"` };
@@ -105,5 +105,7 @@ export function readSavedFailure(data: unknown, name: string): SavedFailure | { 
     !(Array.isArray(predicates) && predicates.every((one) => conditionNames.includes(one)))
   )
     return { problem: `${name} is damaged: \`predicates\` must list \`always\`, \`atEnd\` or \`atUntil\`` };
-  return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates, case: where });
+  if (wholeScans !== undefined && !(Array.isArray(wholeScans) && wholeScans.every((one) => typeof one === "string")))
+    return { problem: `${name} is damaged: \`wholeScans\` must list the names of stores` };
+  return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates, wholeScans, case: where });
 }

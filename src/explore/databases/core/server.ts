@@ -94,8 +94,10 @@ export interface ServerRequest {
   readonly tracked?: readonly Counter[];
   /** Whether transactions see the virtual time itself, without microseconds. Only a replay asks for that. */
   readonly hasCoarseClock?: boolean;
-  /** Whether a scan of Redis returns everything in its first page. Only a replay asks for that. */
+  /** Whether a scan of Redis returns everything in its first page. */
   readonly hasWholeScans?: boolean;
+  /** Whether PostgreSQL answers SQL that shows how its settings are imitated. Only a replay of an older format asks for that. */
+  readonly allowsInexactSettings?: boolean;
   /** Whether the reply must list what the request has published. */
   readonly listsPublished?: boolean;
 }

@@ -25,7 +25,14 @@ import { summaryOf } from "./protocol.ts";
 import { refusalOfAnswer } from "./refused-answers.ts";
 import { changesOf, progressAt } from "./row-changes.ts";
 import { eventsIn, Session, type Spare } from "./session.ts";
-import { clockKeywordIn, computesSql, realTimeoutIn, realTimeoutRefusal, refusalText } from "./sql-text.ts";
+import {
+  allSettingsRefusals,
+  clockKeywordIn,
+  computesSql,
+  realTimeoutIn,
+  realTimeoutRefusal,
+  refusalText,
+} from "./sql-text.ts";
 import { startupParametersOf } from "./startup-parameters.ts";
 import { sessionView, statisticsView } from "./statistics.ts";
 import { positionOf, type WorkingCopy } from "./working-copy.ts";
@@ -64,6 +71,8 @@ export class Sessions {
   readonly #missed: MissedOverlaps;
   readonly #notifications: Notifications;
   readonly #spares = new Map<string, Spare[]>();
+  /** Of the current request. */
+  #allowsInexactSettings = false;
 
   /** `database` is the name that clients know. `channels` are those on which earlier requests have notified. */
   constructor(server: PrivateServer, copy: WorkingCopy, database: string, overlap: Overlap, channels: Set<string>) {
@@ -79,6 +88,7 @@ export class Sessions {
   async apply(request: ServerRequest, expected: Reply | undefined): Promise<Reply> {
     const { kind, session: id, now } = request;
     this.effects = noEffects;
+    this.#allowsInexactSettings = request.allowsInexactSettings ?? false;
     if (kind === "outage") {
       await this.releaseAll();
       return { bytes: "", summary: "" };
@@ -174,7 +184,7 @@ export class Sessions {
         backend: await Backend.open(
           this.#server,
           this.copy.database,
-          await startupParametersOf(settings, this.#database, this.copy),
+          await startupParametersOf(settings, this.#database, this.copy, this.#allowsInexactSettings),
         ),
       },
       settings,
@@ -205,7 +215,7 @@ export class Sessions {
     else if (pause) session.running!.pause = undefined;
     else {
       const { error, isUncertain } = endOfWait(session, await waitsOf(copy, this.open.values()));
-      if (isUncertain)
+      if (isUncertain && !this.#allowsInexactSettings)
         throw new ServerError(
           refusalText(
             "a timeout that changes between the statements of a waiting query",
@@ -240,10 +250,15 @@ export class Sessions {
     return [];
   }
 
+  #refuse(refusal: string | undefined): void {
+    const allowed = this.#allowsInexactSettings ? Object.values(allSettingsRefusals) : [];
+    if (refusal && !allowed.includes(refusal)) throw new ServerError(refusal);
+  }
+
   #start(session: Session, messages: readonly Message[], now: number): void {
     const { sql, isKnown } = session.sqlIn(messages);
     const { refusal, all, channels } = this.copy.schema.codeReachedBy(sql);
-    if (refusal) throw new ServerError(refusal);
+    this.#refuse(refusal);
     this.#notifications.expect(channels);
     const hidden = isKnown ? /\b(?:currval|lastval|ctid)\b/.exec(all)?.[0] : "a reused unnamed statement";
     if (hidden && !this.isExact) throw new UnmergeableError(hidden);
@@ -271,10 +286,10 @@ export class Sessions {
       const { refusal, all, channels } = this.copy.schema.codeReachedBy(sql);
       this.#notifications.expect(channels);
       const keyword = clockKeywordIn(sql);
-      if (refusal || keyword)
-        throw new ServerError(refusal ?? refusalText(`\`${keyword}\` in this dynamic SQL`, "use now()"));
+      this.#refuse(refusal);
+      if (keyword) throw new ServerError(refusalText(`\`${keyword}\` in this dynamic SQL`, "use now()"));
       const timeout = realTimeoutIn(sql);
-      if (timeout) throw new ServerError(realTimeoutRefusal(timeout));
+      if (timeout && !this.#allowsInexactSettings) throw new ServerError(realTimeoutRefusal(timeout));
       if (computesSql(sql))
         throw new ServerError(refusalText("dynamic SQL within dynamic SQL", "move the inner part into a function"));
       if (!running!.code.includes(all)) running!.code += `;${all}`;
@@ -288,7 +303,7 @@ export class Sessions {
     this.#noteDynamicSql(session, events);
     this.#notifications.expect(events.flatMap((event) => (event[0] === "notify" ? event[1] : [])));
     const { code, messages } = session.running!;
-    const refusal = refusalOfAnswer(answer, events, code);
+    const refusal = !this.#allowsInexactSettings && refusalOfAnswer(answer, events, code);
     if (refusal) throw new ServerError(refusal);
     this.counters.note({ code, tags, events, answer });
     // The server gives this warning if a backslash has ended a string elsewhere than the lexer expects.

@@ -208,6 +208,11 @@ export const refusalText = (feature: string, advice: string): string =>
 export const realTimeoutRefusal = (name: string): string =>
   refusalText(`\`${name}\` in this spelling`, `write \`SET ${name} = '5s'\`, or use \`set_config\``);
 
+export const allSettingsRefusals = {
+  show: refusalText("`SHOW ALL`", "read `pg_settings`"),
+  call: refusalText("`pg_show_all_settings()`", "read `pg_settings`"),
+};
+
 const serverObjects = ["database", "role", "user", "group", "system", "tablespace", "subscription"];
 
 /** The statistics that describe the private server's real work. `statistics.ts` makes the others repeatable. */
@@ -246,7 +251,7 @@ function refusalAt(tokens: readonly Token[], at: number): string | undefined {
   if (startsStatement(tokens, at) && ["create", "alter", "drop"].includes(first) && serverObjects.includes(second))
     return refusalText(`\`${first} ${second}\``.toUpperCase(), "do that in `setup`");
   if (startsStatement(tokens, at) && first === "show" && nameOf(tokens[at + 1]).toLowerCase() === "all")
-    return refusalText("`SHOW ALL`", "read `pg_settings`");
+    return allSettingsRefusals.show;
   if (previous === "as") return undefined;
   if (first === "tablesample" && previous !== "." && syntaxOf(tokens[at + 2]) === "(")
     return syntaxOf(tokens[endOfExpression(tokens, at + 3, []) + 1]) === "repeatable"
@@ -254,7 +259,7 @@ function refusalAt(tokens: readonly Token[], at: number): string | undefined {
       : refusalText("`TABLESAMPLE`", "add REPEATABLE, or use ORDER BY random()");
   const name = nameOf(tokens[at]);
   if (callsTimeInput(tokens, at)) return refusalText(`\`${name}()\``, "use a cast");
-  if (name === "pg_show_all_settings") return refusalText(`\`${name}()\``, "read `pg_settings`");
+  if (name === "pg_show_all_settings") return allSettingsRefusals.call;
   return serverStatistics.test(name)
     ? refusalText(`\`${name}\``, "leave monitoring out of the explored code")
     : undefined;

@@ -10,13 +10,13 @@ const roleSettingsSql = `select unnest(setconfig) from pg_db_role_setting join p
   where rolname = $1 and setdatabase in (0, (select oid from pg_database where datname = current_database())) order by setdatabase`;
 
 /** The server applies the settings of `postgres`, and not those of the client's role. */
-async function settingsOfRole(user: string, copy: WorkingCopy): Promise<string[]> {
+async function settingsOfRole(user: string, copy: WorkingCopy, allowsInherited: boolean): Promise<string[]> {
   if (user === "postgres") return [];
   const namesOf = (settings: readonly string[]) => settings.map((one) => one.split("=")[0]!);
   const own = (await copy.query(roleSettingsSql, user)).flat();
   const inherited = namesOf((await copy.query(roleSettingsSql, "postgres")).flat());
   const name = inherited.find((one) => !namesOf(own).includes(one))?.replace("lockstep.", "");
-  if (name)
+  if (name && !allowsInherited)
     throw new ServerError(
       refusalText(
         `the \`${name}\` of the role \`postgres\` in a session of \`${user}\``,
@@ -27,7 +27,12 @@ async function settingsOfRole(user: string, copy: WorkingCopy): Promise<string[]
 }
 
 /** `given` and the result are the pairs of a startup message. `knownAs` is the name by which clients know the database. */
-export async function startupParametersOf(given: string, knownAs: string, copy: WorkingCopy): Promise<string> {
+export async function startupParametersOf(
+  given: string,
+  knownAs: string,
+  copy: WorkingCopy,
+  allowsInexactSettings: boolean,
+): Promise<string> {
   const {
     user = "postgres",
     database,
@@ -39,7 +44,9 @@ export async function startupParametersOf(given: string, knownAs: string, copy: 
   if (database !== knownAs)
     throw new ServerError(`a client asks for the database \`${database}\`; use the store's \`url\` or \`database\``);
   // A backend serves many runs, and would give a function another plan, and its rows another order, after five calls.
-  const defaults = ["plan_cache_mode=force_custom_plan", ...(await settingsOfRole(user, copy))];
+  const defaults = ["plan_cache_mode=force_custom_plan", ...(await settingsOfRole(user, copy, allowsInexactSettings))];
+  // PL/pgSQL adds settings when it is loaded, so `SHOW ALL` would depend on the earlier runs of the backend.
+  if (allowsInexactSettings) defaults.push("session_preload_libraries=plpgsql");
   const all = {
     ...others,
     // The server applies the options in order, and then the other parameters.

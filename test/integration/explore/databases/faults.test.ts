@@ -176,7 +176,7 @@ describe("a broken connection", () => {
     it.each([{}, { seeds: 30 }])("is found with %j, and replays", async (search) => {
       const system = systemWith(unknown, { faults: { [fault]: 1 } });
       const { replay, steps } = await counterexampleOf({ ...system, ...search });
-      expect(replay.format).toBe("lockstep/explore/4");
+      expect(replay.format).toBe("lockstep/explore/5");
       expect(replay.steps).toContainEqual(expect.stringMatching(`#\\d ${label}$`));
       expect((await counterexampleOf({ ...system, replay })).steps).toEqual(steps);
     });

@@ -120,7 +120,7 @@ it("lets the paused statement of a crashed node race with its retry", async () =
 describe("a saved failure", () => {
   it("replays its pause, and passes if the fixed statement has none", { tags: "slow" }, async () => {
     const { replay, steps } = await counterexampleOf(twice([signUp]));
-    expect(replay.format).toBe("lockstep/explore/3");
+    expect(replay.format).toBe("lockstep/explore/5");
     expect(steps).toHaveLength(3);
     expect(await counterexampleOf(twice([signUp], { replay }))).toMatchObject({ replay, steps });
     const atEnd = ({ db }) => db.member.length < 2;
@@ -129,7 +129,7 @@ describe("a saved failure", () => {
 
   it("has no pause that the failure does not need, and neither has the trace", async () => {
     const { replay, steps } = await counterexampleOf(twice(["insert into member values ('x')"]));
-    expect(replay.format).toBe("lockstep/explore/2");
+    expect(replay.steps).not.toContainEqual(expect.stringMatching(/^pause /));
     expect(steps).toMatchObject(
       Array(2).fill({ event: { result: { isBlocked: false, isResumed: false } }, changes: { length: 1 } }),
     );

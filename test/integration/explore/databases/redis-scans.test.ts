@@ -48,6 +48,34 @@ describe.each([
   );
 });
 
+test("a failure with an unread page ends with the line that makes scans whole, and replays as it was saved", async () => {
+  const whole = await startRedis(setup.join("\n"), { scans: "whole" });
+  onTestFinished(() => whole.close());
+  const a = nodeOf(({ firstPage }) => firstPage("sscan", "set"));
+  const expecting = (length, store, replay?) =>
+    outcomeOf({ ...systemOf({ a }, store), atEnd: ({ a }) => a.length === length, replay });
+  const paged = await expecting(25, cache);
+  expect(paged.remarks.at(-1)).toMatchObject({
+    message: expect.stringContaining('until its cursor is "0"'),
+    accept: 'scans: "whole",',
+  });
+  expect((await expecting(25, whole)).verdict).toBe("holds");
+  expect((await expecting(25, whole, paged.counterexample.replay)).verdict).toBe("violated");
+  const { counterexample, remarks } = await expecting(10, whole);
+  expect([counterexample.replay.wholeScans, remarks]).toEqual([["cache"], []]);
+  expect((await expecting(10, cache, counterexample.replay)).counterexample.replay).toEqual(counterexample.replay);
+});
+
+test("a failure after complete scans has no advice on them", async () => {
+  const a = nodeOf(async ({ complete }) => {
+    for (const way of Object.values(complete)) await way("sscan", "set");
+  });
+  expect(await outcomeOf({ ...systemOf({ a }), atEnd: () => false })).toMatchObject({
+    verdict: "violated",
+    remarks: [],
+  });
+});
+
 test("MATCH and TYPE filter a page after COUNT, and leave its cursor", async () => {
   const lines = ["", " MATCH none", " TYPE stream", " COUNT 27", " COUNT 28"].map((options) => `SCAN 0${options}`);
   const [{ a }] = await outcomesOf(cache, [lines]);
