@@ -368,8 +368,13 @@ export interface PostgresOptions extends ServerOptions {
 export declare function postgres<Data = PostgresData>(options?: PostgresOptions): Promise<ServerStore<Data>>;
 /** By key, the value. */
 export type RedisData = Record<string, any>;
+/** Options of {@link redis}. */
+export interface RedisOptions extends ServerOptions {
+  /** Whether `SCAN` and its relatives return `COUNT` items at a time (`"pages"`, the default), or all at once (`"whole"`). */
+  readonly scans?: "pages" | "whole";
+}
 /** Like {@link postgres}, for Redis or Valkey. */
-export declare function redis<Data = RedisData>(options?: ServerOptions): Promise<ServerStore<Data>>;
+export declare function redis<Data = RedisData>(options?: RedisOptions): Promise<ServerStore<Data>>;
 /** Options of {@link postgres} and {@link redis}. */
 export interface ServerOptions {
   /**
@@ -2048,6 +2053,8 @@ export interface SavedFailure {
   readonly dataTime?: number;
   /** The conditions that are known to be predicates, so that `undefined` fails in the replay too. */
   readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
+  /** The Redis stores that had `scans: "whole"`. */
+  readonly wholeScans?: readonly string[];
   /** With `operations`: where it has happened. */
   readonly case?: SavedCase;
   readonly steps: readonly string[];
@@ -2961,7 +2968,7 @@ interface Omission {
 interface Remark {
   readonly severity: "warning" | "advice" | "note";
   readonly message: string;
-  /** For a warning: the line of the options that accepts it. */
+  /** The line of the options that accepts a warning, or that turns off the default which the advice is about. */
   readonly accept?: string;
   /** Set if it is about something that the search has not reached. */
   readonly kind?: UnreachedPart["kind"];

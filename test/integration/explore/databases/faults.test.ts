@@ -22,9 +22,9 @@ const attempt =
   ({ script }) =>
     script(lines).catch(({ code }) => [code]);
 
-async function expectReplayedFailure(system, search, version = 3) {
+async function expectReplayedFailure(system, search) {
   const { replay, steps } = await counterexampleOf({ ...system, ...search });
-  expect(replay.format).toBe(`lockstep/explore/${version}`);
+  expect(replay.format).toBe("lockstep/explore/5");
   expect((await counterexampleOf({ ...system, replay })).steps).toEqual(steps);
   return steps.map(({ event }) => event.status ?? event.kind);
 }
@@ -264,7 +264,7 @@ describe("late", () => {
   const locks = redisSystemOf(cache, [lock, lock], { faults: { late: 1 }, atEnd: ({ a, b }) => a[0] !== b[0] });
 
   it.each(searches)("lets a key expire although no timer runs: %j", async (search) => {
-    expect(await expectReplayedFailure(locks, search, 5)).toContain("time");
+    expect(await expectReplayedFailure(locks, search)).toContain("time");
   });
 
   it.each([{ faults: {} }, { until: 4999 }])("reaches no expiry with %j", async (options) => {
