@@ -7,7 +7,7 @@ import type { ProtocolWarning } from "./warning.ts";
 export const unsentWarnings = ({ unsent: { faults } }: ModelSide): readonly ProtocolWarning[] =>
   [...faults.keys()].sort().map((name) => unsentWarning(name, faults.get(name)!));
 
-function unsentWarning(name: string, { kind, span: { source, start } }: Fault): ProtocolWarning {
+export function unsentWarning(name: string, { kind, span: { source, start } }: Fault): ProtocolWarning {
   const place =
     source.path === commandLinePath ? undefined : { file: source.path, line: positionAt(source, start).line };
   const where = place ? ` (${place.file.replace(/.*[\\/]/, "")}:${place.line})` : "";

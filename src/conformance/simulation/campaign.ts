@@ -116,7 +116,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const progress = () => ({ runs: started().reduce((sum, { totals }) => sum + totals.runs, 0) });
   const ran = await runner.run(runBatches(own, others, campaign), progress);
   const simulators = started().map((runs) => runs.simulator);
-  const warnings = [...simulators.flatMap((one) => one.warnings()), ...own.crashWarnings];
+  const warnings = simulators.flatMap((one) => one.warnings());
   const hasFailed = "value" in ran && ran.value !== undefined;
   if (own.totals.runs > 0 && !hasFailed) {
     const unused = simulator.unusedNames(started().flatMap(({ nameUses }) => [...nameUses]));
@@ -179,7 +179,6 @@ function* runBatches(own: SizeRuns, others: readonly OtherSize[], campaign: Camp
     const failure = yield* own.run(runs, Number.POSITIVE_INFINITY, write);
     if (failure) return { failure };
     if (own.isAbandoned) break;
-    if (own.totals.runs === runs) yield* own.probeCrashes();
     // There may be time for only a few runs.
     if (validatesAtOnce(campaign) && own.totals.runs === 1) yield* own.confirmInactivity();
 

@@ -1,4 +1,5 @@
 /** Which of the model's own claims simulated runs evaluate, and the messages about them. */
+import type { Failure } from "../../checker/interpreter/index.ts";
 import type { OptOut, ProtocolWarning } from "../compare/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 
@@ -9,19 +10,39 @@ export interface DesignScope {
   readonly evaluated: readonly string[];
   /** Those that runs cannot decide, in whole or in part: temporal properties, refinements and those about histories. */
   readonly unevaluated: readonly string[];
-  /** Whether model-driven runs evaluate the assertions. A validation always does. */
+  /** False with `unchecked: "all"`. */
   readonly hasAssertions: boolean;
 }
 
 /** The number of evaluations after which an invariant is given up in one state. */
 export const maxInvariantWork = 10_000_000;
 
-/** A ghost that outgrows its type, or a fault beyond the model's, is a note: long runs of correct code have them. */
-export const unevaluatedWarning = (what: string, why: string, severity: "warning" | "note"): ProtocolWarning => ({
-  ...{ rule: "incomplete-simulation", call: what, severity },
-  message: `${what} could not be evaluated to the end of every run: ${why}`,
-  ...(severity === "warning" && { hint: "simulate a smaller size, or list it in the definition's `unchecked`" }),
+/** Stands for the model's assertions where a warning has the name of a property. */
+export const assertionsSubject = "assertions";
+
+/** `subject` is the name of a property, or `assertionsSubject`. */
+export const unevaluatedWarning = (
+  subject: string,
+  why: string,
+  remedy = "simulate a smaller size",
+): ProtocolWarning => ({
+  ...{ rule: "incomplete-simulation", call: subject, severity: "warning" },
+  message: `${subject === assertionsSubject ? "some assertions" : subject} could not be evaluated to the end of every run: ${why}`,
+  hint: subject === assertionsSubject ? remedy : `${remedy}, or list ${subject} in the definition's \`unchecked\``,
 });
+
+export const outgrownWarning = (subject: string, { message }: Failure): ProtocolWarning =>
+  unevaluatedWarning(subject, message, "size the ghost's type by a parameter that is in the definition's `grow`");
+
+/** An invariant that only counts faults states an assumption, and runs exceed the budgets on purpose. */
+export const assumptionNote = (property: string): ProtocolWarning => ({
+  ...{ rule: "incomplete-simulation", call: property, severity: "note" },
+  message: `${property} only limits the faults, and runs have more of them than the model's budgets allow`,
+});
+
+/** Whether some run has left a property, or `assertionsSubject`, undecided. Accepting the warning does not change that. */
+export const isLeftOpen = (subject: string, warnings: readonly ProtocolWarning[]): boolean =>
+  warnings.some(({ rule, call }) => rule === "incomplete-simulation" && call === subject);
 
 /** Says how to leave out a property that a run has violated, or else the assertions. */
 export function uncheckedOptOut(property: string | undefined, { unchecked = [] }: Pick<Protocol, "unchecked">): OptOut {

@@ -11,6 +11,7 @@ import type { HistoryViolation } from "./history.ts";
 import type { RuleViolation } from "./invariant-checker.ts";
 import type { RunPlan } from "./run-plan.ts";
 import type { NodePlan } from "./simulated-node.ts";
+import type { SendWatcher } from "./unsent-messages.ts";
 
 /** The configuration that all runs share. */
 export interface SimulationConfig {
@@ -19,6 +20,7 @@ export interface SimulationConfig {
   readonly specification?: Specification;
   /** Receives the warnings of each run. */
   readonly warn?: (warning: ProtocolWarning) => void;
+  readonly watchSends?: SendWatcher | undefined;
   readonly parameters: NodeContext["parameters"];
   readonly nodes: readonly NodePlan[];
   readonly enabledFaults: EnabledFaults;

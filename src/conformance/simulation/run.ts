@@ -8,7 +8,13 @@ import { createTraceLog, type OperationLine, type TraceLog } from "../../base/lo
 import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
 import { noticeName } from "../../language/ir/index.ts";
 import { processesOf, withByzantineImplementation } from "../compare/index.ts";
-import { clientMessageOf, clientObjectOf, type Membership, outputViolationOf } from "../protocol/definition/index.ts";
+import {
+  type Call,
+  clientMessageOf,
+  clientObjectOf,
+  type Membership,
+  outputViolationOf,
+} from "../protocol/definition/index.ts";
 import { ImplementationError, type Outgoing, type TypedData, viewOf, waitOf } from "../protocol/runtime/index.ts";
 import { ClientNetwork } from "./client-network.ts";
 import { ClientTracer } from "./client-tracer.ts";
@@ -325,6 +331,7 @@ class Simulation implements NodeEnvironment {
     if (what.kind !== "step" || this.#isByzantine(node.name)) return;
     if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.#driver = node.name;
     this.#activity.record(what.call, sent.length > 0, this.#config.actionKeys.get(node.name));
+    if (sent.length > 0) this.#config.watchSends?.(node.processes, what.call as Call);
     this.#checker.stepped(what.call, number);
   }
 

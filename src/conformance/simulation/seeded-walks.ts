@@ -81,7 +81,7 @@ export class SeededWalks {
     );
 
   constructor(protocol: Protocol, models: Models) {
-    this.#first = setUpModelWalk(protocol, models, this.#warn);
+    this.#first = setUpModelWalk(protocol, models);
     this.#models = models;
   }
 
@@ -103,6 +103,7 @@ export class SeededWalks {
     this.#cachedSteps += outcome.path.length;
     if (outcome.unexpiredTimer !== undefined) this.#warn(longTimerWarning(outcome.unexpiredTimer));
     if (outcome.guessWarning) this.#warn(guessWarning(outcome.guessWarning));
+    for (const one of outcome.unevaluated ?? []) this.#warn(one);
     for (const one of unsentWarnings(walked.setup.sides.model)) this.#warn(one);
     return walked;
   }
@@ -115,6 +116,6 @@ export class SeededWalks {
     this.#cachedSteps = 0;
     // A stateful program holds nodes for the old setups. The next call restarts it.
     abandonPrograms(codeOf(protocol));
-    this.#first = setUpModelWalk(protocol, this.#models, this.#warn);
+    this.#first = setUpModelWalk(protocol, this.#models);
   }
 }

@@ -36,7 +36,6 @@ import {
   planForSeed,
   plansForSeed,
 } from "./config.ts";
-import { unsentMessageProbe } from "./crash-probe.ts";
 import { brokenClaimText, type DesignScope, uncheckedOptOut } from "./design-scope.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
@@ -48,6 +47,7 @@ import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
 import { stepKindsOf } from "./step-kinds.ts";
 import { neverTakenIn } from "./taken-actions.ts";
 import { TraceValidator, type TraceVerdict } from "./trace-validator.ts";
+import { watchUnsentMessages } from "./unsent-messages.ts";
 import type { Candidate } from "./validation-sample.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 import type { BrokenClaim } from "./walk-invariants.ts";
@@ -157,8 +157,6 @@ export interface Simulator {
    * set up, and for model-driven runs, which the model checks as they go.
    */
   readonly validate?: ((seed: number, maxEvents: number) => Pausable<Validation>) | undefined;
-  /** Looks for crashes that the model cannot express. Absent if there can be none, or if the runs show them anyway. */
-  readonly probeCrashes?: (() => Pausable<readonly ProtocolWarning[]>) | undefined;
   /** `start`, run to its end. */
   run(seed: number, write?: TraceWriter): Attempt;
 }
@@ -197,7 +195,6 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     ...runs,
     start,
     scope,
-    probeCrashes: usual.isModelDriven || hasExactWalks ? undefined : unsentMessageProbe(protocol, models),
     warnings,
     unusedNames,
     hasFailedLate,
@@ -245,7 +242,11 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const warn = (warning: ProtocolWarning): void => {
     if (!ofRuns.has(warning.message)) ofRuns.set(warning.message, warning);
   };
-  const config: SimulationConfig = { ...createSimulationConfig(protocol, models, warn), warn };
+  const config: SimulationConfig = {
+    ...createSimulationConfig(protocol, models, warn),
+    warn,
+    watchSends: watchUnsentMessages(models.model, warn),
+  };
   const implemented = new Set(config.nodes.flatMap(({ me }) => processesOf(me)));
   const validator =
     models.validation &&
@@ -366,9 +367,9 @@ function* validateRun(
   const event = Math.max(1, eventOfLine[verdict.line - 1] ?? 1);
   const run = yield* startRun(config, { seed, plan, maxEvents: event });
   const at = run.eventLog.eventAt(event)?.at ?? run.time;
-  const { conformance, broken } = verdict;
+  const { conformance, broken, isAssertion } = verdict;
   const violation: RuleViolation = {
-    kind: broken ? "design" : "model",
+    kind: broken || isAssertion ? "design" : "model",
     rule: verdict.why,
     why: "",
     at,
@@ -382,7 +383,7 @@ function* validateRun(
     explanation: { kind: "run", run: explained },
     conformance,
     trace,
-    optOut: broken && uncheckedOptOut(broken.name, config.protocol),
+    optOut: broken || isAssertion ? uncheckedOptOut(broken?.name, config.protocol) : undefined,
     hasChanges: Boolean(plan.changes),
   };
   return { verdict, work, failure: { original: () => failure } };

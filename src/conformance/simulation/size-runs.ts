@@ -2,7 +2,7 @@
 
 import type { Pausable } from "../../base/row-search/index.ts";
 import type { GrowthGuess } from "../../traces/logs/index.ts";
-import { type DeclinedRequests, type ProtocolWarning, sumOfDeclined } from "../compare/index.ts";
+import { type DeclinedRequests, sumOfDeclined } from "../compare/index.ts";
 import type { Attempt, Simulator, TraceWriter } from "./simulator.ts";
 import { type Candidate, type Choice, ValidationSample, validationOverhead } from "./validation-sample.ts";
 
@@ -82,8 +82,6 @@ export class SizeRuns {
   current: { readonly seed: number; readonly isValidation: boolean } | undefined;
   /** The limits of the model that have cut a run. */
   readonly cutBy: Set<string> = new Set();
-  /** The result of `probeCrashes`. */
-  crashWarnings: readonly ProtocolWarning[] = [];
   readonly #from: number;
   readonly #mode: ValidationMode;
   readonly #validatesAtOnce: boolean;
@@ -163,10 +161,6 @@ export class SizeRuns {
       if (failure) return failure;
     }
     return undefined;
-  }
-
-  *probeCrashes(): Pausable<void> {
-    if (this.simulator.probeCrashes) this.crashWarnings = yield* this.simulator.probeCrashes();
   }
 
   /** Runs extra seeds to distinguish a small, unlucky campaign from code that does nothing. They count for nothing else. */

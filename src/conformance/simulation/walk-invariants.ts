@@ -4,6 +4,7 @@
  * explanation of the run: all of them are states that the model reaches.
  */
 import type { Span } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   createMachine,
   type Failure,
@@ -23,8 +24,15 @@ import {
   retake,
   type Successor,
 } from "../compare/index.ts";
-import { type DesignScope, maxInvariantWork, unevaluatedWarning } from "./design-scope.ts";
-import { enabledFaultsOf } from "./enabled-faults.ts";
+import {
+  assertionsSubject,
+  assumptionNote,
+  type DesignScope,
+  maxInvariantWork,
+  outgrownWarning,
+  unevaluatedWarning,
+} from "./design-scope.ts";
+import { isOverflow, withoutOutgrown } from "./outgrown-ghosts.ts";
 
 /** An invariant that does not hold, or else an assertion. */
 export interface BrokenClaim {
@@ -39,8 +47,30 @@ interface Checked {
   readonly machine: Machine;
   readonly evaluator: IncrementalEvaluator;
   readonly properties: readonly Property[];
+  /** What is left after a ghost has outgrown its type, by the place where it did. */
+  readonly reductions: Map<Span, Reduction | undefined>;
   /** The state to which the evaluator has moved. */
   at?: State;
+}
+
+interface Reduction {
+  readonly checked: Checked;
+  /** The subjects of the warnings. */
+  readonly lost: readonly string[];
+}
+
+const checkedOf = (machine: Machine, properties: readonly Property[]): Checked => ({
+  ...{ machine, properties, reductions: new Map() },
+  evaluator: new IncrementalEvaluator(machine.model),
+});
+
+/** Returns undefined if the value that is too large is no ghost's. */
+function reductionOf({ machine, properties, reductions }: Checked, overflow: Failure): Reduction | undefined {
+  return cached(reductions, overflow.span, () => {
+    const { model, isReduced, lost } = withoutOutgrown(machine.model, [overflow], properties);
+    const left = properties.filter(({ name }) => !lost.includes(name));
+    return isReduced ? { checked: checkedOf(createMachine(model), left), lost } : undefined;
+  });
 }
 
 /** What all walks with the same sizes share. */
@@ -52,29 +82,23 @@ export interface WalkDesign {
   readonly hasAssertions: boolean;
   /** The model as it is declared, with its fault budgets. */
   readonly declared: Model;
-  /** The invariants that have been given up. */
-  readonly abandoned: Set<Property>;
-  readonly warn: (warning: ProtocolWarning) => void;
+  /** The invariants that are too costly, and have been given up. */
+  readonly abandoned: Map<Property, ProtocolWarning>;
 }
 
 /** `model` has the ghosts that `side` lacks. Returns undefined if there is nothing to evaluate. */
 export function walkDesignOf(
   model: Model,
-  { side, declared, warn }: Pick<WalkDesign, "side" | "declared" | "warn">,
+  { side, declared }: Pick<WalkDesign, "side" | "declared">,
   scope: DesignScope,
 ): WalkDesign | undefined {
   const properties = logProperties(model, scope.ignored).evaluated;
   const hasAssertions = scope.hasAssertions && allCodeIn(model.actions).some(({ kind }) => kind === "assert");
   if (properties.length === 0 && !hasAssertions) return undefined;
-  const checked = (machine: Machine, some: readonly Property[]): Checked => ({
-    machine,
-    properties: some,
-    evaluator: new IncrementalEvaluator(machine.model),
-  });
   const plain = properties.filter((one) => !readsGhosts(one, side.machine.model));
   const whole =
-    hasAssertions || plain.length < properties.length ? checked(createMachine(model), properties) : undefined;
-  return { side, whole, lean: checked(side.machine, plain), hasAssertions, declared, warn, abandoned: new Set() };
+    hasAssertions || plain.length < properties.length ? checkedOf(createMachine(model), properties) : undefined;
+  return { side, whole, lean: checkedOf(side.machine, plain), hasAssertions, declared, abandoned: new Map() };
 }
 
 /** Ghosts can differ between the explanations of one state of the run. This many of them are followed. */
@@ -87,16 +111,22 @@ type Explanations = Map<string, State[]>;
 export class WalkInvariants {
   readonly #design: WalkDesign;
   readonly #budgets: FaultBudgets;
-  readonly #maxDown: number;
-  /** Undefined once nothing more is evaluated. */
-  #checked: Checked | undefined;
+  readonly #onOverflow: (failure: Failure) => void;
+  readonly #warnings = new Map<string, ProtocolWarning>();
+  #checked: Checked;
   #states: Explanations = new Map();
 
-  constructor(design: WalkDesign) {
+  /** `onOverflow` is called before something is given up because of a ghost that has outgrown its type. */
+  constructor(design: WalkDesign, onOverflow: (failure: Failure) => void) {
     this.#design = design;
+    this.#onOverflow = onOverflow;
     this.#checked = design.whole ?? design.lean;
     this.#budgets = new FaultBudgets(design.side.machine.model, design.declared.faults);
-    this.#maxDown = enabledFaultsOf(design.declared).atOnce;
+  }
+
+  /** Names what was not evaluated in every state. */
+  get warnings(): readonly ProtocolWarning[] {
+    return [...this.#warnings.values(), ...this.#design.abandoned.values()];
   }
 
   start(pair: ProductState): BrokenClaim | undefined {
@@ -112,14 +142,8 @@ export class WalkInvariants {
 
   follow(before: ProductState, step: Successor & { readonly kind: "pair" }): BrokenClaim | undefined {
     const checked = this.#checked;
-    if (!checked) return undefined;
-    const { side, lean, hasAssertions, declared, warn } = this.#design;
+    const { side, lean } = this.#design;
     const { ways, pair } = step;
-    if (this.#nodesDown(pair.states[0]!) > this.#maxDown) {
-      this.#checked = undefined;
-      warn(unevaluatedWarning("the invariants", `more nodes were down than ${declared.name} allows`, "note"));
-      return undefined;
-    }
     const wanted = new Set(pair.states.map((state) => side.projection.key(state)));
     const all = [...this.#states.values()].flat();
     const paths: (readonly State[])[] = [];
@@ -139,10 +163,12 @@ export class WalkInvariants {
       paths.map((path) => path.at(-1)!),
       pair,
     );
-    if (next.size === 0 && failure?.kind === "assertion" && hasAssertions)
-      return { span: failure.span, why: failure.message };
     if (next.size === 0 && checked !== lean) {
-      this.#dropGhosts(before, failure?.message ?? "a step could not be repeated with the ghosts");
+      if (failure && !isOverflow(failure) && !isEvaluatorLimit(failure))
+        return { span: failure.span, why: failure.message };
+      const reduction = failure && isOverflow(failure) ? reductionOf(checked, failure) : undefined;
+      if (reduction) this.#reduce(reduction, failure!);
+      else this.#dropGhosts(before, failure?.message ?? "a step could not be repeated with the ghosts");
       return this.follow(before, step);
     }
     for (const one of ways[0]!.steps) this.#budgets.follow(one);
@@ -165,11 +191,23 @@ export class WalkInvariants {
     return undefined;
   }
 
+  #reduce({ checked, lost }: Reduction, overflow: Failure): void {
+    if (lost.length > 0) this.#onOverflow(overflow);
+    for (const subject of lost) this.#warnings.set(subject, outgrownWarning(subject, overflow));
+    this.#checked = checked;
+    for (const [key, states] of this.#states)
+      this.#states.set(
+        key,
+        states.map((state) => leanStateOf(checked.machine, state)),
+      );
+  }
+
   /** Goes on with the invariants that read no ghost. */
   #dropGhosts(pair: ProductState, why: string): void {
-    const { whole, lean, hasAssertions, warn } = this.#design;
-    const names = whole!.properties.filter((one) => !lean.properties.includes(one)).map(({ name }) => name);
-    warn(unevaluatedWarning([...names, ...(hasAssertions ? ["the assertions"] : [])].join(", "), why, "note"));
+    const { lean, hasAssertions } = this.#design;
+    const names = this.#checked.properties.filter((one) => !lean.properties.includes(one)).map(({ name }) => name);
+    for (const subject of [...names, ...(hasAssertions ? [assertionsSubject] : [])])
+      this.#warnings.set(subject, unevaluatedWarning(subject, why));
     this.#checked = lean;
     this.#states = this.#grouped(pair.states, pair);
   }
@@ -177,7 +215,7 @@ export class WalkInvariants {
   /** Keeps the distinct states that stand for one of the run's. */
   #grouped(states: readonly State[], pair: ProductState): Explanations {
     const { side, lean } = this.#design;
-    const { machine } = this.#checked!;
+    const { machine } = this.#checked;
     const groups: Explanations = new Map(pair.states.map((state) => [side.projection.key(state), []]));
     for (const state of states) {
       const group = groups.get(
@@ -189,18 +227,10 @@ export class WalkInvariants {
     return new Map([...groups].filter(([, group]) => group.length > 0));
   }
 
-  #nodesDown(state: State): number {
-    if (this.#maxDown === Number.POSITIVE_INFINITY) return 0;
-    return this.#design.side.machine.model.variables
-      .filter(({ role }) => role === "up")
-      .flatMap((variable) => variable.process!.members.filter((member) => state.get(variable, member) === false))
-      .length;
-  }
-
   /** Evaluates the invariants in `state`, and the step invariants for the step from `old`. */
   #evaluate(state: State, old?: State): BrokenClaim | undefined {
-    const checked = this.#checked!;
-    const { abandoned, warn } = this.#design;
+    const checked = this.#checked;
+    const { abandoned } = this.#design;
     const { evaluator, properties } = checked;
     if (properties.length === 0) return undefined;
     if (old && checked.at !== old) evaluator.advance(old);
@@ -210,12 +240,13 @@ export class WalkInvariants {
       if (abandoned.has(property) || (property.kind === "step invariant" && !old)) continue;
       const result = evaluator.evaluate(property, maxInvariantWork);
       const failure = result && "failure" in result ? result.failure : undefined;
-      if (!result || (failure && (failure.exceeded || isEvaluatorLimit(failure)))) {
-        abandoned.add(property);
-        warn(unevaluatedWarning(property.name, failure?.message ?? "it takes too long", "warning"));
-      } else if (failure) return { property, span: failure.span, why: failure.message };
-      else if ("value" in result && !result.value && !(this.#budgets.isExceeded && isAboutFaultsOnly(property)))
-        return { property, span: property.span };
+      if (!result || (failure && (failure.exceeded || isEvaluatorLimit(failure))))
+        abandoned.set(property, unevaluatedWarning(property.name, failure?.message ?? "it takes too long"));
+      else if (failure) return { property, span: failure.span, why: failure.message };
+      else if ("value" in result && !result.value) {
+        if (!this.#budgets.isExceeded || !isAboutFaultsOnly(property)) return { property, span: property.span };
+        this.#warnings.set(property.name, assumptionNote(property.name));
+      }
     }
     return undefined;
   }

@@ -12,7 +12,7 @@ import {
   withoutBounds,
   withoutGhosts,
 } from "../../traces/logs/index.ts";
-import type { Bound, Divergence } from "../compare/index.ts";
+import type { Divergence } from "../compare/index.ts";
 
 /** Bounds that usually suffice for a walk, and bounds that always do. */
 export const ampleBounds: number = 12;
@@ -20,10 +20,15 @@ export const hugeBounds: number = 1000;
 /** A counter that grows by one in each step stays within this. */
 const roomForWholeWalk = 400;
 
+/** A bound, or a type that is too small, with the parameters behind it. */
+interface Limit {
+  readonly settings: readonly { readonly name: string }[];
+}
+
 const doubledIn = (bounds: RaisedBounds, names: readonly string[]): RaisedBounds =>
   bounds.withValues(new Set(names), (value) => (2 * value < hugeBounds ? Math.max(4, 2 * value) : value));
 
-const parametersBehind = ({ source, all }: RaisedBounds, { settings }: Bound): RaisedBounds["all"] =>
+const parametersBehind = ({ source, all }: RaisedBounds, { settings }: Limit): RaisedBounds["all"] =>
   all.filter((one) => settings.some(({ name }) => namesOf(source, one.name).has(name)));
 
 /**
@@ -34,7 +39,7 @@ const parametersBehind = ({ source, all }: RaisedBounds, { settings }: Bound): R
  */
 export function raisedForWholeWalk(
   bounds: RaisedBounds,
-  bound: Bound,
+  bound: Limit,
   isListed: (action: Action) => boolean,
   uncompared: readonly string[],
 ): RaisedBounds {
@@ -60,7 +65,7 @@ export function raisedForWholeWalk(
 }
 
 /** Doubles the parameters behind a bound that has cut a step of the code. With `isChoice`, a choice lacked a value. */
-export function raisedFor(bounds: RaisedBounds, bound: Bound, isChoice: boolean): RaisedBounds {
+export function raisedFor(bounds: RaisedBounds, bound: Limit, isChoice: boolean): RaisedBounds {
   const { source } = bounds;
   const named = parametersBehind(bounds, bound);
   // The condition of a choice may depend on a parameter that its domain does not name.

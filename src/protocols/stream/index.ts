@@ -70,8 +70,8 @@ const stream: Protocol = {
   model: Stream,
   grow: ["Events", "Windows", "WindowSize", "MaxValue", "MaxAttempt", "InFlight", "Merges", "Timeouts"],
   partialDesign: true,
-  // A source sends these to itself, so no connection can lose them. After its restart, the job returns to a checkpoint.
-  accept: ["unsent-message Flush", "unsent-message Credit"],
+  // A source sends this to itself, so no connection can lose it. After its restart, the job returns to a checkpoint.
+  accept: ["unsent-message Flush"],
   dataVersion: 2,
   set: { Sources: 1, Events: 1, Windows: 1, Buffer: 100, DetectsIdle: false, Restarts: 0, Resets: 0 },
   // A producer appends a batch of events at once.

@@ -2,7 +2,7 @@
 
 import { assert, type Cancellable } from "../../base/support/index.ts";
 import { ImmutableMap, type List, type Machine } from "../../checker/interpreter/index.ts";
-import type { Program } from "../../language/ir/index.ts";
+import type { Model, Program } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/index.ts";
 import type { ByteSource } from "../input/index.ts";
 import { initialStatesWithByzantine } from "./byzantine.ts";
@@ -35,6 +35,8 @@ export interface ConformanceRequest {
   readonly path: string;
   readonly open: ByteSource;
   readonly mapping: Mapping;
+  /** Removes assertions or updates of ghosts from the model, at every size. */
+  readonly reduce?: ((model: Model) => Model) | undefined;
   readonly limits: Limits;
   readonly advise: boolean;
   /** Set by `conform` for all searches of one check. */

@@ -1,5 +1,5 @@
 /** What `compare` and `simulate` check of a protocol by default: its requests, the model's invariants, and unsent messages. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -110,6 +110,18 @@ terminal when True`),
     expect(await run(handoff(`${crash}\nfault loss { of: Other }`, rules))).toContain("unsent-message Job");
   });
 
+  it("does not warn if the model, too, sends in a step of its own", async () => {
+    const protocol = handoff(crash, { contract: {} });
+    const text = readFileSync(protocol.model as string, "utf8")
+      .replace("; send Job to worker", "")
+      .replace("when False { send Other", "when handed { send Job");
+    const Producer = { ...protocol.processes.Producer!, inputs: () => [{ type: "hand", from: "client" }] };
+    const processes = { ...protocol.processes, Producer };
+    expect(await run({ ...protocol, model: modelOf(text), processes, sequences: [["hand:", "hand", "greet"]] })).toBe(
+      "passes",
+    );
+  });
+
   it("does not warn if the node never returns, and has sent nothing", async () => {
     expect(await run(handoff("fault crash { of: Producer, total: 1, restart: False }"))).toBe("passes");
   });
@@ -155,8 +167,45 @@ describe.each([
     expect(await run(model)).toContain("Few of Stock is violated");
   });
 
-  it("an assertion is evaluated", async () => {
-    expect(await run(stock("", 'assert sold < 3, "one is left"'))).toContain("an assertion of Stock fails");
+  it("an assertion is evaluated, unless all is `unchecked`", async () => {
+    const model = stock("", 'assert sold < 3, "one is left"');
+    expect(await run(model)).toMatch(/an assertion of Stock fails.* unchecked: "all",$/);
+    expect(await run(model, { unchecked: "all" })).toBe("passes");
+  });
+
+  describe("a ghost that outgrows its type", () => {
+    const ghosts = "ghost sales: 0..1 = 0\nghost copy: 0..3 = 0\nghost other: 0..3 = 0";
+    const model = (claim: string, effect = "") => stock(claim, `sales += 1\nother += 1\n${effect}`, ghosts);
+
+    it.each([
+      ["Counted", "invariant Counted: shop.sales = shop.sold", ""],
+      ["Counted", "invariant Counted: shop.copy = shop.sold", "copy := sales"],
+      ["assertions", "", 'assert sales = sold, "counted"'],
+    ])("leaves %s open, with a warning (%s%s)", async (subject, claim, effect) => {
+      const text = model(`${claim}\ninvariant Other: shop.other = shop.sold`, effect);
+      const report = await run(text);
+      expect(report).toContain(`${subject} could not be evaluated to the end of every run: sales becomes 2`);
+      expect(report).toContain(`accept: ["incomplete-simulation ${subject}"],`);
+      expect(report).toMatch(/runs satisfy Other /);
+      expect(await run(text, { accept: [`incomplete-simulation ${subject}`] })).toBe("passes");
+    });
+
+    it("does not affect what does not read it", async () => {
+      expect(await run(model(""))).toBe("passes");
+      expect(await run(model("invariant Counted: shop.sales = shop.sold"), { unchecked: ["Counted"] })).toBe("passes");
+      expect(await run(model("invariant Few: shop.sold < 3"))).toContain("Few of Stock is violated");
+      expect(await run(model("invariant Few: shop.other < 3"))).toContain("Few of Stock is violated");
+      expect(await run(model("", 'assert other < 3, "one is left"'))).toContain("fails: one is left");
+    });
+
+    it("does not hide an earlier violation", async () => {
+      expect(await run(model("invariant None1: shop.sales = 0"))).toContain("None1 of Stock is violated");
+    });
+  });
+
+  it("an error in the update of a ghost fails", async () => {
+    const model = stock("invariant Few: shop.share < 9", "share := 2 div (2 - sold)", "ghost share: 0..2 = 0");
+    expect(await run(model)).toContain("an assertion of Stock fails");
   });
 
   const counter = (claim: string, ghost = "0..Max") =>
@@ -176,14 +225,82 @@ ${claim}`);
       "Few of Stock is violated",
     );
   });
+
+  it("a ghost grows with the parameter that sizes it", async () => {
+    const model = modelOf(`model Stock
+param Max = 2
+process Shop as shop {
+  volatile sold: 0..1000 = 0
+  ghost sales: 0..Max = 0
+  action sell when sold < 40 { sold += 1; sales += 1 }
+}
+invariant Few: shop.sales != 15
+terminal when True`);
+    const runAll = (most: number) =>
+      textOf(
+        simulate(selling(model, shop(most, { matching: "inferred" }), { ...rules, grow: ["Max"] }), {
+          seeds: 3,
+          ...("contract" in rules && { validate: "all" }),
+        }),
+      );
+    expect(await runAll(14)).toBe("passes");
+    expect(await runAll(40)).toContain("Few of Stock is violated");
+  });
 });
 
-it("a model-driven run goes on without a ghost that outgrows its type, and says so", async () => {
-  const model = (claim: string) =>
-    stock(`invariant Counted: shop.sales = shop.sold\n${claim}`, "sales += 1", "ghost sales: 0..1 = 0");
-  const { warnings } = await simulate(selling(model(""), shop(3)), { seeds: 1 });
-  expect(warnings).toMatchObject([{ severity: "note", message: expect.stringContaining("Counted could not be") }]);
-  expect(await commands.simulate(selling(model("invariant Few: shop.sold < 3"), shop(3)))).toContain("Few of Stock");
+it("a model-driven run has no more nodes down than `atOnce`, and evaluates the invariants throughout", async () => {
+  const run = (atOnce: number) =>
+    commands.simulate({
+      model: modelOf(`model Down
+process Shop as s[1..3] {
+  volatile sold: 0..3 = 0
+  action sell when sold < 3 { sold += 1 }
+}
+fault crash { total: 2, atOnce: ${atOnce} }
+invariant Open: exists a in up(Shop), b in up(Shop): a != b and a.sold >= 0
+terminal when True`),
+      ...{ grow: [], sizes: [], processes: { Shop: shop(3) } },
+    });
+  expect(await run(1)).toBe("passes");
+  expect(await run(2)).toContain("Open of Down is violated");
+});
+
+it("`simulate` warns of an unsent message that only a long run sends", async () => {
+  const run = (prized: number) =>
+    commands.simulate({
+      model: modelOf(`model Prizes
+param Max = 3
+param Clients = 1
+message Visit from Client to Server
+message Prize from Server to Client
+network unordered capacity 2 overflow block
+process Server as server {
+  durable visits: 0..Max = 0
+  on Visit { visits += 1; if visits = ${prized} { reply Prize } }
+}
+process Client as c[1..Clients] {
+  action visit { send Visit to server }
+  on Prize { }
+}
+fault crash { of: Server, total: 1 }`),
+      ...{ grow: ["Max"], sizes: [], contract: {} },
+      processes: {
+        Server: {
+          recover: ({ visits = 0 }) => ({ visits }),
+          step({ visits }, { type, from }) {
+            if (type !== "Visit") return undefined;
+            const state = { visits: visits + 1 };
+            return { state, store: state, send: state.visits === prized ? { type: "Prize", to: from } : [] };
+          },
+        },
+      },
+      *workload() {
+        for (let visits = 0; visits < 500; visits++) yield { request: { type: "Visit" }, within: 0 };
+        return true;
+      },
+    });
+  expect(await run(300)).toContain("unsent-message Prize");
+  expect(await run(1_000_000)).toBe("passes");
 });
 
 it("a model-driven run evaluates every value that an uncompared variable may have", async () => {

@@ -76,19 +76,28 @@ function without(model: Model, dropped: ReadonlySet<Variable>): Model {
   return pending.some((variable) => read.has(variable)) ? dropping(model, dropped) : lean;
 }
 
+/** Removes the statements for which `isOmitted` holds, and the assignments to the `dropped` variables. */
+export function withoutStatements(
+  model: Model,
+  isOmitted: (statement: Stmt) => boolean,
+  dropped: ReadonlySet<Variable> = new Set(),
+): Model {
+  const strip = stripper(dropped, isOmitted);
+  const actions = model.actions.map((action) => ({
+    ...action,
+    body: strip(action.body),
+    ...(action.rounds ? { rounds: action.rounds.map((round) => ({ ...round, body: strip(round.body) })) } : {}),
+  }));
+  return { ...model, actions };
+}
+
 /** Removes these variables, the properties, and the statements for which `isOmitted` holds. */
 function dropping(model: Model, dropped: ReadonlySet<Variable>, isOmitted = isObservation): Model {
-  const strip = stripper(dropped, isOmitted);
   const kept = (variable: Variable) => !dropped.has(variable);
   return {
-    ...model,
+    ...withoutStatements(model, isOmitted, dropped),
     variables: model.variables.filter(kept),
     initializationOrder: model.initializationOrder.filter(kept),
-    actions: model.actions.map((action) => ({
-      ...action,
-      body: strip(action.body),
-      ...(action.rounds ? { rounds: action.rounds.map((round) => ({ ...round, body: strip(round.body) })) } : {}),
-    })),
     properties: [],
     terminal: [],
     histories: [],
@@ -139,7 +148,7 @@ function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variab
 }
 
 /** Whether no behaviour depends on `statement`, whichever variables are dropped. */
-const isObservation = (statement: Stmt): boolean =>
+export const isObservation = (statement: Stmt): boolean =>
   statement.kind === "assert" ||
   (statement.kind === "assign" && isGhost(statement.place.root.variable)) ||
   !!(statement.isGhost || statement.isObserver);

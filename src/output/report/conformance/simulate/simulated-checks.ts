@@ -5,7 +5,9 @@
 
 import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import {
+  assertionsSubject,
   type CampaignResult,
+  isLeftOpen,
   maxRunSteps,
   type RunTotals,
   type SimulatedFailure,
@@ -113,22 +115,25 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
 const hasWalks = ({ isModelDriven, result }: SimulationReportInput): boolean =>
   isModelDriven || result.scope.hasExactWalks;
 
-/** Names the model's properties that were evaluated in the states of runs. */
+/** Names the model's properties that were evaluated in every state of the runs that the model drove or validated. */
 export function evaluatedProperties(facts: SimulationReportInput): readonly string[] {
   const { evaluated, unevaluated } = facts.result.scope.design;
   if (!hasWalks(facts) && validatedRuns(facts.result) === 0) return [];
-  return evaluated.map((name) => (unevaluated.includes(name) ? `the invariant part of ${name}` : name));
+  return evaluated
+    .filter((name) => !isLeftOpen(name, facts.result.warnings))
+    .map((name) => (unevaluated.includes(name) ? `the invariant part of ${name}` : name));
 }
 
-/** Names the model's properties and assertions that are meant to hold, but that no run has evaluated. */
+/** Names the model's properties and assertions that are meant to hold, but that the runs have not evaluated in every state. */
 function uncheckedDesign(facts: SimulationReportInput): readonly string[] {
   const { model, result } = facts;
   const { design } = result.scope;
-  const isValidated = validatedRuns(result) > 0;
-  const left = [...design.unevaluated, ...(hasWalks(facts) || isValidated ? [] : design.evaluated)];
+  const isEvaluated = (subject: string): boolean =>
+    (hasWalks(facts) || validatedRuns(result) > 0) && !isLeftOpen(subject, result.warnings);
+  const left = [...design.unevaluated, ...design.evaluated.filter((name) => !isEvaluated(name))];
   const names = declaredProperties(model).flatMap(({ name }) => (left.includes(name) ? name : []));
   const own = names.length > 0 ? [`the model's ${names.join(", ")}`] : [];
-  const areAsserted = isValidated || (hasWalks(facts) && design.hasAssertions);
+  const areAsserted = design.hasAssertions && isEvaluated(assertionsSubject);
   return !areAsserted && hasAssertions(model) ? [...own, assertionsName] : own;
 }
 
