@@ -48,7 +48,7 @@ const ofLibraryOptions: Receivers = {
   prove: ["api/prove.ts", "host/model-path.ts", ...ofProvePlan, judge],
   load: ["api/load.ts", "runs/jobs.ts"],
   explore: ["api/explore.ts", "runs/exploration.ts", "explore/", "checker/driver/request.ts"],
-  server: ["api/database-stores.ts"],
+  redis: ["api/database-stores.ts"],
   postgres: ["api/database-stores.ts"],
   compare: ["api/lockstep.ts", ...ofComparePlan, "conformance/compare/"],
   simulate: ["api/simulate.ts", ...ofSimulatePlan],
