@@ -32,6 +32,7 @@ export {
   commonPrefix,
   equal,
   isSubset,
+  MapOrBag,
   type MapValue,
   mapValue,
   none,

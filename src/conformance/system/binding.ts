@@ -6,10 +6,13 @@ import type { System } from "../protocol/definition/index.ts";
 import {
   assigns,
   canHoldEvents,
+  compatibleAnswers,
   declaredVariables,
+  foreignWriteOf,
   looksLikeAnswer,
   needsOwner,
   qualifiedName,
+  readOf,
   shortestName,
   undrivableConstruct,
 } from "./model-interface.ts";
@@ -121,15 +124,21 @@ export function bindSystem(model: Model, system: System, declaredFaults: readonl
   return { handled, automatic, compared: shown.flatMap(slotsOf), uncompared, answers, events, timers };
 }
 
-/** Throws `SetupError` if the model seems to have answers, and the definition does not say which. */
-export function requireAnswers(model: Model, system: System, { handled, uncompared, events }: Binding): void {
-  if (system.answers) return;
-  const [variables, called] = [declaredVariables(model), handled.map(({ action }) => action)];
-  const found = variables.filter(
-    (one) => ![events, ...uncompared].includes(one) && looksLikeAnswer(one, called, model),
+/** The ghosts that could be answers, and that the definition does not name. */
+export function unlistedAnswers(model: Model, { handled, answers, uncompared, events }: Binding): readonly Variable[] {
+  const called = handled.map(({ action }) => action);
+  return declaredVariables(model).filter(
+    (one) => ![events, ...answers, ...uncompared].includes(one) && looksLikeAnswer(one, called, model),
   );
+}
+
+/** Throws `SetupError` if the model seems to have answers, and the definition does not say which. */
+export function requireAnswers(model: Model, system: System, binding: Binding): void {
+  const found = system.answers ? [] : unlistedAnswers(model, binding);
   if (!found[0]) return;
-  const names = found.map((one) => JSON.stringify(shortestName(one, variables))).join(", ");
+  const names = compatibleAnswers(found, model.actions)
+    .map((one) => JSON.stringify(shortestName(one, declaredVariables(model))))
+    .join(", ");
   throw new SetupError(
     `\`answers\` is missing, but the model's actions assign ${quoted(found)}`,
     `to compare what the handlers return, write \`answers: [${names}]\`; if no ghost is an answer, write \`answers: []\``,
@@ -220,8 +229,7 @@ function validateAnswer(
   if (uncompared.includes(answer)) refuse("also in `uncompared`", "remove it from one of the lists");
   if (answer.initial.mode !== "value" || !isFixed(answer.initial.value))
     refuse("has no constant initial value", "initialize it with the answer to a refused call");
-  const code = allCodeIn([model.actions, model.constraints]);
-  const read = code.find((one) => one.kind === "read" && one.variable === answer);
+  const read = readOf(answer, model);
   if (read)
     refuse(
       "the model reads it",
@@ -235,11 +243,8 @@ function validateAnswer(
       "assign it in the action that is called; for callbacks and notifications, use `events`",
       unasked.span,
     );
-  const foreign = code.find(
-    (one) => one.kind === "assign" && one.place.root.variable === answer && one.place.root.owner?.kind !== "self",
-  );
-  if (foreign && answer.process && !answer.process.single)
-    refuse("another process assigns it", "declare it at the top level", foreign.span);
+  const foreign = foreignWriteOf(answer, model);
+  if (foreign) refuse("another process assigns it", "declare it at the top level", foreign.span);
   if (!handled.some((one) => one.answer === answer))
     refuse("no action assigns it", "assign it in each action whose answer is to be compared");
 }

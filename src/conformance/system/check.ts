@@ -5,7 +5,7 @@ import type { Property } from "../../language/ir/index.ts";
 import type { Values } from "../compare/index.ts";
 import { isProgramSystem, type System, type SystemCoverage } from "../protocol/definition/index.ts";
 import { createRandom, type Random } from "../simulation/index.ts";
-import { SetupError } from "./binding.ts";
+import { SetupError, unlistedAnswers } from "./binding.ts";
 import { type Call, Calls } from "./calls.ts";
 import { coverageOf } from "./coverage.ts";
 import {
@@ -54,7 +54,7 @@ export interface SystemCheckInput {
 /** Why a check without a failure is not finished. */
 export type Unfinished =
   | { readonly kind: "stop"; readonly stop: Stop }
-  | { readonly kind: "maxStates" | "maxMatchStates" }
+  | { readonly kind: "maxStates" | "maxMatchStates" | "costlyOverlap" }
   | { readonly kind: "stale"; readonly call: string };
 
 export interface SystemOutcome {
@@ -69,8 +69,12 @@ export interface SystemOutcome {
   readonly isProgram?: boolean;
   /** Whether the definition sets `overlap`, to whatever value. */
   readonly setsOverlap?: boolean;
+  /** The ghosts that could be answers, but that a list in `answers` leaves out. */
+  readonly unlistedAnswers?: readonly string[];
   /** The timers that `uncompared` lists. */
   readonly timers?: readonly string[];
+  /** The variables with wrong values for which the search for identifying sequences gave up. */
+  readonly unidentified?: readonly string[] | undefined;
   /** The actions with outcomes that the tours never saw. */
   readonly partlySeen?: readonly string[] | undefined;
   /** What the run that a limit has ended left behind. */
@@ -102,6 +106,8 @@ class SystemCheck {
   readonly #phases: { tours?: Tours; identification?: Identification } = {};
   #seed: number;
   #hasMadeOverlaps = false;
+  /** Whether a run with overlaps had too many explanations. The check then goes on without them. */
+  #hasCostlyOverlap = false;
   #shownAt = 0;
 
   constructor(input: SystemCheckInput) {
@@ -131,12 +137,16 @@ class SystemCheck {
       return {
         coverage,
         tally,
-        unfinished: ending,
+        unfinished: ending ?? (this.#hasCostlyOverlap ? { kind: "costlyOverlap" } : undefined),
+        unlistedAnswers: system.answers?.[0]
+          ? unlistedAnswers(positions.machine.model, positions.binding).map(qualifiedName)
+          : [],
         isProgram: isProgramSystem(system),
         asksComplete: system.complete === true,
         skipsIdentification: system.identify === false,
         setsOverlap: system.overlap !== undefined,
         timers: positions.binding.timers.map(qualifiedName),
+        unidentified: this.#phases.identification?.givenUp,
         partlySeen: this.#phases.tours?.partlySeen,
         leftovers: this.#driver.leftovers,
       };
@@ -207,7 +217,16 @@ class SystemCheck {
     if (this.#hasMadeOverlaps || !this.#overlaps.arePossible) return undefined;
     this.#hasMadeOverlaps = true;
     const random = createRandom(this.#seed);
-    return this.#randomCalls(() => this.#overlaps.script(random, { mayEndEarly: true }), random, budgets.overlaps);
+    const scriptOf = (): Script => this.#overlaps.script(random, { mayEndEarly: true });
+    return this.#unlessCostly(this.#randomCalls(scriptOf, random, budgets.overlaps));
+  }
+
+  #unlessCostly(runs: Promise<FailedRun | undefined>): Promise<FailedRun | undefined> {
+    return runs.catch((error: unknown) => {
+      if (!(error instanceof TooManyCandidates && this.#overlaps.arePossible)) throw error;
+      this.#hasCostlyOverlap = true;
+      return undefined;
+    });
   }
 
   async #randomCalls(
@@ -230,7 +249,9 @@ class SystemCheck {
       const [random, isPlain] = [createRandom(seed), (seed - this.#seed + 1) % walksPerPlainWalk === 0];
       const walk = walkScript(this.#input.positions, this.#calls, random, { onCut: this.#tally.addCut });
       try {
-        const failed = await this.#randomRun(isPlain ? walk : this.#overlaps.oncePossible(walk, random), random);
+        const failed = await (isPlain || this.#hasCostlyOverlap
+          ? this.#randomRun(walk, random)
+          : this.#unlessCostly(this.#randomRun(this.#overlaps.oncePossible(walk, random), random)));
         if (!failed) continue;
         this.#seed = seed;
         return failed;
@@ -243,10 +264,13 @@ class SystemCheck {
     return undefined;
   }
 
+  get #maySkipShows(): boolean {
+    return this.#input.system.skipShows !== false && this.#input.positions.binding.compared.length > 0;
+  }
+
   /** Leaves out `shows` after half of the calls and half of the starts, because a read may repair or warm the system. */
   async #randomRun(script: Script, random: Random): Promise<FailedRun | undefined> {
-    const { system, positions } = this.#input;
-    if (system.skipShows === false || positions.binding.compared.length === 0) return this.#run(script);
+    if (!this.#maySkipShows) return this.#run(script);
     const skipping: Script = function* (start) {
       const moves = script(start);
       for (let next = moves.next(); !next.done; ) {
@@ -291,14 +315,10 @@ class SystemCheck {
     };
   }
 
-  async #run(
-    script: Script,
-    options: RunOptions & { readonly needsKnownOutcomes?: boolean } = {},
-  ): Promise<FailedRun | undefined> {
+  async #run(script: Script, options: RunOptions = {}): Promise<FailedRun | undefined> {
     const { system, accepted } = this.#input;
-    const { needsKnownOutcomes = true } = options;
-    const findUnknown =
-      needsKnownOutcomes && system.unknown && !accepted.includes(unknownOutcomeRule) && failsAtUnknown();
+    const needsKnownOutcomes = options.needsKnownOutcomes !== false && !accepted.includes(unknownOutcomeRule);
+    const findUnknown = needsKnownOutcomes && system.unknown && failsAtUnknown();
     /** The calls up to the first unknown outcome that no fault explains. */
     const suspects: Call[] = [];
     let isSuspect = false;
@@ -313,9 +333,10 @@ class SystemCheck {
         }
         return this.#violationIn(outcome);
       };
-      const failed = await this.#driver.run(script, listener, options);
+      const failed = await this.#driver.run(script, listener, { ...options, needsKnownOutcomes });
       if (failed) await this.#driver.ruleOutInterrupt();
-      if (failed?.calls[0] && failed.cause.kind !== "property") this.#tally.addCalls(failed.calls.at(-1)!);
+      if (failed?.calls[0] && failed.cause.kind !== "property" && failed.cause.kind !== "unknown")
+        this.#tally.addCalls(failed.calls.at(-1)!);
       if (failed || !isSuspect) return failed;
       return await repeatUnknown(suspects, (calls, fails) => this.#repeat(calls, fails, options));
     } catch (error) {
@@ -338,11 +359,15 @@ class SystemCheck {
     let runs = 0;
     const replay = (calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined> => {
       supervisor.show(`shrinking a failure, run ${++runs}, length ${calls.length}`);
-      return this.#repeat(calls, failed.cause.kind === "unknown" ? failsAtUnknown() : () => undefined, options);
+      const { cause } = failed;
+      const needsKnownOutcomes = cause.kind === "unknown" && cause.outlastsFault === true;
+      const fails = cause.kind === "unknown" && !needsKnownOutcomes ? failsAtUnknown() : () => undefined;
+      return this.#repeat(calls, fails, { ...options, needsKnownOutcomes });
     };
     return shrink(failed, {
       positions,
       timeout: system.timeout ?? defaultTimeout,
+      maySkipShows: this.#maySkipShows,
       replay,
       leftovers: () => this.#driver.leftovers,
     });

@@ -1,17 +1,19 @@
 /** Finds the calls that conflict in the model, and the states in which they do. It runs no system. */
-import { cached } from "../../base/support/index.ts";
+import { cached, distinct } from "../../base/support/index.ts";
 import { differences, valueFormatter } from "../../checker/counterexample/index.ts";
 import { equal, type Slot } from "../../checker/interpreter/index.ts";
 import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
-import { type Call, type Calls, fieldsOf } from "./calls.ts";
+import { type Call, type Calls, callKey, fieldsOf } from "./calls.ts";
+import { mayWrite } from "./orders.ts";
 import type { Position, Positions } from "./positions.ts";
 import { type Edge, type Node, Predictions } from "./predictions.ts";
 
 /**
  * What one call does to another. With a balance of 1, a withdrawal `disables` another, and with 0, a deposit `enables` it.
  * A deposit changes the `answer` of an audit, and the `write` of another deposit. A write does `nothing` to a compaction
- * or to a write of another key, but in the code they may share a file.
+ * or to a write of another key, but in the code they may share a file. Nor does a read to another read, but they may
+ * open one connection.
  */
 type Kind = "disables" | "enables" | "answer" | "write" | "nothing";
 
@@ -46,6 +48,8 @@ const [drawsPerStep, recentCalls] = [8, 3];
 const [pairsPerSearch, stepsPerSearch, maxDepth] = [2, 60, 4];
 /** This share of its steps repeats a call, as withdrawals do to reach the last unit. */
 const repeatShare = 0.3;
+/** A known route gets this many tries to change a call, and this share of the routes gets a further call. */
+const [changesPerRoute, detourShare] = [8, 0.3];
 
 export class Conflicts {
   /** The conflicts of each pair of actions, in either order. Those in which a call does `nothing` are listed apart. */
@@ -59,6 +63,7 @@ export class Conflicts {
   readonly #predictions: Predictions;
   readonly #calls: Calls;
   readonly #actions: readonly HandledAction[];
+  readonly #reads: readonly HandledAction[];
   readonly #changes = new WeakMap<Edge, string>();
 
   /** `actions` are those whose calls may overlap. There must be one for a survey. */
@@ -67,20 +72,25 @@ export class Conflicts {
     this.#predictions = new Predictions(positions.transitions);
     this.#calls = calls;
     this.#actions = actions;
+    this.#reads = actions.filter((one) => !mayWrite(one, positions.transitions));
   }
 
   /** Walks the model without returning to a state, and tries each call against later ones with similar arguments. */
   survey(random: Random): void {
     const { actions } = this.#calls;
-    let node = this.#predictions.nodeOf(random.pick(this.#positions.initial).candidates[0]!.state);
+    const start = this.#predictions.nodeOf(random.pick(this.#positions.initial).candidates[0]!.state);
+    let node = start;
     let previous: Node | undefined;
     const [route, visited]: [Call[], Set<string>] = [[], new Set([node.key])];
-    const tryAfterLast = (second: Call | undefined): void => {
-      const pair = previous && second && ([route.at(-1)!, second] as const);
+    const tryPair = (at: Node, length: number, first: Call | undefined, second: Call | undefined): void => {
+      const pair = first && second && ([first, second] as const);
       if (!pair?.every(({ handled }) => this.#actions.includes(handled))) return;
-      const conflict = this.#conflictOf(previous!, pair);
-      if (conflict && route.length <= (conflict.fromStart?.route.length ?? Infinity))
-        conflict.fromStart = { route: route.slice(0, -1), pair };
+      const conflict = this.#conflictOf(at, pair);
+      if (conflict && length < (conflict.fromStart?.route.length ?? Infinity))
+        conflict.fromStart = this.#pruned(start, { route: route.slice(0, length), pair }, conflict);
+    };
+    const tryAfterLast = (second: Call | undefined): void => {
+      if (previous) tryPair(previous, route.length - 1, route.at(-1), second);
     };
     // In a model with many keys, a call does little unless it has the arguments of a recent one.
     const draw = (action: HandledAction): Call | undefined =>
@@ -105,13 +115,17 @@ export class Conflicts {
       for (let left = times; left > 0 && advance(action, drawsPerStep + times); ) left--;
       for (const other of this.#actions) tryAfterLast(draw(other));
     };
+    // A read never joins the route, so the reads are tried against each other at the start.
+    for (const read of this.#reads.flatMap((one) => draw(one) ?? []))
+      for (const other of [read.handled, random.pick(this.#reads)])
+        tryPair(start, 0, read, this.#calls.draw(other, start.state, random, read));
     const first = actions[this.surveys++];
     if (first) repeat(first, maxRepeats);
     for (let left = phases; left > 0; left--) repeat(random.pick(actions), random.pick(repeats));
   }
 
-  /** Looks for a conflict at a position, and then after a few calls with similar arguments. */
-  near({ candidates }: Position, conflict: Conflict, random: Random): Plan | undefined {
+  /** Looks for a conflict at a position, and then after up to `steps` calls with similar arguments. */
+  near({ candidates }: Position, conflict: Conflict, random: Random, steps = stepsPerSearch): Plan | undefined {
     const [calls, start] = [this.#calls, this.#predictions.nodeOf(candidates[0]!.state)];
     const pairs: Plan["pair"][] = [];
     for (let left = pairsPerSearch * drawsPerStep; left > 0 && pairs.length < pairsPerSearch; left--) {
@@ -123,7 +137,7 @@ export class Conflicts {
     const queue = pairs.map((pair): Plan & { readonly node: Node } => ({ route: [], pair, node: start }));
     const here = queue.find(({ pair }) => this.#conflictOf(start, pair) === conflict);
     if (here) return here;
-    for (let left = stepsPerSearch; left > 0 && queue.length > 0; left--) {
+    for (let left = steps; left > 0 && queue.length > 0; left--) {
       const from = queue.shift()!;
       const call = random.chance(repeatShare)
         ? (from.route.at(-1) ?? from.pair[0])
@@ -132,10 +146,56 @@ export class Conflicts {
       queue.push(from);
       if (!node || node.key === from.node.key) continue;
       const plan = { route: [...from.route, call], pair: from.pair, node };
-      if (this.#conflictOf(node, plan.pair) === conflict) return plan;
+      if (this.#conflictOf(node, plan.pair) === conflict) return this.#pruned(start, plan, conflict);
       if (plan.route.length < maxDepth) queue.push(plan);
     }
     return undefined;
+  }
+
+  /**
+   * Returns the known way from the start to a conflict, with random changes after which it still leads there. The last
+   * seat is then reached at each kind of event, although only the code may tell the kinds apart.
+   */
+  variedRoute({ candidates }: Position, conflict: Conflict, random: Random): Plan | undefined {
+    if (!conflict.fromStart?.route.length) return conflict.fromStart;
+    const [calls, start] = [this.#calls, this.#predictions.nodeOf(candidates[0]!.state)];
+    const { pair } = conflict.fromStart;
+    let { route } = conflict.fromStart;
+    const change = (isDetour: boolean): boolean => {
+      // A call that is repeated many times must not take all the changes.
+      const at = route.indexOf(random.pick(distinct(route, (call) => callKey(call, this.#positions.machine))));
+      const before = this.#endOf(start, route.slice(0, at));
+      const action = isDetour || random.chance(0.5) ? random.pick(calls.actions) : route[at]!.handled;
+      const call = before && calls.draw(action, before.state, random);
+      if (!call) return false;
+      const changed = route.toSpliced(at, isDetour ? 0 : 1, call);
+      const end = this.#endOf(before, changed.slice(at));
+      if (!end || this.#kindOf(end, ...pair) !== conflict.kind) return false;
+      route = changed;
+      return true;
+    };
+    for (let left = changesPerRoute; left > 0; left--) change(false);
+    if (random.chance(detourShare)) for (let left = changesPerRoute; left > 0 && !change(true); ) left--;
+    return { route, pair };
+  }
+
+  /** Removes the calls of a route that the conflict does not need. */
+  #pruned(start: Node, { route, pair }: Plan, { kind }: Conflict): Plan {
+    let kept = route;
+    for (let at = route.length - 1; at >= 0; at--) {
+      const shorter = kept.toSpliced(at, 1);
+      const end = this.#endOf(start, shorter);
+      if (end && this.#kindOf(end, ...pair) === kind) kept = shorter;
+    }
+    return { route: kept, pair };
+  }
+
+  /** Returns undefined unless each call changes the state. */
+  #endOf(start: Node, route: readonly Call[]): Node | undefined {
+    return route.reduce<Node | undefined>((node, call) => {
+      const target = node && this.#predictions.edgeOf(node, call)?.target;
+      return target?.key === node?.key ? undefined : target;
+    }, start);
   }
 
   #conflictOf(node: Node, pair: Plan["pair"]): Conflict | undefined {
@@ -153,7 +213,9 @@ export class Conflicts {
 
   #kindOf(node: Node, first: Call, second: Call): Kind | undefined {
     const write = this.#predictions.edgeOf(node, first);
-    if (!write || write.target.key === node.key) return undefined;
+    if (!write) return undefined;
+    if ([first, second].every(({ handled }) => this.#reads.includes(handled))) return "nothing";
+    if (write.target.key === node.key) return undefined;
     const [before, after] = [node, write.target].map((one) => this.#predictions.edgeOf(one, second));
     if (!before || !after || !(before.isEnabled || after.isEnabled)) return undefined;
     if (before.isEnabled !== after.isEnabled) return before.isEnabled ? "disables" : "enables";

@@ -10,6 +10,7 @@ import { ImplementationError } from "../protocol/runtime/index.ts";
 import { slotsOf } from "./binding.ts";
 import { type Call, callText, membersOf } from "./calls.ts";
 import type { Cause, FailedRun, RunStep } from "./driver.ts";
+import { hasFault } from "./faults.ts";
 import { callErrorText } from "./guarded-call.ts";
 import { qualifiedName, slotName } from "./model-interface.ts";
 import { agrees, eventsText, type Observation, type Observed, observedText, Unreadable } from "./observation.ts";
@@ -18,7 +19,7 @@ import type { Outcome, Positions } from "./positions.ts";
 import { hasOverlap, type ShrunkRun } from "./shrink.ts";
 import { rowsOf } from "./trace-rows.ts";
 import { type Candidate, continuing, pathTo } from "./transitions.ts";
-import { hasFault, unknownOutcomeRule } from "./unknown-outcomes.ts";
+import { unknownOutcomeRule } from "./unknown-outcomes.ts";
 
 export interface SystemFailure {
   readonly rule: "rejected-code" | "safety" | "assertion" | "model-error";
@@ -131,7 +132,8 @@ function optOutsOf(
   return [
     !isReplay && needsSkip && "if `shows` must follow every call, write `skipShows: false`",
     !isReplay && needsOverlap && "if calls never overlap, write `overlap: false`",
-    run.cause.kind === "unknown" && `if that is expected, write \`accept: [${names.join(", ")}]\``,
+    run.cause.kind === "unknown" &&
+      `if that is expected, then beside \`system\` write \`accept: [${names.join(", ")}]\``,
   ].filter((text) => text !== false);
 }
 
@@ -191,8 +193,15 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
     return {
       rule: "rejected-code",
       span: open[0]!.handled.action.span,
-      title: `the outcome of ${namesOf(open, machine)} is repeatedly unknown, without any fault`,
-      notes: [{ label: "hint", text: "this may be a deadlock, or an error that `unknown` should not accept" }],
+      title: `the outcome of ${namesOf(open, machine)} ${cause.outlastsFault ? "stays unknown, although every fault is over" : "is repeatedly unknown, without any fault"}`,
+      notes: [
+        {
+          label: "hint",
+          text: cause.outlastsFault
+            ? "the call was repeated for the whole `timeout`; look for a lock that the fault has left behind, or raise `timeout`"
+            : "this may be a deadlock, or an error that `unknown` should not accept",
+        },
+      ],
       candidate: cause.candidate,
     };
   }

@@ -51,6 +51,7 @@ export class Identification {
   readonly #positions: Positions;
   readonly #graph: PositionGraph;
   readonly #identifiers: IdentifyingSequences;
+  readonly #wrongValues: WrongValues;
   readonly #random: Random;
   readonly #asksComplete: boolean;
   /** With choices, `complete` gives no guarantee, so runs of their own would gain nothing. */
@@ -67,13 +68,14 @@ export class Identification {
     this.#asksComplete = asksComplete;
     this.#isChained = !asksComplete || graph.hasChoices;
     this.#identifiers = new IdentifyingSequences(graph.reached);
+    this.#wrongValues = new WrongValues(positions, graph);
   }
 
   /** Yields often, so that the caller can look for an interrupt. */
   *plan(): Generator<void> {
     const { reached, starts } = this.#graph;
     yield* this.#identifiers.search();
-    yield* new WrongValues(this.#positions, this.#graph).search(this.#identifiers);
+    yield* this.#wrongValues.search(this.#identifiers);
     for (const start of starts) {
       const routes = routesFrom(start, () => false);
       const sequences = this.#identifiers.of(start).filter((sequence) => !this.#isCovered(start, sequence));
@@ -91,6 +93,11 @@ export class Identification {
   get needsRun(): boolean {
     const { sequences, made, givenUp, idleRuns } = this.#counts;
     return made + givenUp < sequences && idleRuns < maxIdleRuns;
+  }
+
+  /** The variables for which the search for sequences gave up at some wrong value. */
+  get givenUp(): readonly string[] {
+    return [...this.#wrongValues.givenUp].map(qualifiedName);
   }
 
   /** Undefined if there was nothing to identify, and no guarantee was asked for. */

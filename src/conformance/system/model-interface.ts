@@ -47,15 +47,36 @@ export const canHoldEvents = ({ storage, process, type }: Variable): boolean =>
 export const assigns = ({ body }: Action, variable: Variable): boolean =>
   allCodeIn(body).some((code) => code.kind === "assign" && code.place.root.variable === variable);
 
+/** The first place where an action or a constraint reads a variable. Only properties may read an answer. */
+export const readOf = (variable: Variable, { actions, constraints }: Model) =>
+  allCodeIn([actions, constraints]).find((one) => one.kind === "read" && one.variable === variable);
+
+/** The first place where a process assigns the variable of another one, which therefore holds no answer. */
+export const foreignWriteOf = (variable: Variable, { actions }: Model) =>
+  variable.process && !variable.process.single
+    ? allCodeIn(actions).find(
+        (one) => one.kind === "assign" && one.place.root.variable === variable && one.place.root.owner?.kind !== "self",
+      )
+    : undefined;
+
 /**
- * Whether a variable looks like the answer of one of these actions: a ghost with a constant initial value, which no other
- * action assigns. A ghost that its own updates read, as in `total += 1`, is history instead.
+ * Whether a variable could be the answer of one of these actions: a ghost with a constant initial value, which no other
+ * action assigns. A ghost that the model reads, as in `total += 1`, is history instead.
  */
-export function looksLikeAnswer(variable: Variable, called: readonly Action[], { actions }: Model): boolean {
+export function looksLikeAnswer(variable: Variable, called: readonly Action[], model: Model): boolean {
   const { storage, initial } = variable;
   if (storage !== "ghost" || initial.mode !== "value" || !isFixed(initial.value)) return false;
-  const writers = actions.filter((action) => action.kind === "action" && assigns(action, variable));
-  const updates = allCodeIn(writers).filter((one) => one.kind === "assign" && one.place.root.variable === variable);
-  const isHistory = allCodeIn(updates).some((one) => one.kind === "read" && one.variable === variable);
-  return writers.length > 0 && writers.every((action) => called.includes(action)) && !isHistory;
+  const writers = model.actions.filter((action) => action.kind === "action" && assigns(action, variable));
+  const isAssignedByCalls = writers.length > 0 && writers.every((action) => called.includes(action));
+  return isAssignedByCalls && !readOf(variable, model) && !foreignWriteOf(variable, model);
+}
+
+/** An action has one answer, so this leaves out each ghost that an action assigns along with an earlier one. */
+export function compatibleAnswers(ghosts: readonly Variable[], actions: readonly Action[]): readonly Variable[] {
+  const kept: Variable[] = [];
+  for (const ghost of ghosts) {
+    const writers = actions.filter((action) => action.kind === "action" && assigns(action, ghost));
+    if (!writers.some((action) => kept.some((one) => assigns(action, one)))) kept.push(ghost);
+  }
+  return kept;
 }

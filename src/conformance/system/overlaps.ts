@@ -5,12 +5,14 @@
  */
 import type { Random } from "../simulation/index.ts";
 import type { HandledAction } from "./binding.ts";
-import type { Call, Calls, Partner } from "./calls.ts";
+import { type Call, type Calls, membersOf, type Partner } from "./calls.ts";
 import { type Conflict, Conflicts, type Plan, type Relation } from "./conflicts.ts";
 import type { Script } from "./driver.ts";
 import type { Handlers } from "./handlers.ts";
 import { mayWrite } from "./orders.ts";
 import { keepsPosition, type Move, type Outcome, type Position, type Positions } from "./positions.ts";
+import { shuffled } from "./tours.ts";
+import { TooManyCandidates } from "./transitions.ts";
 
 /** The number of overlaps and other plans in a run. */
 const lengths = [10, 20, 40];
@@ -21,7 +23,10 @@ const shares = { fault: 0.15, alone: 0.1, anyCalls: 0.15 };
  * they would lead a run away from a rare state, such as the last seat.
  */
 const independentShare = 0.25;
-const weightOfRare = 0.4;
+/** How much an overlap counts against the share of its conflict. */
+const [weightOfRare, weightOfEnabling] = [0.4, 2.5];
+/** A plan first tries this many conflicts where it is, among those that are at most `maxLead` overlaps ahead. */
+const [triesHere, maxLead] = [6, 3];
 const shortRunShare = 0.6;
 const thirdCallShare = 0.2;
 /** There are this many surveys for each action before the first run, and then one more after each of this many plans. */
@@ -59,6 +64,8 @@ export class Overlaps {
   readonly #served = new Map<Served, number>();
   /** The conflicts that were not near in this run, each with the number of the plan that may search again. */
   readonly #missed = new Map<Conflict, number>();
+  /** The triples of actions whose overlap had too many explanations. */
+  readonly #tooCostly = new Set<string>();
   #planned = 0;
   /** The plans so far in runs for independent calls. */
   #independent = 0;
@@ -151,7 +158,9 @@ export class Overlaps {
   #firstPlan(start: Position, relation: Relation, random: Random): Plan | undefined {
     const chosen = this.#leastServed(this.#choices(relation), ({ conflict }) => conflict, random);
     if (!chosen) return undefined;
-    const plan = this.#conflicts.near(start, chosen.conflict, random) ?? chosen.conflict.fromStart;
+    const plan =
+      this.#conflicts.near(start, chosen.conflict, random) ??
+      this.#conflicts.variedRoute(start, chosen.conflict, random);
     this.#serveConflict(chosen, plan);
     return plan;
   }
@@ -160,6 +169,8 @@ export class Overlaps {
   #nearPlan(position: Position, relation: Relation, random: Random): Plan | undefined {
     const isOpen = ({ conflict }: Choice): boolean => (this.#missed.get(conflict) ?? 0) <= this.#planned;
     const choices = this.#choices(relation);
+    const here = this.#planHere(position, choices, random);
+    if (here) return here;
     for (let left = searchesPerPlan; left > 0; left--) {
       const open = choices.filter(isOpen);
       if (open.length === 0) break;
@@ -173,6 +184,23 @@ export class Overlaps {
         return plan;
       }
       this.#missed.set(chosen.conflict, this.#planned + plansAfterMiss);
+    }
+    return undefined;
+  }
+
+  /** A route costs calls, so a conflict that needs none may go first, unless it is far ahead of the others. */
+  #planHere(position: Position, choices: readonly Choice[], random: Random): Plan | undefined {
+    const countOf = (key: Served): number => this.#served.get(key) ?? 0;
+    const isDue = (key: Served, all: readonly Served[]): boolean =>
+      all.every((one) => countOf(key) <= countOf(one) + maxLead);
+    const isOpen = (conflict: Conflict): boolean => !this.#missed.has(conflict);
+    const pairs = [...new Set(choices.filter(({ conflict }) => isOpen(conflict)).map(({ pair }) => pair))];
+    const due = choices.filter(({ pair, conflict }) => isDue(pair, pairs) && isDue(conflict, pair.filter(isOpen)));
+    for (const chosen of shuffled(due, random).slice(0, triesHere)) {
+      const plan = this.#conflicts.near(position, chosen.conflict, random, 0);
+      if (!plan) continue;
+      this.#serveConflict(chosen, plan);
+      return plan;
     }
     return undefined;
   }
@@ -202,9 +230,24 @@ export class Overlaps {
     const third = random.chance(thirdCallShare) && this.#draw(position, this.#actions, random, second);
     const delay = random.chance(0.5) ? "after" : drawDelay(this.#durationOf(second), random);
     return (
-      (third && this.#moveOf(position, { ...first, partners: [...partners, { call: third, delay }] })) ||
+      (third && this.#ofThree(position, { ...first, partners: [...partners, { call: third, delay }] })) ||
       this.#moveOf(position, { ...first, partners })
     );
+  }
+
+  /** Three calls with 30 possible answers each are too costly to judge, but two of them are not. */
+  #ofThree(position: Position, call: Call): Move | undefined {
+    const key = membersOf(call)
+      .map(({ handled }) => handled.action.id)
+      .sort()
+      .join();
+    try {
+      return this.#tooCostly.has(key) ? undefined : this.#moveOf(position, call);
+    } catch (error) {
+      if (!(error instanceof TooManyCandidates)) throw error;
+      this.#tooCostly.add(key);
+      return undefined;
+    }
   }
 
   #anyCalls(position: Position, random: Random): Move | undefined {
@@ -271,10 +314,11 @@ export class Overlaps {
 
   /**
    * A lost update shows in most states, so the states in which a guard or an answer changes get twice its share. An
-   * overlap that needs a route counts less, because no other plan meets such a rare state by chance.
+   * overlap that needs a route counts less, because no other plan meets such a rare state by chance. A call that
+   * enables another counts more, because a check that is out of date then only refuses, which one order explains.
    */
   #serveConflict({ pair, conflict }: Choice, plan: Plan | undefined): void {
-    const weight = plan?.route.length ? weightOfRare : 1;
+    const weight = (plan?.route.length ? weightOfRare : 1) * (conflict.kind === "enables" ? weightOfEnabling : 1);
     this.#serve(pair, weight);
     this.#serve(conflict, conflict.kind === "write" ? 2 * weight : weight);
   }

@@ -7,7 +7,7 @@ import { SetupError } from "./binding.ts";
 import type { Call } from "./calls.ts";
 import type { FailedRun, Leftovers, RunOptions } from "./driver.ts";
 import type { Positions } from "./positions.ts";
-import { removeRanges, shortcutsOf, simplerForms, withoutCycles } from "./simpler-runs.ts";
+import { removeRanges, serialForms, shortcutsOf, simplerForms, withoutCycles } from "./simpler-runs.ts";
 import { TooManyCandidates } from "./transitions.ts";
 
 export interface ShrunkRun {
@@ -25,6 +25,7 @@ export interface ShrinkInput {
   readonly positions: Positions;
   /** The time limit of a call, in milliseconds. */
   readonly timeout: number;
+  readonly maySkipShows: boolean;
   /** Skips the calls that have become impossible. */
   replay(calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined>;
   /** Those of the latest run. */
@@ -44,7 +45,8 @@ const maxCallsForPairs = 16;
 export const hasOverlap = ({ calls }: FailedRun): boolean => calls.some(({ call }) => call.partners);
 const hasUnknown = ({ calls }: FailedRun): boolean => calls.some(({ made }) => made.some((one) => one.isUnknown));
 const dependsOnTiming = (run: FailedRun): boolean => hasOverlap(run) || hasUnknown(run);
-const hangs = ({ cause }: FailedRun): boolean => "result" in cause && "ended" in cause.result;
+const hangs = ({ cause }: FailedRun): boolean =>
+  cause.kind === "unknown" ? cause.outlastsFault === true : "result" in cause && "ended" in cause.result;
 const callsOf = (calls: FailedRun["calls"]): readonly Call[] => calls.map(({ call }) => call);
 /** An overlap is harder to read than its calls in a row, and a skipped `shows` suggests that it matters. */
 const sizeOf = (calls: readonly Call[]): number =>
@@ -89,6 +91,7 @@ class Shrinker {
         (error: unknown) => (error instanceof OutOfRuns ? false : Promise.reject(error)),
       );
       this.#runsLeft = Infinity;
+      if (!isFinished && hasOverlap(this.#best.run)) await this.#trySerialForms();
       await this.#measure();
       return { ...this.#best, isFinished, problems: [...this.#stopErrors] };
     } catch (error) {
@@ -116,7 +119,7 @@ class Shrinker {
       await this.#keepIfFailing(callsOf(withoutCycles(this.#best.run.calls)));
       await removeRanges(() => this.#calls, this.#keepIfFailing);
       for (let at = this.#calls.length - 1; at >= 0; at--)
-        for (const form of simplerForms(this.#calls[at]))
+        for (const form of simplerForms(this.#calls[at], this.#input.maySkipShows))
           if (await this.#keepIfFailing(this.#calls.toSpliced(at, 1, ...form))) break;
       if (this.#best.run.skipsFirstShows) await this.#keepIfRepeated(this.#calls, { skipsFirstShows: false });
       if (sizeOf(this.#calls) < before || before > maxCallsForPairs) continue;
@@ -137,6 +140,13 @@ class Shrinker {
         this.#best = { run, repeats: round, failures: 1 };
         return;
       }
+  }
+
+  /** A run that keeps an overlap is reported as a race, so this is tried even if no runs are left. */
+  async #trySerialForms(): Promise<void> {
+    this.#tries = 1;
+    for (const calls of serialForms(this.#best.run, this.#input.maySkipShows))
+      if (await this.#keepIfRepeated(calls)) return;
   }
 
   /** Each repetition of a call that hangs would take the whole time limit. */

@@ -2,6 +2,7 @@
 import { distinct } from "../../base/support/index.ts";
 import { type Call, callKey, membersOf } from "./calls.ts";
 import type { FailedRun } from "./driver.ts";
+import type { MadeCall } from "./orders.ts";
 import type { Position, Positions } from "./positions.ts";
 import { pathTo } from "./transitions.ts";
 
@@ -29,15 +30,32 @@ export function withoutCycles(calls: FailedRun["calls"]): FailedRun["calls"] {
   return kept;
 }
 
+/** The calls of an overlap in a row. As in the overlap, no `shows` comes between them, which might repair the system. */
+const unshown = (calls: readonly Call[], overlap: Call): readonly Call[] =>
+  calls.map((call, at) => ({ ...call, skipsShows: at < calls.length - 1 || overlap.skipsShows === true }));
+
+/** A run without its overlaps, whose calls are in the order of their starts or of their ends. */
+export function* serialForms({ calls }: FailedRun, maySkipShows: boolean): Generator<readonly Call[]> {
+  for (const skips of maySkipShows ? [false, true] : [false])
+    for (const event of ["start", "end"] as const)
+      yield calls.flatMap(({ call, made }) => {
+        if (!call.partners) return call;
+        const timeOf = (one: MadeCall): number => one[event] ?? Number.MAX_SAFE_INTEGER;
+        const members = made.toSorted((one, other) => timeOf(one) - timeOf(other)).map((one) => one.call);
+        return skips ? unshown(members, call) : members;
+      });
+}
+
 /**
  * The simpler forms of a step. One calls `shows`. An overlap is made one call at a time in either order, without one call,
  * or with one call before or after the others.
  */
-export function* simplerForms(call: Call | undefined): Generator<readonly Call[]> {
+export function* simplerForms(call: Call | undefined, maySkipShows: boolean): Generator<readonly Call[]> {
   if (call?.skipsShows) yield [{ ...call, skipsShows: false }];
   if (!call?.partners) return;
   const members = membersOf(call);
   yield* [members, members.toReversed()];
+  if (maySkipShows) yield* [members, members.toReversed()].map((calls) => unshown(calls, call));
   for (const [at, member] of members.entries()) {
     const [first, second] = members.toSpliced(at, 1) as [Call, Call?];
     const rest = second

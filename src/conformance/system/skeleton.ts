@@ -1,7 +1,13 @@
 /** Writes a definition with `system` for a model. Each function throws until the user has filled it in. */
 import type { Model, Type, Variable } from "../../language/ir/index.ts";
 import { propertyKey, quoted, TypeText, union } from "../compare/index.ts";
-import { canHoldEvents, declaredVariables, looksLikeAnswer, shortestName } from "./model-interface.ts";
+import {
+  canHoldEvents,
+  compatibleAnswers,
+  declaredVariables,
+  looksLikeAnswer,
+  shortestName,
+} from "./model-interface.ts";
 import { actionsOfKey, argumentFields, type Outline, outlineOf } from "./outline.ts";
 
 /** `path` leads from the definition to the model, which must be drivable. */
@@ -10,9 +16,13 @@ export function systemSkeleton(model: Model, declaredFaults: readonly string[], 
   const keys = new Set(model.actions.map((action) => shortestName(action, model.actions)));
   const parameters = model.parameters.map(({ name }) => name).join(", ");
   const called = model.actions.filter(({ urgent }) => !urgent);
+  const likely = compatibleAnswers(
+    outline.answers.filter((one) => looksLikeAnswer(one, called, model)),
+    called,
+  );
   const answers = outline.answers.map(
     (one) =>
-      `${looksLikeAnswer(one, called, model) ? "" : "// "}${quoted(shortestName(one, declaredVariables(model)))}, // ${typeComment(one.type)}`,
+      `${likely.includes(one) ? "" : "// "}${quoted(shortestName(one, declaredVariables(model)))}, // ${typeComment(one.type)}`,
   );
   const lines = [
     `// Returns a new system for each run.${parameters && ` parameters: ${parameters}`}`,

@@ -1,22 +1,21 @@
 /**
  * Tells a lost reply from a call that the system cannot answer, as in a deadlock. Only a fault explains an unknown
  * outcome. Without one, the calls are made again on new systems, and they fail if they keep ending in that way.
+ * After a fault, the driver checks that the system answers again.
  */
-import { isTime } from "./binding.ts";
 import type { Call } from "./calls.ts";
-import type { FailedRun, RunListener, RunStep } from "./driver.ts";
+import type { FailedRun, RunListener } from "./driver.ts";
+import { hasFault } from "./faults.ts";
 
 /** The entry of `accept` that allows such outcomes. */
 export const unknownOutcomeRule = "unknown-outcome";
 
 /**
  * The outcome must be unknown in `hits` repetitions. They end after `misses` others, and each hit allows `missesPerHit`
- * more. A step that loses one reply in 100 then fails once in 500,000 times, and one that loses every second mostly does.
+ * more. An overlap whose calls each lose one reply in 20 then hardly ever fails, and one that deadlocks every second
+ * time mostly does.
  */
-const limits = { hits: 4, misses: 2, missesPerHit: 3 };
-
-export const hasFault = ({ made }: RunStep): boolean =>
-  made.some(({ call: { handled } }) => handled.action.kind !== "action" && !isTime(handled.action));
+const limits = { hits: 24, misses: 2, missesPerHit: 2 };
 
 /** Returns the listener for one run that fails at an unknown outcome before any fault, from the step `first` on. */
 export function failsAtUnknown(first = 1): RunListener {

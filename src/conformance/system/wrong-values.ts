@@ -1,16 +1,19 @@
 /**
  * Finds the calls that tell a position from itself with a *wrong value*: one that an uncompared variable or a timer has
  * only at positions that look different. For example, a tripped breaker never has failures, so no position is like it
- * but for its count. If it had one, then `reset` and two more failures would trip it again.
+ * but for its count. If it had one, then `reset` and two more failures would trip it again. The same holds for a part
+ * of a variable, such as the count of one breaker in a map.
  */
 import { cached, distinct, groupBy } from "../../base/support/index.ts";
 import type { Slot, State, Value } from "../../checker/interpreter/index.ts";
+import type { Variable } from "../../language/ir/index.ts";
 import { SetupError } from "./binding.ts";
 import type { Call } from "./calls.ts";
 import type { IdentifyingSequences, Sequence } from "./identifying-sequences.ts";
 import { type Node, onlyEdge, type PositionGraph } from "./position-graph.ts";
 import type { Outcome, Position, Positions } from "./positions.ts";
 import { TooManyCandidates } from "./transitions.ts";
+import { type Part, partsOf } from "./value-parts.ts";
 
 /** A position that follows from a wrong value. */
 interface Invented {
@@ -22,7 +25,15 @@ interface Invented {
 
 type Pair = readonly [real: Node, wrong: Invented];
 
+/**
+ * A wrong value may lead to far more states than the model has, as when it lets a counter run. A search gives up at this
+ * many pairs, and the later ones for that variable do so early.
+ */
+const maxPairs = { base: 1000, perPosition: 20, afterGivingUp: 100 };
+
 export class WrongValues {
+  /** The variables with a wrong value for which the search gave up. */
+  readonly givenUp = new Set<Variable>();
   readonly #positions: Positions;
   readonly #graph: PositionGraph;
   readonly #invented = new Map<string, Invented>();
@@ -36,20 +47,23 @@ export class WrongValues {
   *search(sequences: IdentifyingSequences): Generator<void> {
     const looks = [...groupBy(this.#graph.reached, ({ look }) => look).values()];
     for (const slot of this.#graph.hidden) {
-      const valuesByLook = looks.map((nodes) =>
+      const wholesByLook = looks.map((nodes) =>
         this.#distinct(nodes.flatMap(({ states }) => states.map((state) => state.get(slot.variable, slot.owner)))),
       );
-      const values = this.#distinct(valuesByLook.flat());
-      // Where the variable varies, the sequences of the positions already read it.
-      for (const node of looks.filter((_, at) => valuesByLook[at]!.length === 1).flat())
-        for (const value of values) {
-          const pair: Pair = [node, this.#withValue(node.states, slot, value)];
-          const isTold = isSame(pair) || sequences.of(node).some((one) => this.#tells(one, pair));
-          const sequence = isTold ? undefined : yield* this.#shortest(pair);
-          if (sequence) sequences.add(node, sequence);
-          yield;
-        }
-      this.#invented.clear();
+      for (const part of partsOf(slot.variable.type, this.#distinct(wholesByLook.flat()))) {
+        const valuesByLook = wholesByLook.map((wholes) => this.#distinct(wholes.map(part.of)));
+        const values = this.#distinct(valuesByLook.flat());
+        // Where the part varies, the sequences of the positions already read it.
+        for (const node of looks.filter((_, at) => valuesByLook[at]!.length === 1).flat())
+          for (const value of values) {
+            const pair: Pair = [node, this.#withValue(node.states, slot, part, value)];
+            const isTold = isSame(pair) || sequences.of(node).some((one) => this.#tells(one, pair));
+            const sequence = isTold ? undefined : yield* this.#shortest(pair, slot.variable);
+            if (sequence) sequences.add(node, sequence);
+            yield;
+          }
+        this.#invented.clear();
+      }
     }
   }
 
@@ -57,8 +71,10 @@ export class WrongValues {
     return distinct(values, (value) => this.#positions.machine.show(value));
   }
 
-  #withValue(states: readonly State[], slot: Slot, value: Value): Invented {
-    const changed = states.map((state) => this.#positions.transitions.withValue(state, slot, value));
+  #withValue(states: readonly State[], slot: Slot, part: Part, value: Value): Invented {
+    const changed = states.map((state) =>
+      this.#positions.transitions.withValue(state, slot, part.replaced(state.get(slot.variable, slot.owner), value)),
+    );
     return this.#inventedAt(this.#positions.positionOf(changed));
   }
 
@@ -100,10 +116,16 @@ export class WrongValues {
   }
 
   /** Searches the pairs breadth first. */
-  *#shortest(first: Pair): Generator<void, Sequence | undefined> {
+  *#shortest(first: Pair, variable: Variable): Generator<void, Sequence | undefined> {
+    const { base, perPosition, afterGivingUp } = maxPairs;
+    const limit = this.givenUp.has(variable) ? afterGivingUp : base + perPosition * this.#graph.reached.length;
     const keyOf = ([real, wrong]: Pair): string => `${real.id} ${wrong.position.key}`;
     const found = new Map([[keyOf(first), { pair: first, calls: [] as Sequence }]]);
     for (const { pair, calls } of found.values()) {
+      if (found.size > limit) {
+        this.givenUp.add(variable);
+        return undefined;
+      }
       for (const call of pair[0].moves.keys()) {
         const next = this.#step(pair, call);
         if (next === "differs") return [...calls, call];

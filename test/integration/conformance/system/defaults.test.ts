@@ -1,6 +1,7 @@
 /** Tests what the check of a `system` finds without any setting, and the line that turns each default off. */
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
+import { createRandom } from "../../../../src/conformance/simulation/index.ts";
 import { lockstep, simulate } from "../../../../src/index.ts";
 import { definitionOf, failureOf, rejectionOf, toured } from "./systems.ts";
 
@@ -155,6 +156,21 @@ describe("an unknown outcome without a fault", () => {
     );
   });
 
+  it("passes if one reply in 20 is lost at random", async () => {
+    const random = createRandom(1);
+    const lossy = (work) => (s) =>
+      setImmediate()
+        .then(() => work(s))
+        .then((answer) => (random.chance(0.05) ? timedOut() : answer));
+    const actions = { incr: lossy((s) => ++s.n), clear: lossy((s) => (s.n = 0)) };
+    const { system } = await toured(model, { ...counter(undefined, { unknown, randomCalls: 1000 }), actions });
+    expect(system.unknown.calls).toBeGreaterThan(50);
+  });
+
+  it("says where `accept` belongs", async () => {
+    expect((await failureOf(model, counter(stuck, { unknown, accept }))).text).toContain("belongs beside `system`");
+  });
+
   it.each([37, 100])("passes if every %ith request is lost", async (period) => {
     let calls = 0;
     const lossy = (work) => (s) => (++calls % period === 0 ? timedOut() : work(s));
@@ -162,6 +178,141 @@ describe("an unknown outcome without a fault", () => {
     const large = model.replaceAll("3", "15");
     const { system } = await toured(large, { ...counter(undefined, { unknown, overlap: false }), actions });
     expect(system.unknown.calls).toBeGreaterThan(1);
+  });
+});
+
+describe("an unknown outcome after a fault", () => {
+  const text = (fault) => `process Server as server[1..2] { action write { n := 1 - n } }
+    state n: 0..1 = 0
+    fault ${fault} { total: 1 }`;
+  /** The next `lost` writes after a fault time out. */
+  const system = (actions) => ({
+    start: () => ({ n: 0, lost: 0 }),
+    actions: {
+      write: (s) => (s.lost-- > 0 ? Promise.reject(new Error("timed out")) : Object.assign(s, { n: 1 - s.n })),
+      ...actions,
+    },
+    shows: ({ n }) => ({ n }),
+    ...{ unknown: () => true, timeout: 300, overlap: false },
+  });
+  const losing = (count) => (s) => (s.lost = count);
+
+  it("fails if the system never answers again, also in a saved test", { tags: "clock" }, async () => {
+    const stale = system({ restart: losing(Infinity) });
+    const { text: report, replay } = await failureOf(text("restart"), stale);
+    expect(report).toContain("the outcome of write stays unknown, although every fault is over");
+    await expect(lockstep(definitionOf(text("restart"), stale), {}, { replay })).rejects.toThrow("stays unknown");
+    await toured(text("restart"), stale, { accept: ["unknown-outcome"] });
+  });
+
+  it("passes if the system recovers, or if the fault lasts", async () => {
+    const recovering = await toured(text("restart"), system({ restart: losing(4) }));
+    const down = await toured(text("crash"), system({ crash: losing(Infinity), restart: losing(0) }));
+    for (const { system } of [recovering, down]) expect(system.unknown.calls).toBeGreaterThan(0);
+  });
+});
+
+it.each([1, 2, 3])(
+  "overlaps a conflict that occurs once in a run after each kind of start, on seed %i",
+  async (seed) => {
+    const text = `state kind: 0..3 = 0
+    state free: 0..12 = 12
+    action create(k in 1..3) when kind = 0 { kind := k }
+    action book when kind > 0 and free > 0 { free -= 1 }`;
+    const kinds = new Set();
+    async function book(s) {
+      if (s.running++ > 0 && s.free === 1) kinds.add(s.kind);
+      await setImmediate();
+      s.running--;
+      if (s.kind > 0 && s.free > 0) s.free--;
+    }
+    const system = {
+      start: () => ({ kind: 0, free: 12, running: 0 }),
+      actions: { create: (s, { k }) => (s.kind ||= k), book },
+      shows: ({ kind, free }) => ({ kind, free }),
+      randomCalls: 600,
+    };
+    await lockstep(definitionOf(text, system), {}, { seed });
+    expect([...kinds].sort()).toEqual([1, 2, 3]);
+  },
+);
+
+it.each([1, 2, 3])("finds a race between the first two reads, on seed %i", async (seed) => {
+  async function read(s) {
+    if (!s.isOpen) {
+      s.isOpen = true;
+      await setImmediate();
+      s.reader = () => s.n;
+    }
+    return s.reader();
+  }
+  const { actions, ...others } = counter((s) => setImmediate().then(() => ++s.n));
+  const definition = definitionOf(`${model}\naction read { seen := n }`, { ...others, actions: { ...actions, read } });
+  expect((await rejectionOf(lockstep(definition, {}, { seed }))).text).toContain("s.reader is not a function");
+});
+
+describe.each(checks)("%s of overlaps with many explanations", (_, check) => {
+  const text = "state n: 0..1 = 0\nghost id: 0..8 = 0\naction issue { pick x in 1..8; id := x; n := 1 - n }";
+  const system = {
+    start: () => ({ n: 0 }),
+    actions: { issue: (s) => setImmediate().then(() => Object.assign(s, { n: 1 - s.n }).n + 1) },
+    shows: ({ n }) => ({ n }),
+    ...{ answers: ["id"], randomCalls: 60 },
+  };
+
+  it("makes two calls if three are too many", async () => {
+    await check(definitionOf(text, system, { maxMatchStates: 200 }));
+  });
+
+  it("is undecided if two are too many, and ends with `overlap: false`", async () => {
+    const { checks } = await rejectionOf(check(definitionOf(text, system, { maxMatchStates: 50 })));
+    expect(checks[0]).toMatchObject({ verdict: "undecided", reason: expect.stringMatching(/`overlap: false`$/) });
+    await check(definitionOf(text, { ...system, overlap: false }, { maxMatchStates: 50 }));
+  });
+});
+
+describe("a failure that an overlap meets first, but does not need", () => {
+  const waiting = (work) => (s) => setImmediate().then(() => work(s));
+
+  it.each([1, 2, 3])("is no race if a read repairs the system, on seed %i", async (seed) => {
+    const system = {
+      ...counter(undefined),
+      start: () => ({ n: 0, cached: 0 }),
+      actions: { incr: waiting((s) => (s.n = ++s.cached)), clear: waiting((s) => (s.n = 0)) },
+      shows: (s) => ({ n: Object.assign(s, { cached: s.n }).n }),
+    };
+    const failure = await rejectionOf(lockstep(definitionOf(model, system), {}, { seed }));
+    expect([failure.text.includes(" race "), optOutsIn(failure)]).toEqual([false, ["`skipShows: false`"]]);
+  });
+
+  it("is no race if a hang has cut shrinking short", { tags: ["slow", "clock"] }, async () => {
+    // The second `incr` leaks a lock. With this `timeout`, shrinking has two runs that hang.
+    const incr = waiting((s) =>
+      s.isLocked ? new Promise(() => {}) : Object.assign(s, { isLocked: s.n === 1, n: s.n + 1 }).n,
+    );
+    const system = counter(incr, { timeout: 10_000, skipShows: false });
+    const failure = await rejectionOf(simulate(definitionOf(model, system), { seeds: 7 }));
+    expect([failure.text.includes(" race "), optOutsIn(failure)]).toEqual([false, []]);
+  });
+});
+
+describe("`answers`", () => {
+  const system = (others) => ({ ...counter((s) => ++s.n), answers: undefined, ...others });
+
+  it("may leave out a ghost, which the result then names", async () => {
+    const text = `${model.replace("{ n := 0 }", "{ n := 0; done := True }")}\nghost done: Bool = False`;
+    const names = async (answers) => (await toured(text, system({ answers }))).notChecked.map(({ name }) => name);
+    expect(await names(["seen"])).toContain("answers in done");
+    expect((await names([])).join()).not.toContain("answers in");
+  });
+
+  it.each([
+    ["another action reads", 'seen := n; other := n }\naction clear { assert other < 9, "small"; n := 0 }'],
+    ["the same action assigns", "seen := n; other := n }\naction clear { n := 0 }"],
+  ])("is suggested without a ghost that %s", async (_, rest) => {
+    const text = `${model.slice(0, model.indexOf("seen := n"))}${rest}\nghost other: 0..3 = 0`;
+    expect((await failureOf(text, system({}))).text).toContain('write `answers: ["seen"]`');
+    await toured(text, system({ answers: ["seen"] }));
   });
 });
 

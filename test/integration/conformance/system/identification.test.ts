@@ -176,6 +176,39 @@ it.each([
   expect([made, sequences > 0]).toEqual([sequences, true]);
 });
 
+it.each([
+  ["an entry of a map", "Map<1..2, 0..3> = { k: 0 for k in 1..2 }", "misses[1]", "misses[2]"],
+  ["a field of a record", "{ a: 0..3, b: 0..3 } = { a: 0, b: 0 }", "misses.a", "misses.b"],
+])("finds a wrong value where the model holds only %s constant", async (_, declaration, own, other) => {
+  const text = `state isTripped: Bool = False
+    state misses: ${declaration}
+    action fail when not isTripped { isTripped := ${own} = 3; ${own} := (${own} + 1) mod 4 }
+    action succeed when not isTripped { ${own} := 0 }
+    action reset { isTripped := False }
+    action count { ${other} := (${other} + 1) mod 4 }`;
+  const system = (damage) => {
+    const {
+      actions: { trip: _, ...actions },
+      ...others
+    } = breaker(damage);
+    return { ...others, actions: { ...actions, count: Object }, uncompared: ["misses"] };
+  };
+  const check = (damage, seed) => lockstep(definitionOf(text, system(damage)), {}, { seed });
+  await check({}, 1);
+  for (const seed of [1, 2, 3])
+    for (const name of ["fail", "succeed"])
+      expect((await rejectionOf(check({ [name]: 1 }, seed))).checks[0].verdict).toBe("violated");
+});
+
+it("gives up a wrong value that leads to countless states, and says so", async () => {
+  const text = `${breakerModel.replace("action reset { isTripped := False }", "")}
+    state dropped: 0..1000000000 = 0
+    action reset when isTripped { dropped += failures }`;
+  const { actions, ...others } = breaker();
+  const system = { ...others, actions: { ...actions, reset: Object }, uncompared: ["failures", "dropped"] };
+  expect((await toured(text, system)).notChecked.map(({ name }) => name)).toContain("further wrong values of failures");
+});
+
 const dieModel = `state face: 0..5 = 0
 state marked: Bool = False
 ghost wasMarked: Bool = False

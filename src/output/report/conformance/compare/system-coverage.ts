@@ -18,6 +18,7 @@ export function tourOmissions({
   unfinished,
   asksComplete,
   skipsIdentification,
+  unidentified = [],
 }: SystemOutcome): readonly Omission[] {
   const { method, tours, unknown, identification } = coverage;
   const { unrevealed = [], obstacle } = identification ?? {};
@@ -29,6 +30,10 @@ export function tourOmissions({
     unrevealed.length > 0 && [
       `some wrong values of ${unrevealed.join(", ")}`,
       "they change nothing that the calls show within the bounds",
+    ],
+    unidentified.length > 0 && [
+      `further wrong values of ${unidentified.join(", ")}`,
+      "they lead to too many states to search for calls that show them",
     ],
     obstacle && [guarantee, obstacles[obstacle]],
     asksComplete && method === "walks" && [guarantee, "only `compare` gives it"],

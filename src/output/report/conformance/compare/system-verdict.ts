@@ -17,7 +17,7 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
   const main: Checked = { ...suite, name: `behaves like ${facts.name}`, ...outcomeOf(facts, system) };
   if (system.failure) return [{ ...main, ...(system.failure.span && { place: system.failure.span }) }];
   const { sampled = [], uncompared = [], assumedValid = [] } = statistics;
-  const { timers = [] } = system;
+  const { timers = [], unlistedAnswers = [] } = system;
   const isRebooted =
     system.isProgram && [...system.tally.taken.keys()].some(({ kind }) => kind === "restart" || kind === "crash");
   const declared: readonly Omission[] = [
@@ -25,6 +25,7 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
     assumedValid.length > 0 && [`disabled calls of ${assumedValid.join(", ")}`, "listed in `assumeValid`"],
     timers.length > 0 && [`comparison of ${timers.join(", ")}`, "timers are never compared"],
     system.coverage.answered.length === 0 && ["answers", "the definition declares no `answers`"],
+    unlistedAnswers.length > 0 && [`answers in ${unlistedAnswers.join(", ")}`, "not listed in `answers`"],
   ];
   return [
     main,
@@ -55,6 +56,10 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
       return undecided(`the ${optionNamer("compare", asked.syntax)("maxStates")} limit on positions was reached`);
     case "maxMatchStates":
       return undecided("too many states of the model explain a run; show more variables, or raise `maxMatchStates`");
+    case "costlyOverlap":
+      return undecided(
+        "too many states of the model explain calls that overlap; raise `maxMatchStates`, or write `overlap: false`",
+      );
     case "stale":
       return undecided(
         `the model or \`overlap\` no longer allows the saved call \`${unfinished.call}\` there; save the test again`,
