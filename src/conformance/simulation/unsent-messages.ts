@@ -34,10 +34,12 @@ export function watchUnsentMessages(model: Model, warn: (warning: ProtocolWarnin
       const { written, sent } = effectsOf({ steps: [step] });
       hasWritten ||= written.length > 0;
       for (const { type, to } of sent) {
+        // A call may take an action several times. In `A, B, A`, the second `A` begins an action that sends `A, B`.
+        const before = earlier.includes(type) ? [type] : earlier;
         // The clients of a workload have names of their own.
         const isAtRisk = ({ followsWrite, followsMessages, receivers }: Risk): boolean =>
           (receivers.includes(to) || !members.has(to)) &&
-          ((followsWrite && hasWritten) || earlier.some((one) => followsMessages.has(one)));
+          ((followsWrite && hasWritten) || before.some((one) => followsMessages.has(one)));
         const risk = processes.flatMap((name) => risks.get(type)?.get(name) ?? []).find(isAtRisk);
         if (risk) {
           warn(unsentWarning(type, risk.fault));
