@@ -4,8 +4,9 @@ import { isNative, sourceOf } from "./function-facts.ts";
 import { isFunction, parseFunction } from "./syntax.ts";
 import { nameOf, type Path } from "./tree.ts";
 
-/** The built-in methods that return an entry or a Boolean. */
-const queries = ["get", "at", "find", "findLast", "some", "every", "includes", "has", "startsWith", "endsWith", "test"];
+/** The built-in methods that return a Boolean, and those that return an entry too. */
+const tests = ["some", "every", "includes", "has", "startsWith", "endsWith", "test"];
+const queries = [...tests, "get", "at", "find", "findLast"];
 
 /** Whether a callee is `forEach`, or has a name such as `expect` or, after compilation, `_nodeAssert.default.equal`. */
 function isAssertion(callee: Node): boolean {
@@ -15,6 +16,14 @@ function isAssertion(callee: Node): boolean {
 }
 
 const isVoid = (node: Node): boolean => node.type === "UnaryExpression" && node.operator === "void";
+
+/** Whether a statement that consists of this expression has lost its `return`, as in `{ db.size === 1; }`. */
+function isDroppedTest(node: Node): boolean {
+  if (node.type === "LogicalExpression") return isDroppedTest(node.right);
+  if (node.type === "CallExpression" || node.type === "OptionalCallExpression")
+    return tests.includes(nameOf(node.callee) ?? "") && !isAssertion(node.callee);
+  return node.type === "BinaryExpression" || (node.type === "UnaryExpression" && node.operator === "!");
+}
 
 const functionAround = ({ parent }: Path): Node =>
   isFunction(parent.node) || parent.node.type === "Program" ? parent.node : functionAround(parent);
@@ -76,6 +85,8 @@ export function returnsValue(
     }
   };
   if (root.body.type !== "BlockStatement") return isValue(root.body);
+  const last = root.body.body.at(-1);
+  if (last?.type === "ExpressionStatement" && isDroppedTest(last.expression)) return true;
   return syntax.paths.some(
     (path) => path.node.type === "ReturnStatement" && functionAround(path) === root && isValue(path.node.argument),
   );

@@ -154,6 +154,12 @@ describe("a condition that returns `undefined` in every state", () => {
     ({ db }) => {
       if (db.has("order")) return db.get("order").includes(1);
     },
+    ({ db }) => {
+      db.size === 1;
+    },
+    ({ db }) => {
+      db.size > 0 && db.has("sent");
+    },
     ({ a }) => a,
     ({ db }) => isPaid(db),
     ({ orders }) => orders.lookUp(1),
@@ -185,6 +191,9 @@ describe("a condition that returns `undefined` in every state", () => {
     ({ db }) => db.get("orders")?.forEach((order) => void expect(order.isPaid).toBe(true)),
     async ({ db }) => {
       await Promise.all([...db.values()].map(async (value) => expect(value).toBe(true)));
+    },
+    ({ db }) => {
+      expect([...db.keys()]).includes("sent");
     },
     ({ orders }) => orders.verify(),
     ({ db }) => {
