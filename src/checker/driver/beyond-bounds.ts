@@ -33,7 +33,7 @@ import { goalOf, goalsOf, withGoals } from "./walk-goals.ts";
  * The work of the walks is a multiple of the search's transitions, so they are the same on every machine. The least work
  * of a round takes about as long as compiling a model. If capacities have a round of their own, it gets the second share.
  */
-const budget = { perTransition: 1.8, minWork: 100_000, shares: [0.75, 0.25] };
+const budget = { perTransition: 1.4, minWork: 100_000, shares: [0.8, 0.2] };
 /** A larger bound makes runs longer, and a walk is no shortest path. Beyond `max` steps, a trace is slow to replay. */
 const depths = { perLevelOfSearch: 3, max: 10_000 };
 /** Less work does not repay the start of threads. */
