@@ -34,6 +34,8 @@ import { goalOf, goalsOf, withGoals } from "./walk-goals.ts";
  * of a round takes about as long as compiling a model. If capacities have a round of their own, it gets the second share.
  */
 const budget = { perTransition: 1.4, minWork: 100_000, shares: [0.8, 0.2] };
+/** A long search takes less time for each transition, so those after the first `transitions` earn less. */
+const longSearch = { transitions: 2_000_000, perTransition: 0.4 };
 /** A larger bound makes runs longer, and a walk is no shortest path. Beyond `max` steps, a trace is slow to replay. */
 const depths = { perLevelOfSearch: 3, max: 10_000 };
 /** Less work does not repay the start of threads. */
@@ -46,7 +48,11 @@ const workWorthThreads = 5_000_000;
 const seedsAfterErrors = 4;
 const rulesOfSize: readonly string[] = ["range", "capacity", "overflow"];
 
-const workEarnedBy = ({ verdict }: JobResult): number => budget.perTransition * verdict.statistics.transitions;
+function workEarnedBy({ verdict }: JobResult): number {
+  const { transitions } = verdict.statistics;
+  const first = Math.min(transitions, longSearch.transitions);
+  return budget.perTransition * first + longSearch.perTransition * (transitions - first);
+}
 
 /** Whether the search took long enough to pay for compiling its model again. */
 export const walksAreWorthCompiling = (result: JobResult): boolean => workEarnedBy(result) >= budget.minWork;
