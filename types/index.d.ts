@@ -1758,7 +1758,8 @@ export interface System<Instance = any> {
   readonly overlap?: boolean | readonly string[];
   /**
    * Whether an error of an action's handler, such as a timeout, means that the call may take effect later, or never. If it
-   * repeats without any fault, the check fails, unless the definition has `accept: ["unknown-outcome"]`.
+   * repeats without any fault, or lasts after all faults are over, the check fails, unless the definition has
+   * `accept: ["unknown-outcome"]`.
    */
   unknown?(error: any): boolean;
 }

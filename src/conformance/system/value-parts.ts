@@ -1,6 +1,5 @@
 /** The parts of a variable's values that can be wrong alone: the whole, and each entry, field or member, at any depth. */
-import { type Map as ImmutableMap, Set as ImmutableSet, type List } from "immutable";
-import type { MapOrBag, Value } from "../../checker/interpreter/index.ts";
+import { type MapOrBag, type recordValue, setValue, type Value } from "../../checker/interpreter/index.ts";
 import type { Type } from "../../language/ir/index.ts";
 
 export interface Part {
@@ -23,7 +22,9 @@ export function partsOf(type: Type, values: readonly Value[]): readonly Part[] {
   return [whole, ...below];
 }
 
-type RecordValue = ImmutableMap<string, Value>;
+type RecordValue = ReturnType<typeof recordValue>;
+type SetValue = ReturnType<typeof setValue>;
+type TupleValue = Extract<Value, { readonly push: unknown }>;
 
 /** Whether a set has a member is a part without a type. */
 function childrenOf(type: Type, values: readonly Value[]): readonly (readonly [Type | undefined, Part])[] {
@@ -35,10 +36,10 @@ function childrenOf(type: Type, values: readonly Value[]): readonly (readonly [T
   if (type.kind === "tuple")
     return type.items.map((item, at) => [
       item,
-      { of: (one) => (one as List<Value>).get(at)!, replaced: (one, part) => (one as List<Value>).set(at, part) },
+      { of: (one) => (one as TupleValue).get(at)!, replaced: (one, part) => (one as TupleValue).set(at, part) },
     ]);
   if (type.kind === "map") {
-    const keys = ImmutableSet((values as readonly MapOrBag[]).flatMap(({ entries }) => [...entries.keys()]));
+    const keys = setValue((values as readonly MapOrBag[]).flatMap(({ entries }) => [...entries.keys()]));
     return [...keys].map((key) => [
       type.value,
       {
@@ -48,16 +49,16 @@ function childrenOf(type: Type, values: readonly Value[]): readonly (readonly [T
     ]);
   }
   if (type.kind !== "set") return [];
-  const sets = values as readonly ImmutableSet<Value>[];
+  const sets = values as readonly SetValue[];
   // A larger set than any real one may exceed the capacity of its type.
   const maxSize = sets.reduce((most, { size }) => Math.max(most, size), 0);
-  const replaced = (set: ImmutableSet<Value>, member: Value, isIn: Value): Value =>
+  const replaced = (set: SetValue, member: Value, isIn: Value): Value =>
     !isIn ? set.remove(member) : set.size < maxSize ? set.add(member) : set;
-  return [...ImmutableSet(sets.flatMap((set) => [...set]))].map((member) => [
+  return [...setValue(sets.flatMap((set) => [...set]))].map((member) => [
     undefined,
     {
-      of: (one) => (one as ImmutableSet<Value>).has(member),
-      replaced: (one, isIn) => replaced(one as ImmutableSet<Value>, member, isIn),
+      of: (one) => (one as SetValue).has(member),
+      replaced: (one, isIn) => replaced(one as SetValue, member, isIn),
     },
   ]);
 }
