@@ -97,8 +97,8 @@ describe("a process", () => {
     await expect(validated(failing)).rejects.toThrow("assertion");
   });
 
-  it("is told by simulate that runs which the model drives do not check assertions", async () => {
-    expect(JSON.stringify((await simulate(protocol(nodeModel(failing)))).notChecked)).toContain("assertions");
+  it("fails the runs that the model drives, for a false assertion", async () => {
+    await expect(simulate(protocol(nodeModel(failing)))).rejects.toThrow("assertion");
   });
 });
 
