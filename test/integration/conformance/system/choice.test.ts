@@ -50,7 +50,8 @@ describe.each([1, 2])("with seed %i", (seed) => {
     const ofDeposit = ["deposit deposit", "deposit read", "deposit withdraw"];
     const conflicting = [...ofDeposit, "read withdraw", "withdraw withdraw", "toggle toggle"];
     const shares = conflicting.map((names) => counts.get(names).length / overlaps.length);
-    expect(Math.min(...shares)).toBeGreaterThan(0.09);
+    // A deposit enables a withdrawal, and such a conflict gets fewer overlaps.
+    expect(Math.min(...shares)).toBeGreaterThan(0.08);
     // Two withdrawals get more, because the last unit needs a route.
     expect(Math.max(...shares)).toBeLessThan(0.2);
   });
@@ -62,8 +63,9 @@ describe.each([1, 2])("with seed %i", (seed) => {
     const apart = overlaps.filter(({ pair: [one, other] }) => one.args[0] !== other.args[0]);
     const counts = groupBy(apart, ({ names }) => names);
     const withWrite = ["compact deposit", "compact withdraw", "deposit deposit", "deposit read", "deposit withdraw"];
+    // Three pairs of reads divide the independent share with these seven.
     for (const names of [...withWrite, "read withdraw", "withdraw withdraw"])
-      expect(counts.get(names).length / overlaps.length, names).toBeGreaterThan(0.02);
+      expect(counts.get(names).length / overlaps.length, names).toBeGreaterThan(0.014);
     expect(apart.length / overlaps.length).toBeLessThan(0.4);
   });
 
