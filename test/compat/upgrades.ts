@@ -44,6 +44,9 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
   "a2a68938/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": {
     flags: "--accept widened-type",
   },
+  // The invariants are evaluated, so nothing is left to list.
+  "a2a68938/commands: simulate ./right --seeds 3 --workers 1 --json": { absent: ".notChecked" },
+  "a2a68938/definitions: simulate lock.mjs --seeds 1 --workers 1 --json": { absent: ".notChecked" },
   // A surviving edit is advice, which a strict check must follow.
   "a2a68938/commands: parcel.spec --mutate --strict --workers 1 --json": { exit: 15 },
 };
