@@ -1,4 +1,5 @@
 /** Traces and counterexamples: building, explaining, minimizing, saving and replaying them. */
+
 export {
   AbstractMachine,
   asTemporal,
@@ -46,6 +47,7 @@ export type { RefinementExplanation } from "./image.ts";
 export { encodeTrace, type ItfDocument, recordedNames, type TraceOrigin } from "./itf/document.ts";
 export { readDocument, storedDocument } from "./itf/file.ts";
 export { decodeValue, encodeValue } from "./itf/values.ts";
+export { exceedsOnlyObjects } from "./linearizability.ts";
 export { sameEnvelope, sameLabel } from "./match.ts";
 export { isTraced, minimize, minimizeQuickly, type Traced } from "./minimize.ts";
 export { ModelTraffic, messagesOn } from "./model-traffic.ts";

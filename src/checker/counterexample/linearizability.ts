@@ -10,6 +10,7 @@ import {
   type Property,
   propertyUsesHistory,
   type TemporalProperty,
+  withoutLimits,
 } from "../../language/ir/index.ts";
 import {
   equal,
@@ -25,6 +26,7 @@ import { eventsOf, type Invocation, type TracedEvent } from "./client-events.ts"
 import { sameValue } from "./match.ts";
 import { overwrites } from "./overwrites.ts";
 import { valueFormatter } from "./text/show.ts";
+import type { Finding } from "./verdict.ts";
 
 export interface LinearizabilityViolation {
   readonly why: string;
@@ -83,6 +85,19 @@ export function explainLinearizability(
     };
   }
   return undefined;
+}
+
+/** Whether a violation has histories that are not linearizable, but would be if their objects had no limits. */
+export function exceedsOnlyObjects(finding: Finding, machine: Machine): boolean {
+  if (finding.kind !== "violated") return false;
+  const { property, trace } = finding;
+  const { model } = machine;
+  const isLinearizable = (history: ModelHistory, perform = history.perform): boolean => {
+    const events = eventsOf(trace, machine).filter(({ invocation }) => invocation.history === history);
+    return linearizer({ ...history, perform }, machine, trace.initial)(intervals(events)) !== undefined;
+  };
+  const failing = model.histories.filter((one) => propertyUsesHistory(property, one, model) && !isLinearizable(one));
+  return failing.length > 0 && failing.every((one) => isLinearizable(one, withoutLimits(one.perform)));
 }
 
 function intervals(events: readonly TracedEvent[]): readonly Interval[] {

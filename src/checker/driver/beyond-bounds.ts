@@ -5,7 +5,7 @@
  */
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import { defaultSampleAbove, type Model, markAccepted } from "../../language/ir/index.ts";
-import { explainFinding, isTraced, runLines, verdictKind } from "../counterexample/index.ts";
+import { exceedsOnlyObjects, explainFinding, isTraced, runLines, verdictKind } from "../counterexample/index.ts";
 import { hasWebAssembly } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { capacityOf, enlargedNetworks, RaisedJobs, withOwnCapacity } from "./cut-sizes.ts";
@@ -14,14 +14,7 @@ import { checkExpectation } from "./expectation.ts";
 import { sizeExpectedToViolate } from "./expected-elsewhere.ts";
 import type { GrowthTrial } from "./growth.ts";
 import type { JobResult } from "./job-result.ts";
-import {
-  changedRuleOf,
-  largerObjectsFor,
-  retraced,
-  runWithinBounds,
-  type SizedFinding,
-  withNeededSizes,
-} from "./needed-sizes.ts";
+import { changedRuleOf, retraced, runWithinBounds, type SizedFinding, withNeededSizes } from "./needed-sizes.ts";
 import { type Size, sizeSetting, sizesOf } from "./neighbours.ts";
 import { defaultRequest, type JobRequest } from "./request.ts";
 import type { Family } from "./selection.ts";
@@ -134,7 +127,7 @@ class WalksBeyondBounds {
     let walks = 0;
     for (let round = open.shift(); round; round = open.shift()) {
       if (round.goals.length === 0 || this.#jobs.raisedOf(round.sizes).length === 0) continue;
-      const walked = await this.#walk(round, this.#jobs.modelAt(round.sizes) ?? this.#jobs.at(round.sizes)!.model);
+      const walked = await this.#walk(round, this.#jobs.at(round.sizes)!.model);
       if (walked.verdict.findings.length === 0) {
         passed.push(round);
         walks += walked.simulation.walks;
@@ -186,11 +179,6 @@ class WalksBeyondBounds {
     const error = found.finding.kind === "error" && found.finding.failure.kind === "error" && found.finding.failure;
     if (error && !rulesOfSize.includes(error.rule) && round.seed < seedsAfterErrors)
       return [{ ...round, seed: round.seed + 1 }];
-    const largerObjects = work(() => largerObjectsFor(found, jobs));
-    if (largerObjects && !jobs.largerObjects) {
-      jobs.largerObjects = largerObjects;
-      return [round];
-    }
     const needed = work(() => withNeededSizes(found, job.model, jobs));
     const { finding, network } = needed;
     const [goal, raised] = [goalOf(found.finding, found.machine), jobs.raisedOf(needed.sizes)];
@@ -201,7 +189,7 @@ class WalksBeyondBounds {
       const sizes = jobs.acceptedOf(round.sizes.filter((one) => one.name !== name));
       return goal === undefined ? [{ ...round, sizes }] : [others, { ...alone, sizes }];
     };
-    if (error || largerObjects) return without();
+    if (error || work(() => exceedsOnlyObjects(found.finding, found.machine))) return without();
     const ownRun = network ? undefined : work(() => runWithinBounds(finding, job.model));
     if (ownRun === "same states") return without();
     const expected = work(() => sizeExpectedToViolate(goal!, raised, jobs.raisedOf(this.#planned.flat()), job, jobs));

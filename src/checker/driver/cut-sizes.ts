@@ -61,8 +61,6 @@ export class RaisedJobs {
   readonly #job: Job;
   readonly #watch: CheckerSupervisor;
   readonly #jobs = new Map<string, Job | null>();
-  /** Set once the objects of the histories have proved too small. `modelAt` then enlarges them. */
-  largerObjects: Resizing | undefined;
 
   constructor(job: Job, watch: CheckerSupervisor) {
     this.#job = job;
@@ -81,14 +79,11 @@ export class RaisedJobs {
     return cached(this.#jobs, sizes.map(sizeSetting).join(), () => this.#watch.cancellable(lower)) ?? undefined;
   }
 
-  /** The model to walk or to replay on, with any further changes. Undefined if it has an error or cannot be walked. */
-  modelAt(sizes: readonly Size[], changes?: Resizing): Model | undefined {
-    const model = this.at(sizes)?.model;
-    if (!model || !(changes ?? this.largerObjects)) return model;
+  /** The model at these sizes with further changes. Undefined if it has an error or cannot be walked. */
+  changedAt(sizes: readonly Size[], changes: Resizing): Model | undefined {
+    if (!this.at(sizes)) return undefined;
     const settings = parseSettings(sizes.map(sizeSetting), []).value!;
-    const { value } = this.#watch.cancellable(() =>
-      this.#job.resized!(settings, { ...this.largerObjects, ...changes }),
-    );
+    const { value } = this.#watch.cancellable(() => this.#job.resized!(settings, changes));
     return value && canBeWalked(value) ? value : undefined;
   }
 

@@ -9,7 +9,7 @@ const maxMembers = 16;
 
 /**
  * Returns one of the `needed` sizes, if a configuration in which it is larger expects the violation. That configuration
- * may differ only in `raisable` sizes: with a smaller quorum or another fault, its violation may have another cause.
+ * may differ only by larger `raisable` sizes: with a smaller one or another fault, its violation may have another cause.
  */
 export function sizeExpectedToViolate(
   property: string,
@@ -30,6 +30,7 @@ export function sizeExpectedToViolate(
   for (const { model } of others) {
     const larger = needed.find(({ name, value }) => valueIn(model, name)! >= value);
     const sizes = raisable.map(({ name }) => ({ name, value: valueIn(model, name)! }));
+    if (sizes.some(({ name, value }) => value < valueIn(job.model, name)!)) continue;
     const resized = larger && jobs.at(sizes)?.model;
     if (resized && versionOf(resized) === versionOf(model)) return larger;
   }

@@ -1,17 +1,13 @@
 /** Finds out what a trace from beyond the bounds really needs, by replaying it with some of the raised sizes taken back. */
 import {
-  boundedPartsOf,
   type Code,
   calledBodyOf,
   childrenOf,
   codeOf,
-  declaredSizeOf,
   type Expr,
   type Model,
   type Network,
   placeKey,
-  propertyUsesHistory,
-  type Resizing,
 } from "../../language/ir/index.ts";
 import {
   encodeFinding,
@@ -45,7 +41,7 @@ function replayOn(model: Model | undefined, finding: Finding) {
 
 /** The same finding at other sizes, if it occurs there. */
 export function retraced(finding: Finding, sizes: readonly Size[], jobs: RaisedJobs): SizedFinding | undefined {
-  const { machine, result } = replayOn(jobs.modelAt(sizes), finding) ?? {};
+  const { machine, result } = replayOn(jobs.at(sizes)?.model, finding) ?? {};
   return result?.kind === "confirmed" ? { sizes, finding: result.finding, machine: machine! } : undefined;
 }
 
@@ -85,23 +81,6 @@ export function runWithinBounds(finding: Finding, own: Model): "same states" | "
   return replaySteps(document, machine).reason === undefined ? "same states" : "other states";
 }
 
-/** If a history fails to be linearizable only because a range or a capacity of its object is too small, doubles those. */
-export function largerObjectsFor(
-  { sizes, finding, machine: { model } }: SizedFinding,
-  jobs: RaisedJobs,
-): Resizing | undefined {
-  if (finding.kind !== "violated") return undefined;
-  const histories = model.histories.filter((one) => propertyUsesHistory(finding.property, one, model));
-  const limits = new Map<string, number>();
-  for (const type of histories.flatMap(({ object }) => object.fields.flatMap((one) => boundedPartsOf(one.type)))) {
-    const [declared, high] = [declaredSizeOf(type), type.kind === "int" ? type.high : type.max!];
-    if (declared) limits.set(placeKey(declared.declaration), 2 * high + 1);
-  }
-  if (limits.size === 0) return undefined;
-  const larger: Resizing = { limitOf: (span, end) => (end === "high" ? limits.get(placeKey(span)) : undefined) };
-  return replayOn(jobs.modelAt(sizes, larger), finding)?.result.kind === "confirmed" ? undefined : larger;
-}
-
 /**
  * Returns a raised size that is also a rule, if the finding occurs only when the rule changes. With `when now >= Timeout`
  * and `bound now < 2 * Timeout`, it replays the trace `withOwnRules`, which has the larger bound and the old guard.
@@ -111,15 +90,18 @@ export function changedRuleOf(
   job: Job,
   jobs: RaisedJobs,
 ): { readonly size: Size; readonly withOwnRules: Model | undefined } | undefined {
-  const own = ruleConstantsOf(job.model);
+  const failure = finding.kind === "error" ? finding.failure : undefined;
+  const assertion = failure?.kind === "assertion" ? failure.message : undefined;
+  const own = ruleConstantsOf(job.model, assertion);
   const ownVersionOf = (expr: Expr): Expr => {
     const [constant, other] = own.get(placeKey(expr.span)) ?? [];
     return expr.kind === "literal" && constant && !other && constant.value !== expr.value ? constant : expr;
   };
   const changesRules = (model: Model | undefined): boolean =>
-    model !== undefined && [...ruleConstantsOf(model).values()].flat().some((one) => ownVersionOf(one) !== one);
+    model !== undefined &&
+    [...ruleConstantsOf(model, assertion).values()].flat().some((one) => ownVersionOf(one) !== one);
   if (!changesRules(machine.model)) return undefined;
-  const withOwnRules = jobs.modelAt(sizes, { rewrite: ownVersionOf });
+  const withOwnRules = jobs.changedAt(sizes, { rewrite: ownVersionOf });
   if (replayOn(withOwnRules, finding)?.result.kind === "confirmed") return undefined;
   const raised = jobs.raisedOf(sizes);
   const size = raised.find((one) => changesRules(jobs.at([one])?.model)) ?? raised[0]!;
@@ -128,13 +110,20 @@ export function changedRuleOf(
 
 type Constant = Extract<Expr, { readonly kind: "literal" }>;
 
-/** The distinct constants at each place in guards, statements and initial values. The ends of a range are sizes instead. */
-function ruleConstantsOf({ actions, variables }: Model): ReadonlyMap<string, readonly Constant[]> {
+/**
+ * The distinct constants at each place in guards, statements and initial values. The ends of a range are sizes instead,
+ * as in `pick v in 1..Max`, unless a value is tested against it. An assertion changes no behaviour, so only the one with
+ * the message `assertion` counts.
+ */
+function ruleConstantsOf({ actions, variables }: Model, assertion?: string): ReadonlyMap<string, readonly Constant[]> {
   const constants = new Map<string, readonly Constant[]>();
   const seen = new Set<Code>();
   const visit = (code: Code): void => {
     if (seen.has(code) || code.kind === "range" || (code.kind === "require" && code.cuts)) return;
+    if (code.kind === "assert" && code.why !== assertion) return;
     seen.add(code);
+    if (code.kind === "setOperation" && ["in", "notin"].includes(code.operator) && code.right.kind === "range")
+      [code.right.low, code.right.high].forEach(visit);
     const known = code.kind === "literal" ? (constants.get(placeKey(code.span)) ?? []) : [];
     if (code.kind === "literal" && !known.some(({ value }) => value === code.value))
       constants.set(placeKey(code.span), [...known, code]);

@@ -76,6 +76,21 @@ export function performOf(terms: ExprBuilder, object: TypedObject, signature: Si
   );
 }
 
+/**
+ * Removes the ranges and capacities of the object from a result of `performOf`, but keeps each `require`. Only the
+ * interpreter can evaluate it, because its values may exceed their types.
+ */
+export function withoutLimits(perform: Define): Define {
+  // The type that `#ifInRange` tests against has the span of the history, unlike any that the object's text names.
+  const isLimit = (test: Expr): boolean =>
+    test.kind === "setOperation" && test.right.kind === "domain" && test.right.span === perform.span;
+  const strip = (expr: Expr): Expr => {
+    if (expr.kind === "checked") return strip(expr.operand);
+    return expr.kind === "if" && isLimit(expr.condition) ? strip(expr.then) : mapParts(expr, strip);
+  };
+  return { ...perform, body: strip(perform.body) };
+}
+
 const maxPaths = 256;
 type Loop = Extract<Stmt, { kind: "for" }>;
 const maxIterationsOf = ({ binders }: Loop): number =>

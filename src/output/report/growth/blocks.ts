@@ -3,14 +3,16 @@ import { spanText } from "../../../base/source/index.ts";
 import type { Growth, GrowthTrial, Job } from "../../../checker/driver/index.ts";
 import { configurations } from "../../../language/ir/index.ts";
 
-/** Returns the block of each trial that found a violation, and of each complete search that the file does not declare. */
+/** Returns the block of each trial that found a violation and of each complete search, unless the file declares it. */
 export function blocksOf({ trials }: Growth): ReadonlyMap<GrowthTrial, string> {
   const own = trials[0]!.job!;
-  const taken = new Set(configurations(own.program().models.get(own.model.name)!).map(({ name }) => name));
+  const declared = configurations(own.program().models.get(own.model.name)!);
+  const taken = new Set(declared.map(({ name }) => name));
   const blocks = new Map<GrowthTrial, string>();
   for (const trial of trials) {
     const { job, method, outcome } = trial;
     if (!job || job.isAsWritten || !(outcome === "violated" || (outcome === "passed" && method === "search"))) continue;
+    if (declared.some(({ name, span }) => spanText(span) === blockText(name, job))) continue;
     const base = nameOf(trial, job);
     let name = base;
     for (let number = 2; taken.has(name); number++) name = `${base}${number}`;

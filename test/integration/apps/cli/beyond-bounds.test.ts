@@ -160,10 +160,43 @@ process User as u[1..1] {
 invariant OneQueue: linearizable(ops)
 invariant Few: n <= Max`;
 
-  it("give no violation at the capacity of an object, but do for a wrong result", async () => {
-    expect(await outcome(mailbox("n", "True"))).toEqual({ exit: 0, passed: { Max: 3 } });
-    expect(await outcome(mailbox("total", "total < 3"))).toEqual({ exit: 12, failed: { Max: 3 } });
-    expect((await run(mailbox("total", "total < 3"))).output).toMatch(/no order explains dequeue/);
+  it("leave out a history at the capacity of its object, but not the other properties", async () => {
+    expect(await outcome(mailbox("n", "True"))).toEqual({ exit: 0, passed: { Max: 3 }, except: ["OneQueue"] });
+  });
+
+  const cell = (field: string, effect: string, stored: string) => `model Cell
+param Max = 2
+type Value = 0..1
+object Register {
+  state value: Value = 0
+  state writes: ${field} = 0
+  op read(): Value { return value }
+  op write(new: Value) { value := new; ${effect} }
+}
+history ops: Register by Client
+state stored: Value = 0
+state calls: 0..Max = 0
+process Client as c[1..1] {
+  action write(new in Value) bound calls < Max { invoke ops.write(new); calls += 1; stored := ${stored}; respond ops }
+  action read { invoke ops.read(); respond ops with stored }
+}
+invariant Atomic: linearizable(ops)
+invariant Few: calls <= Max`;
+
+  it.each([
+    ["0..2", "writes += 1"],
+    ["-2..0", "writes -= 1"],
+  ])("leave out a history whose object exceeds %s", async (field, effect) => {
+    expect(await outcome(cell(field, effect, "new"))).toEqual({ exit: 0, passed: { Max: 3 }, except: ["Atomic"] });
+  });
+
+  it.each([
+    ["a wrong result", cell("0..9", "writes += 1", "if calls < 3 then new else stored")],
+    ["a false `require`", cell("0..9", "require writes in 0..1; writes += 1", "new")],
+  ])("do not excuse %s, whose trace replays", async (_name, text) => {
+    const { exit, output, files } = await run(text, "--trace-out t.json");
+    expect([exit, output]).toEqual([12, expect.stringContaining("fails with Max=3")]);
+    expect((await runLine("--replay t.json", { ...files, "m.spec": text })).exit).toBe(0);
   });
 });
 
@@ -303,6 +336,22 @@ invariant Claim: ${claim}
     },
   );
 
+  it.each([
+    ["(d in 0..9) when d <= Max", 15],
+    ["(d in 0..9) when d in 0..Max", 15],
+    ["(d in 0..9) when not (d notin 0..Max)", 15],
+    ["(d in 0..Max)", 12],
+  ])("tells a guard from a supply of values in `put%s`", async (head, exit) => {
+    const text = counter(`state m: 0..9 = 0\naction put${head} { m := d }\ninvariant Sum: m < 3 or n = 0`);
+    expect((await outcome(text)).exit).toBe(exit);
+  });
+
+  it("is no rule in an assertion, unless that is what fails", async () => {
+    const sane = counter(low).replace("n += 1", 'n += 1; assert n <= Max, "sane"');
+    expect(await outcome(sane)).toEqual({ exit: 12, failed: { Max: 3 } });
+    expect((await outcome(counter('action look { assert n + 2 >= Max, "room" }'))).exit).toBe(15);
+  });
+
   it("fails if the violation also occurs with the old guard", async () => {
     const text = counter(`state m: 0..9 = 0\naction note when m < Max { m += 1 }\n${low}`);
     expect(await outcome(text)).toEqual({ exit: 12, failed: { Max: 3 } });
@@ -311,6 +360,12 @@ invariant Claim: ${claim}
 
 describe("other configurations", () => {
   const checks = (other: string) => counter(`param Bug = False\n${low}\ncheck default { } expect holds\n${other}`);
+
+  it("are not suggested again once they are pasted", async () => {
+    const block = "check moreMax { Max = 3 } expect holds";
+    expect((await run(checks(""))).output).toContain(block);
+    expect((await run(checks(`${block}  // fails`))).output).not.toContain("add to the model");
+  });
 
   it("fails --all", async () => {
     const { exit, output } = await run(checks(""), "--all");
@@ -343,6 +398,14 @@ process Node as p { volatile votes: 0..Quorum = 0  action vote when votes < Quor
 fault restart { total: 1 }
 check other { ${other}, Max = 3 } expect violates Low`);
     expect(await outcome(text)).toMatchObject({ exit: 12, failed: { Max: 3 } });
+  });
+
+  it("is not excused by a configuration in which another size is smaller", async () => {
+    const text = checks(`param Ttl = 2
+state t: 0..Ttl = 0
+action tick bound t < Ttl { t += 1 }
+check other { Max = 3, Ttl = 0 } expect violates Low`);
+    expect(await outcome(text)).toEqual({ exit: 12, failed: { Max: 3 } });
   });
 
   it("names the excused property, and still checks it with the other sizes", async () => {
