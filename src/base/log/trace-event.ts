@@ -106,7 +106,7 @@ export type FaultLine =
     > &
       Continued)
   | { readonly fault: "loss" | "duplication"; readonly msg: MessageView }
-  | { readonly fault: "partition"; readonly side: readonly string[] }
+  | { readonly fault: "partition"; readonly side: readonly string[]; readonly other?: readonly string[] }
   | { readonly fault: "heal" };
 
 /** Events `from` to `to` of this node were not recorded. Without `to`, their number is unknown. */

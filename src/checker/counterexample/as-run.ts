@@ -39,7 +39,7 @@ function stepText(label: Label, write: Show): string {
       ? ""
       : ` with { ${picks.map((pick) => `${pick.name}: ${write(pick.value, pick.type)}`).join(", ")} }`;
   const texts = parameterTexts(label, write);
-  const subject = label.self ?? texts[0];
+  const subject = label.self ?? texts.join(" from ");
   const { action, envelope } = label;
   switch (action.kind) {
     case "action":
@@ -60,7 +60,7 @@ function stepText(label: Label, write: Show): string {
     case "drift":
     case "disconnect":
     case "partition":
-      return `${action.kind}${subject === undefined ? "" : ` ${subject}`}${withPicks}`;
+      return `${action.kind}${subject === "" ? "" : ` ${subject}`}${withPicks}`;
     case "heal":
     case "tick":
     case "round":

@@ -19,7 +19,7 @@ import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { eventsOf } from "./client-events.ts";
 import { type CountedForgery, forgeriesOfStep, forgeryText } from "./counted-forgeries.ts";
 import { sendingSteps } from "./sending-steps.ts";
-import { isVariant, stateChanges, timerText } from "./text/changes.ts";
+import { isVariant, partitionText, stateChanges, timerText } from "./text/changes.ts";
 import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 
@@ -210,8 +210,10 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
       return value === true ? undefined : flag("down");
     case "paused":
       return value === true ? flag("paused") : undefined;
-    case "side":
-      return members("cut off", value);
+    case "side": {
+      const [name, text] = partitionText(variable, value, (one) => machine.show(one));
+      return (value as ImmutableSet<Value>).isEmpty() ? undefined : named(name, ": ", text);
+    }
     case "byzantine":
       return members("byzantine", value);
     case "timer":

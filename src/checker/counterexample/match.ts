@@ -17,10 +17,12 @@ export function matches(machine: Machine, target: RunTarget, label: Label, state
   if (!target.actions.includes(label.action)) return false;
   if (target.forged !== label.forged) return false;
   if (target.self !== undefined && machine.value(target.self, state) !== label.self) return false;
-  for (const [index, argument] of target.arguments.entries()) {
-    const value = machine.value(argument, state);
-    if (!sameValue(value, label.parameters[index]?.value) && !sameValue(value, otherSide(label))) return false;
-  }
+  const values = target.arguments.map((argument) => machine.value(argument, state));
+  const isNamed =
+    label.action.kind === "partition"
+      ? namesPartition(values, label)
+      : values.every((value, index) => sameValue(value, label.parameters[index]?.value));
+  if (!isNamed) return false;
   if (
     !hasPicks(
       target.picks.map((pick) => ({ name: pick.name, value: machine.value(pick.value, state) })),
@@ -48,12 +50,18 @@ export function matchesSoFar(machine: Machine, target: RunTarget, label: Label, 
   return matches(machine, chosen, label, state);
 }
 
-/** For a partition, the side that its label does not name. */
-function otherSide({ action, parameters }: Label): Value | undefined {
+/** Whether `sides` are those of a partition, in either order. A single side is separated from all other processes. */
+export function namesPartition(
+  sides: readonly (Value | undefined)[],
+  { action, parameters }: Pick<Label, "action" | "parameters">,
+): boolean {
   const type = action.parameters[0]?.local.type;
-  if (action.kind !== "partition" || type?.kind !== "set" || type.item.kind !== "process") return undefined;
+  if (sides.length === 0 || type?.kind !== "set" || type.item.kind !== "process") return true;
   const all = ImmutableSet<Value>(type.item.kinds.flatMap(({ members }) => members));
-  return all.subtract(parameters[0]!.value as ImmutableSet<Value>);
+  const both = (some: readonly (Value | undefined)[]): readonly (Value | undefined)[] =>
+    some.length === 1 && ImmutableSet.isSet(some[0]) ? [some[0], all.subtract(some[0] as ImmutableSet<Value>)] : some;
+  const named = both(sides);
+  return both(parameters.map(({ value }) => value)).every((side) => named.some((one) => sameValue(one, side)));
 }
 
 type WantedEnvelope = NonNullable<RunTarget["envelope"]>;

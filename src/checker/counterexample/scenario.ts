@@ -15,6 +15,7 @@ import {
 import {
   createMachine,
   exceedsCapacity,
+  ImmutableSet,
   isEvaluatorLimit,
   type Machine,
   type State,
@@ -23,7 +24,7 @@ import {
 import { lastState, type Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { namedFullNetworks } from "./full-networks.ts";
-import { distanceFrom, matches, matchesEnvelope, matchesSoFar } from "./match.ts";
+import { distanceFrom, matches, matchesEnvelope, matchesSoFar, namesPartition } from "./match.ts";
 import { type Arrival, ScenarioPaths } from "./scenario-paths.ts";
 import { type FailedStep, type ScenarioChecks, type ScenarioViolation, violationsOf } from "./scenario-violations.ts";
 import { oneLine } from "./text/expressions.ts";
@@ -287,11 +288,16 @@ function blockingReason(machine: Machine, target: RunTarget, trace: Trace): stri
   const missing = wanted && missingMessageReason(machine, wanted, to, state);
   if (missing !== undefined) return droppedMessageReason(machine, wanted!, trace) ?? missing;
   const self = target.self ? machine.value(target.self, state) : to;
+  const partition = target.actions.find(({ kind }) => kind === "partition");
+  const sides = partition ? target.arguments.map((side) => machine.value(side, state)) : [];
+  if (sides.length > (partition?.parameters.length ?? 0) && leavesSomeOut(machine, sides))
+    return "a partition has two sides, and every process is on one of them, unless the fault has `partial: True`";
   const blocked = machine
     .blocked(state, 2000)
     .find(
-      ({ action, self: actor, envelope }) =>
+      ({ action, self: actor, envelope, parameters }) =>
         target.actions.includes(action) &&
+        (parameters.length === 0 || namesPartition(sides, { action, parameters })) &&
         (self === undefined || actor === undefined || actor === self) &&
         (!wanted || !envelope || matchesEnvelope(machine, wanted, envelope, state)),
     );
@@ -300,6 +306,13 @@ function blockingReason(machine: Machine, target: RunTarget, trace: Trace): stri
   // The guard of a variant may be in the file of its base model.
   const where = source.path === machine.model.path ? "line " : `${source.path}:`;
   return `${blocked.reason} (${where}${positionAt(source, start).line})`;
+}
+
+/** Whether a process that partitions affect is on none of the `sides`. */
+function leavesSomeOut({ model }: Machine, sides: readonly (Value | undefined)[]): boolean {
+  const { of } = model.faults.find(({ kind }) => kind === "partition")!;
+  const affected = model.processes.flatMap(({ name, members }) => (of.includes(name) ? members : []));
+  return affected.some((member) => !sides.some((side) => ImmutableSet.isSet(side) && side.has(member)));
 }
 
 /** Names the last step whose message of the wanted kind a full network has dropped. */

@@ -18,7 +18,7 @@ export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";
 export type { Changes } from "./states/changes.ts";
 export { exceedsCapacity, isEvaluatorLimit } from "./states/failure.ts";
-export { crossesPartition } from "./states/partition.ts";
+export { crossesPartition, failedLinks } from "./states/partition.ts";
 export { storedEnvelopes } from "./states/state.ts";
 export type * from "./states/steps.ts";
 export { type Constraints, valuesNearZero } from "./symbolic/constraints.ts";

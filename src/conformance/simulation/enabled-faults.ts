@@ -29,6 +29,8 @@ export interface EnabledFaults {
   readonly pause: boolean;
   /** Whether a partition does more than delay messages: failure detectors report unreachable nodes as failed. */
   readonly partition: boolean;
+  /** Whether a partition may leave some nodes that reach both sides. */
+  readonly partialPartition: boolean;
   /** The pairs of processes whose connection may be reset. */
   readonly connections: readonly (readonly [string, string])[];
   /** The processes that are notified of a reset. */
@@ -80,6 +82,7 @@ export function enabledFaultsOf(model: Model): EnabledFaults {
     ),
     pause: has("pause") || !actions.some(({ kind }) => kind === "tick"),
     partition: has("partition"),
+    partialPartition: declared.some(({ isPartial }) => isPartial),
     connections: resettableConnections(model),
     notified: notifiedOfResets(model),
     drift: affectedBy("drift"),

@@ -42,8 +42,14 @@ const isIdle = ({ what, sent, isInterrupted }: RunEvent): boolean =>
 export class EventLog {
   /**
    * Partition changes, each with the number of the preceding event. An empty `side` means that the partition healed.
+   * A partial partition has an `other` side.
    */
-  readonly partitions: { readonly after: number; readonly at: number; readonly side: readonly string[] }[] = [];
+  readonly partitions: {
+    readonly after: number;
+    readonly at: number;
+    readonly side: readonly string[];
+    readonly other?: readonly string[];
+  }[] = [];
   readonly #kept: RunEvent[] = [];
   readonly #latest = new Map<string, number>();
   #count = 0;

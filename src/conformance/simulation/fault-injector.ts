@@ -65,10 +65,11 @@ export function createFaultInjector(run: FaultTarget): FaultInjector {
     resume: (name) => {
       if (nodeOf(name).isPaused) setPaused(nodeOf(name), "resume");
     },
-    partition: (names) => {
-      const side = names.flatMap((name) => nodeOf(name).processes);
-      network.partition(side);
-      environment.log?.fault({ fault: "partition", side });
+    partition: (names, otherNames) => {
+      const processesOf = (name: string): readonly string[] => nodeOf(name).processes;
+      const [side, other] = [names.flatMap(processesOf), otherNames?.flatMap(processesOf)];
+      network.partition(side, other);
+      environment.log?.fault({ fault: "partition", side, ...(other && { other }) });
     },
     disconnect: (one, other) => {
       const ends = [one, other].map((name) => nodesByName.get(name));

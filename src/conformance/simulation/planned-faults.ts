@@ -12,7 +12,8 @@ export interface FaultInjector {
   crashMidStep(node: string, after: number, downFor: number): void;
   pause(node: string): void;
   resume(node: string): void;
-  partition(side: readonly string[]): void;
+  /** Separates `side` from `other`, or else from all other nodes. */
+  partition(side: readonly string[], other?: readonly string[]): void;
   heal(): void;
   /** Whether the fault would lose or cut off a held message in a way that the model cannot follow. */
   mustWait(kind: PlannedFault["kind"], nodes: readonly string[]): boolean;
@@ -27,7 +28,7 @@ export function scheduleFaults(faults: readonly PlannedFault[], eventQueue: Even
   const { names } = injector;
   let partitions = 0;
   const inject = (fault: PlannedFault) => {
-    const { kind, lasts, whom, amidst } = fault;
+    const { kind, lasts, whom, amidst, bridges = [] } = fault;
     const all = whom === "driver" ? [injector.driver() ?? names[0]!] : whom;
     const [first] = all;
     if (first === undefined) return;
@@ -42,7 +43,8 @@ export function scheduleFaults(faults: readonly PlannedFault[], eventQueue: Even
       eventQueue.after(lasts, () => injector.resume(first));
     } else if (all.length < names.length) {
       const partition = ++partitions;
-      injector.partition(all);
+      const other = names.filter((name) => !all.includes(name) && !bridges.includes(name));
+      injector.partition(all, other.length > 0 && all.length + other.length < names.length ? other : undefined);
       eventQueue.after(lasts, () => {
         // Skip healing if a later partition has replaced this one.
         if (partition === partitions) injector.heal();

@@ -16,6 +16,8 @@ export interface PlannedFault {
    * known in advance. For a connection reset, these are the processes at its two ends.
    */
   readonly whom: readonly string[] | "driver";
+  /** For a partial partition: the nodes that reach both sides, unless they are among `whom`. */
+  readonly bridges?: readonly string[];
   /** For a crash: it happens during the node's next step, after this many of the step's effects. */
   readonly amidst?: number;
 }
@@ -113,7 +115,9 @@ export function drawPlan(
       const amidst = isMidStep ? { amidst: random.between(0, 5) } : {};
       // After a short fault, the node returns before the others have noticed.
       const longest = random.chance(0.5) ? Math.min(to, 5 * from) : to;
-      return { kind, at, lasts: random.between(from * scale, longest * scale), whom, ...amidst };
+      const isPartial = kind === "partition" && enabledFaults.partialPartition && random.chance(0.7);
+      const bridges = isPartial ? { bridges: candidates.filter(() => random.chance(0.5)) } : {};
+      return { kind, at, lasts: random.between(from * scale, longest * scale), whom, ...amidst, ...bridges };
     });
   };
   const rate = (isPossible: boolean) => {

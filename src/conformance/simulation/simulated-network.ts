@@ -43,6 +43,8 @@ const retryDelay = [10, 40] as const;
 
 export class SimulatedNetwork {
   #side: ReadonlySet<string> = new Set();
+  /** The second side of a partial partition. */
+  #other: readonly string[] | undefined;
   /** The in-flight messages of each order-preserving channel, oldest first. */
   readonly #queues = new Map<string, InFlight[]>();
   /** The number of resets of each channel that has had one. A message arrives only if none followed its sending. */
@@ -69,10 +71,11 @@ export class SimulatedNetwork {
     }
   }
 
-  /** Partitions `side` from all other nodes. An empty list heals the partition. */
-  partition(side: readonly string[]): void {
+  /** Partitions `side` from `other`, or else from all other nodes. An empty list heals the partition. */
+  partition(side: readonly string[], other?: readonly string[]): void {
     const { eventLog, eventQueue } = this.#context;
-    eventLog.partitions.push({ after: eventLog.last, at: eventQueue.now, side });
+    eventLog.partitions.push({ after: eventLog.last, at: eventQueue.now, side, ...(other && { other }) });
+    this.#other = other;
     this.#side = new Set(side);
   }
 
@@ -89,7 +92,8 @@ export class SimulatedNetwork {
   }
 
   separates(one: string, other: string): boolean {
-    return this.#side.has(one) !== this.#side.has(other);
+    if (this.#side.has(one) === this.#side.has(other)) return false;
+    return this.#other?.includes(this.#side.has(one) ? other : one) ?? true;
   }
 
   #resetChannel(from: string, to: string): void {

@@ -35,6 +35,7 @@ function valuesOf(kind: string, setting: FaultSetting): readonly string[] {
   if (setting === "of") return ["{Server}"];
   if (setting === "who") return ["{s1}", "{s2}", "{s1, s2}", "Server"];
   if (setting === "restart") return ["False"];
+  if (setting === "partial") return ["True"];
   if (setting === "forges") return ["{}", "{Grant}", "{Grant, Deny}"];
   if (setting === "dropsReplies") return ["{Grant}", "{Grant, Deny}"];
   throw new Error(`add values for ${kind}.${setting}`);

@@ -106,7 +106,7 @@ export const builtIn = {
     loss # A message in flight is lost.
     duplication # A message in flight is duplicated.
     disconnect # The messages in flight between two processes are lost, and each of the two then runs \`on disconnect\`.
-    partition # The processes split into two groups, and no message is delivered between them.
+    partition # The processes split into two groups, and no message is delivered between them. With partial: True, other processes can still reach both.
     pause # A process takes no steps until it resumes.
     drift # A clock tick that some processes miss.
     attacker # Overhears messages, and forges any that it can derive from them.
@@ -119,6 +119,7 @@ export const builtIn = {
     atOnce: N # The maximum number of processes affected at the same time.
     of: P # The processes or messages that the fault can affect.
     restart: False # Whether crashed processes can restart.
+    partial: True # Whether a partition can leave processes that reach both of its sides, so that single links fail.
     dropsReplies: True # Whether a crash drops the replies to earlier requests of the process; or a set of such replies.
     who: {p} # Exactly these processes are Byzantine; or only these can crash, restart, pause or drift.
     secrets: {T} # The types whose values the attacker cannot guess.

@@ -288,7 +288,7 @@ export class SpecificationResolver extends StatementResolver {
 
   #handlerStep(target: Exclude<RunTarget, { kind: "action" }>): SpecSymbols {
     if (target.kind === "message") this.message(this.top, target.message);
-    this.expressions(this.top, ...(target.kind === "message" ? [target.from, target.to] : [target.subject]));
+    this.expressions(this.top, target.from, target.kind === "message" ? target.to : target.subject);
     if (target.picks.length === 0) return [];
     return this.#handlers(target.kind === "message" ? target.message.name.text : target.verb).flatMap(
       ({ code, process }) => this.#picksIn(code, process),

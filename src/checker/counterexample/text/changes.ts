@@ -7,6 +7,7 @@
 import { unreachable } from "../../../base/support/index.ts";
 import type { Model, Type, Variable } from "../../../language/ir/index.ts";
 import {
+  failedLinks,
   ImmutableMap,
   ImmutableSet,
   is,
@@ -41,6 +42,12 @@ export function stateChanges(
   return [...own, ...others];
 }
 
+/** Describes a partition: `cut off` and `{n2}`, or `failed links` and `n1–n2, n1–n3` if it is partial. */
+export function partitionText(variable: Variable, value: Value, show: Show): readonly [name: string, text: string] {
+  const links = failedLinks(variable, value)?.map((ends) => ends.join("–"));
+  return links ? ["failed links", links.join(", ")] : ["cut off", show(value)];
+}
+
 /** Formats the change of one variable. Hidden variables have their own wording, such as `goes down`. */
 function variableChanges(
   variable: Variable,
@@ -69,7 +76,8 @@ function variableChanges(
     case "timer":
       return [`${prefix}${variable.name}: ${timerText(before, show)} → ${timerText(after, show)}`];
     case "side":
-      return [ImmutableSet.isSet(after) && after.isEmpty() ? "the partition heals" : `cut off: ${show(after)}`];
+      if (ImmutableSet.isSet(after) && after.isEmpty()) return ["the partition heals"];
+      return [partitionText(variable, after, show).join(": ")];
     case "control":
       return [`${prefix}at ${show(before)} → ${show(after)}`];
     case "field":

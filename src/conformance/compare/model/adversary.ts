@@ -139,9 +139,10 @@ export class Adversary {
       (part) =>
         fault?.of.includes(part.kind.name) && (action.kind === "partition" || this.#hasRunningTimer(state, part)),
     );
-    const side = parameters[0]?.value as ImmutableSet<Value>;
-    const inside = concerned.filter(({ name }) => side.has(name));
-    return inside.length > 0 && inside.length < concerned.length;
+    return parameters.some(({ value }) => {
+      const inside = concerned.filter(({ name }) => (value as ImmutableSet<Value>).has(name));
+      return inside.length > 0 && inside.length < concerned.length;
+    });
   }
 
   #hasRunningTimer(state: State, { name, kind }: Actor["parts"][number]): boolean {

@@ -16,16 +16,16 @@ import {
   plus,
   readOf,
   self,
-  setType,
 } from "../model/builders.ts";
 import { readsState } from "../model/mentions.ts";
-import type { Binder, Expr, Stmt, Variable } from "../model/model.ts";
+import type { Expr, Stmt, Variable } from "../model/model.ts";
 import { bool, integer, type ProcessKind, type ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { disconnect } from "./disconnect.ts";
 import { countingFirstDuplicates } from "./duplicates.ts";
 import type { FaultPlan } from "./environment.ts";
+import { partitionActions } from "./partition-actions.ts";
 import { nextIncarnation } from "./replies.ts";
 import { ticks } from "./ticks.ts";
 
@@ -231,7 +231,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
         ];
       });
     case "partition":
-      return partition(context, parts, plan, conditions, uses);
+      return partitionActions(context, hidden.side!, plan, conditions, uses, parts.isFair("heal"));
     case "disconnect":
       return disconnect(context, parts.names, plan, conditions, uses);
     case "loss":
@@ -289,64 +289,4 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
     body: [set(true), ...resets(context, kind, parts.variables, span), ...(parts.restarts.get(kind) ?? [])],
   });
   return [down, back];
-}
-
-/**
- * The `partition` and `heal` actions. A partition is identified by the side that does not contain the first process.
- */
-function partition(
-  context: Context,
-  parts: EnvironmentParts,
-  plan: FaultPlan,
-  conditions: readonly Condition[],
-  uses: readonly Stmt[],
-): ActionDraft[] {
-  const { span } = plan;
-  const { side } = parts.names.hidden;
-  const [first] = plan.of.kinds[0]?.members ?? [];
-  if (!side || first === undefined) return [];
-  const type = setType(plan.of);
-  const read = readOf(side.variable, undefined, span);
-  const none: Expr = { kind: "set", items: [], type, span };
-  const local = context.local("side", type);
-  const chosen = localOf(local, span);
-  const others: Expr = {
-    kind: "setOperation",
-    operator: "minus",
-    left: domainOf(plan.of, span),
-    right: { kind: "set", items: [{ kind: "member", name: first, type: plan.of, span }], type, span },
-    type,
-    span,
-  };
-  const subsets: Expr = {
-    kind: "builtin",
-    name: "subsets",
-    arguments: [others],
-    type: { kind: "set", item: type },
-    span,
-  };
-  const possible: Expr = {
-    kind: "setOf",
-    value: chosen,
-    binders: [{ local, domain: subsets }],
-    where: comparison("!=", chosen, none, span),
-    type: { kind: "set", item: type },
-    span,
-  };
-  const parameter: Binder = { local: context.local("side", type), domain: possible };
-  return [
-    draft("partition", "partition", span, {
-      parameters: [parameter],
-      conditions: [
-        { condition: comparison("=", read, none, span), blocked: "the network is already partitioned" },
-        ...conditions,
-      ],
-      body: [...uses, assignment(side.variable, undefined, localOf(parameter.local, span), span)],
-    }),
-    draft("heal", "heal", span, {
-      fair: parts.isFair("heal"),
-      conditions: [{ condition: comparison("!=", read, none, span), blocked: "the network is not partitioned" }],
-      body: [assignment(side.variable, undefined, none, span)],
-    }),
-  ];
 }

@@ -15,10 +15,7 @@ export function testsSender(conditions: CodeHolder, query: Query): boolean {
   const code = allCodeIn(conditions);
   if (code.some((part) => part.kind === "compare" && isSide(part.left))) return true;
   const tested = code.flatMap((part) => {
-    if (part.kind !== "compare" || part.operator !== "!=") return [];
-    const [one = [], other = []] = [part.left, part.right].map((test) =>
-      test.kind === "setOperation" && isSide(test.right) ? sourcesOf(test.left, code) : [],
-    );
+    const [one = [], other = []] = endsOf(part).map((end) => sourcesOf(end, code));
     return one.some(({ kind }) => kind === "self") ? other : other.some(({ kind }) => kind === "self") ? one : [];
   });
   const domainsOf = (expr: Expr, among: readonly Code[]): readonly Expr[] =>
@@ -37,6 +34,14 @@ export function testsSender(conditions: CodeHolder, query: Query): boolean {
     (sender.kind === "member" ? members.includes(sender.name) : coversAll(sender.type)) ||
     [sender, ...domainsOf(sender, code)].some((one) => covered.some((other) => isSame(one, other)));
   return query.from ? sourcesOf(query.from, code).every(isCovered) : coversAll(query.message.from);
+}
+
+/** The two processes, if `code` is the test to which `partitioned(p, q)` is lowered. */
+function endsOf(code: Code): readonly Expr[] {
+  const itemOf = (test: Code): readonly Expr[] =>
+    test.kind === "setOperation" && isSide(test.right) ? [test.left] : [];
+  if (code.kind === "compare" && code.operator === "!=") return [code.left, code.right].flatMap(itemOf);
+  return itemOf(code).flatMap((link) => (link.kind === "tuple" ? link.items : []));
 }
 
 /** For a parameter of a definition, the arguments that `code` passes. Otherwise the expression itself. */

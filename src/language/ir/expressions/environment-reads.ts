@@ -14,6 +14,7 @@ import { readGhost, type Scope } from "../names/scope.ts";
 import type { FaultKind } from "../program/settings.ts";
 import { Deduction } from "./deduction.ts";
 import { expression, mismatchKind, wrongCount } from "./expected.ts";
+import { isFailedLink } from "./partitions.ts";
 
 /** Records a query about `fault`, and returns the model's hidden variables. */
 function queryFault(context: Context, { usage }: Scope, fault: FaultKind): Names["hidden"] {
@@ -117,7 +118,7 @@ export function correct(context: Context, scope: Scope, process: Expr, span: Spa
 }
 
 /**
- * `partitioned()`: a partition exists. `partitioned(p)`: it also applies to p. `partitioned(p, q)`: it separates p from
+ * `partitioned()`: a partition exists. `partitioned(p)`: it separates p from some process. `partitioned(p, q)`: it separates p from
  * q. A collection or an option stands for any of its processes.
  */
 export function partitioned(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
@@ -133,6 +134,8 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   if (!first) return isPartitioned;
   const of = domainOf(side.of, span);
   return someProcess(context, first, span, (one) => {
+    if (side.isPartial)
+      return someProcess(context, second ?? of, span, (other) => isFailedLink(side, one, other, span));
     if (!second) return conjunctionOf([isPartitioned, isIn(one, of, span)], span);
     return someProcess(context, second, span, (other) => {
       const apart = comparison("!=", isIn(one, cutOff, span), isIn(other, cutOff, span), span);

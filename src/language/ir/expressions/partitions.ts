@@ -7,15 +7,27 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import type { Scope } from "../names/scope.ts";
 
-type Side = NonNullable<Names["hidden"]["side"]>;
+export type Side = NonNullable<Names["hidden"]["side"]>;
 
 /** Whether a partition of these processes can separate a sender of `message` from a process of the type `receiver`. */
 export const canSeparate = ({ kinds }: ProcessType, message: Message, receiver: ProcessKind): boolean =>
   kinds.includes(receiver) &&
   message.from.kinds.some((sender) => kinds.includes(sender) && !(sender === receiver && sender.single));
 
+/** The condition that a partial partition has cut the link between the two processes. */
+export function isFailedLink({ variable }: Side, one: Expr, other: Expr, span: Span): Expr {
+  const link: Expr = {
+    kind: "tuple",
+    items: [one, other],
+    type: { kind: "tuple", items: [one.type, other.type] },
+    span,
+  };
+  return isIn(link, readOf(variable, undefined, span), span);
+}
+
 /** The condition that no partition separates the two processes. */
 export function canCommunicate(side: Side, sender: Expr, receiver: Expr, span: Span): Expr {
+  if (side.isPartial) return negation(isFailedLink(side, sender, receiver, span), span);
   const cutOff = readOf(side.variable, undefined, span);
   const separated = domainOf(side.of, span);
   const free = (process: Expr) => negation(isIn(process, separated, span), span);

@@ -25,7 +25,7 @@ export interface Variable {
    * - `forged`: the messages of one type that they have sent
    * - `known`: the values of one type that the attacker knows
    * - `drawn`: the values of one type that `fresh` has drawn
-   * - `side`: the set of processes on one side of a partition
+   * - `side`: the set of processes on one side of a partition or, with `partial`, the failed links as pairs in both orders
    * - `budget`: how often a fault has occurred
    * - `round`: the next round to run
    * - `over`: whether the last round has run

@@ -130,7 +130,7 @@ interface Hidden {
   attacker?: { readonly messages: readonly Message[]; readonly knowledge: Knowledge; readonly span: Span };
   /** The values that `fresh` has drawn, by type. */
   readonly drawn: Map<Type, Variable>;
-  side?: { readonly variable: Variable; readonly of: ProcessType };
+  side?: { readonly variable: Variable; readonly of: ProcessType; readonly isPartial: boolean };
   round?: Variable;
   over?: Variable;
   /** Whether any process can crash, in which case `correct(p)` is not a state predicate. */

@@ -10,7 +10,7 @@ export const settingsOfFaults = {
   loss: ["of", "total"],
   duplication: ["of", "total"],
   disconnect: ["of", "total"],
-  partition: ["of", "atOnce", "total"],
+  partition: ["of", "atOnce", "total", "partial"],
   pause: ["of", "atOnce", "total", "who"],
   drift: ["of", "atOnce", "total", "who"],
   byzantine: ["of", "atOnce", "total", "who", "forges"],

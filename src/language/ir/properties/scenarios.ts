@@ -169,26 +169,18 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
     return { actions: [], arguments: [] };
   }
   if (!node.subject) return { actions, arguments: [] };
-  const aboutSets = verb === "drift" || verb === "partition" || verb === "disconnect";
-  const subject =
-    aboutSets && node.subject.kind === "set"
-      ? processSet(context, scope, node.subject)
-      : expression(context, scope, node.subject);
-  const member = aboutSets && subject.type.kind === "set" ? subject.type.item : subject.type;
-  if (member.kind !== "process" && member.kind !== "never")
-    mismatchKind(context, subject, aboutSets ? "a set of processes" : "a process");
-  if (!aboutSets)
+  if (verb !== "drift" && verb !== "partition" && verb !== "disconnect") {
+    const subject = expression(context, scope, node.subject);
+    const { type } = subject;
+    if (type.kind !== "process" && type.kind !== "never") mismatchKind(context, subject, "a process");
     return {
-      actions: actions.filter(
-        (action) => subject.type.kind === "process" && action.process && subject.type.kinds.includes(action.process),
-      ),
+      actions: actions.filter(({ process }) => type.kind === "process" && process && type.kinds.includes(process)),
       self: subject,
       arguments: [],
     };
-  const set: Expr =
-    subject.type.kind === "set"
-      ? subject
-      : { kind: "set", items: [subject], type: { kind: "set", item: subject.type }, span: subject.span };
+  }
+  const set = processes(context, scope, node.subject);
+  if (node.from) return { actions, arguments: [set, processes(context, scope, node.from)] };
   if (verb === "disconnect" && set.kind === "set" && set.items.length !== 2)
     context.warn({
       rule: "no-effect",
@@ -197,6 +189,15 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
       hint: "name both processes: `disconnect {p, q}`",
     });
   return { actions, arguments: [set] };
+}
+
+/** Lowers a set of processes, or one process as a set. */
+function processes(context: Context, scope: Scope, node: Expression): Expr {
+  const value = node.kind === "set" ? processSet(context, scope, node) : expression(context, scope, node);
+  const { type, span } = value;
+  const member = type.kind === "set" ? type.item : type;
+  if (member.kind !== "process" && member.kind !== "never") mismatchKind(context, value, "a set of processes");
+  return type.kind === "set" ? value : { kind: "set", items: [value], type: { kind: "set", item: type }, span };
 }
 
 /** Lowers a set literal whose processes may be of different types. */

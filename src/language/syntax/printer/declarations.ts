@@ -333,7 +333,7 @@ export class DeclarationPrinter extends StatementPrinter {
       return [target.process ? `${target.process.text}.` : "", target.name.text, called, picks(target.picks)];
     }
     if (target.kind === "environment") {
-      return [target.verb, this.part(" ", target.subject), picks(target.picks)];
+      return [target.verb, this.part(" ", target.subject), this.part(" from ", target.from), picks(target.picks)];
     }
     const places = [this.part(" from ", target.from), this.part(" to ", target.to)];
     return [target.verb, " ", this.message(target.message), ...places, picks(target.picks)];

@@ -347,6 +347,8 @@ export type RunTarget =
         | "tick"
         | "round";
       readonly subject?: Expression;
+      /** The second side in `partition {s1} from {s2}`. */
+      readonly from?: Expression;
       readonly picks: readonly Setting[];
       readonly span: Span;
     };

@@ -13,7 +13,7 @@ import {
   symmetricTypesIn,
 } from "../../../language/ir/index.ts";
 import { boundsOnProgress, type ProofJob } from "../../../prover/index.ts";
-import { faultNouns } from "../text/fault-names.ts";
+import { faultNouns, nounsOfFault } from "../text/fault-names.ts";
 import { plural } from "../text/numbers.ts";
 import { type InferredQuorum, quorumFields } from "../verdict/inferred-quorums.ts";
 
@@ -153,7 +153,7 @@ const nounsOf = (kind: Fault["kind"]): readonly [one: string, many: string] =>
 function faultText(fault: Fault, { sizes, processes, messages, byzantine, behaviours }: Model): string {
   const { kind, who, dropsReplies, isPermanent, targets = fault.of } = fault;
   const { total, atOnce } = sizes!.ofFault(kind);
-  const [one, many] = nounsOf(kind);
+  const [one, many] = kind === "attacker" ? nounsOf(kind) : nounsOfFault(kind, fault.isPartial);
   const atMost = (limit: Size | undefined) => {
     if (typeof limit === "number") return `at most ${plural(limit, one, many)}`;
     return limit === undefined ? `any number of ${many}` : `at most ${showSize(limit)} ${many}`;

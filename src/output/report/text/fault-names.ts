@@ -16,3 +16,10 @@ export const faultNouns: Readonly<Record<NamedFault, readonly [one: string, many
   byzantine: ["Byzantine process", "Byzantine processes"],
   forgery: ["forgery", "forgeries"],
 };
+
+/** The name of a model's fault in a verdict, which says what kind of partitions were checked. */
+export function nounsOfFault(kind: NamedFault, isPartial = false): readonly [one: string, many: string] {
+  const [one, many] = faultNouns[kind];
+  const adjective = isPartial ? "partial" : "two-sided";
+  return kind === "partition" ? [`${adjective} ${one}`, `${adjective} ${many}`] : [one, many];
+}

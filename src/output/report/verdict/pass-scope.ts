@@ -13,7 +13,7 @@ import {
   settingName,
   sizeParametersOf,
 } from "../../../language/ir/index.ts";
-import { faultNouns } from "../text/fault-names.ts";
+import { nounsOfFault } from "../text/fault-names.ts";
 import { count, plural } from "../text/numbers.ts";
 
 /**
@@ -93,10 +93,10 @@ function faultText(fault: Fault, model: Model): string {
   return `${budgetText(fault).replace(/^any /, "")} (${remarks.join(", ")})`;
 }
 
-function budgetText({ kind, total, atOnce, who }: Fault): string {
+function budgetText({ kind, total, atOnce, who, isPartial }: Fault): string {
   if (kind === "attacker") return "an attacker";
   if (kind === "loss" && total === undefined) return "any message loss";
-  const nouns = faultNouns[kind];
+  const nouns = nounsOfFault(kind, isPartial);
   if (kind === "byzantine") return who ? `the ${nouns[1]} ${who}` : `at most ${plural(atOnce ?? 1, ...nouns)}`;
   if (total !== undefined) return `at most ${plural(total, ...nouns)}`;
   return atOnce === undefined ? `unlimited ${nouns[1]}` : `at most ${plural(atOnce, ...nouns)} at once`;

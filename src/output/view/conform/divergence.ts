@@ -139,7 +139,7 @@ function colocatedField(event: ProductEvent): Pick<StepData, "colocated"> {
 }
 
 function markOf({ event, steps }: Move, { model }: Machine): Pick<StepData, "kind" | "sides"> {
-  const marks = steps.map(({ label, target }) => laneMark(label, target, model));
+  const marks = steps.map(({ label }) => laneMark(label, model));
   const mark = event.kind === "round" ? undefined : marks.findLast(({ kind }) => kind !== "step");
   // Show the crash separately, even if the model crashes and restarts in one step.
   if (event.kind === "crash" || (event.kind === "code" && event.effects?.interrupted)) return { kind: "crash" };

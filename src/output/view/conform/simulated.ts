@@ -97,8 +97,10 @@ function stepsOf(
     const step = { ...emptyStep, label: count(Math.round(event.at)) };
     if ("side" in event) {
       const kind = event.side.length > 0 ? "partition" : "heal";
-      const sides = [false, true].map((isCutOff) => nodes.filter((node) => event.side.includes(node) === isCutOff));
-      const more = kind === "partition" && { sides, changes: [`cut off: ${event.side.join(", ")}`] };
+      const { side, other } = event;
+      const rest = nodes.filter((node) => other?.includes(node) ?? !side.includes(node));
+      const changes = [`cut off: ${side.join(", ")}${other ? ` from ${other.join(", ")}` : ""}`];
+      const more = kind === "partition" && { sides: [rest, nodes.filter((node) => side.includes(node))], changes };
       return { ...step, ...more, kind, process: "network", action: kind, state: stateNow() };
     }
     const { who, what: action, changes, sent } = runRow(event);

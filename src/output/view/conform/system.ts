@@ -24,7 +24,7 @@ export function systemRun(failure: SystemFailure, again: string | undefined, ori
     const ending = { fails, places: fails && place ? [place, ...lines] : lines, state: stateData(state, machine) };
     const label = steps.length === number && !calls[0]!.overlap ? {} : { label: String(number) };
     if (!calls[0]!.overlap) {
-      const mark = taken[0] && laneMark(taken[0].label, taken[0].target, model);
+      const mark = taken[0] && laneMark(taken[0].label, model);
       steps.push({ ...stepOf(calls[0]!, fails), ...mark, ...label, ...ending });
       continue;
     }

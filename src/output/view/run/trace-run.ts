@@ -40,7 +40,7 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, details
     return {
       process,
       action,
-      ...laneMark(label, target, model),
+      ...laneMark(label, model),
       fails: index === trace.steps.length || undefined,
       changes,
       messages: [...history, ...messages.map(({ text }) => text)],
@@ -82,18 +82,19 @@ export const byzantineLanes = ({ byzantine }: Model, state: State): Pick<RunData
   byzantine ? { byzantine: [...(state.get(byzantine.variable) as ImmutableSet<string>)] } : {};
 
 export function laneMark(
-  { action: { kind, repairs } }: Label,
-  after: State,
+  { action: { kind, repairs }, parameters }: Label,
   model: Model,
 ): Pick<StepData, "kind" | "sides"> {
   switch (kind) {
     case "restart":
       return { kind: repairs ? kind : "reboot" };
     case "partition": {
-      const side = after.get(model.variables.find(({ role }) => role === "side")!) as ImmutableSet<string>;
+      const [side, other] = parameters.map(({ value }) => value as ImmutableSet<string>);
       const kinds = model.faults.find((fault) => fault.kind === kind)?.of;
       const all = model.processes.flatMap(({ name, members }) => (kinds?.includes(name) ? members : []));
-      return { kind, sides: [all.filter((one) => !side.has(one)), all.filter((one) => side.has(one))] };
+      const first = all.filter((one) => side!.has(one));
+      const second = all.filter((one) => other?.has(one) ?? !side!.has(one));
+      return { kind, sides: other ? [first, second] : [second, first] };
     }
     case "crash":
     case "pause":

@@ -111,6 +111,7 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
     msg: optional(isObject, "a message, or {sent}"),
     continues: optional(isBoolean, "true or false"),
     side: optional(isNames, "a list of nodes"),
+    other: optional(isNames, "a list of nodes"),
   }),
   gap: fields({
     gap: name,

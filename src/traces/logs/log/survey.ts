@@ -370,8 +370,10 @@ class Surveyor {
   #enterFault(fault: FaultLine): void {
     this.#faults.set(fault.fault, (this.#faults.get(fault.fault) ?? 0) + 1);
     for (const text of unusedFieldsOfFault(fault)) this.#unchecked.add(text, this.#number);
-    if (fault.fault === "partition") this.#checkNodeNames("side", fault.side);
-    else if (fault.fault === "loss") this.#losses.push(fault.msg);
+    if (fault.fault === "partition") {
+      this.#checkNodeNames("side", fault.side);
+      this.#checkNodeNames("other", fault.other ?? []);
+    } else if (fault.fault === "loss") this.#losses.push(fault.msg);
     else if (fault.fault === "duplication") this.#duplications.push(fault.msg);
     else if ("node" in fault) {
       const node = this.#known(fault.node);

@@ -51,6 +51,7 @@ const usedBy: Readonly<Record<string, readonly FaultLine["fault"][]>> = {
   continues: ["restart"],
   msg: ["restart", "loss", "duplication"],
   side: ["partition", "heal"],
+  other: ["partition", "heal"],
 };
 
 export function unusedFieldsOfFault(line: FaultLine): readonly string[] {

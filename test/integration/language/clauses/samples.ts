@@ -151,7 +151,7 @@ const steps: Group = {
     "deliver V { n: 1 } from p1 to p2 with { k: 1 }",
     "lose V duplicate V forge V",
     "crash p1 restart p1 with { y: 1 } pause p1 resume p1",
-    "drift {p1} partition {p1} disconnect {p1, p2}",
+    "drift {p1} partition {p1} partition {p1} from {p2} disconnect {p1, p2}",
     "heal tick",
     "round with { k: 1 }",
   ],

@@ -82,7 +82,7 @@ it.each<[poll: string, fairness: string, goal: string, warns: boolean]>([
       `param K = 2\nfault partition { total: 1 }\nfair weak say, close, ${fairness}\nproperty P: ◇ ${goal}`,
     ),
     warns && "partition that need not heal",
-    fairness.endsWith("heal") ? "1 partition\n" : "1 partition (no effect on `sent`)",
+    fairness.endsWith("heal") ? "1 two-sided partition\n" : "1 two-sided partition (no effect on `sent`)",
   ),
 );
 

@@ -35,13 +35,15 @@ const backup: Process = {
 const model = new URL("primary-backup.spec", import.meta.url);
 const both = { Primary: primary, Backup: backup };
 
-it.each<NonNullable<Options["set"]>>([{}, { "partition.total": 0, "pause.total": 1 }, { "pause.total": 2 }])(
-  "has one product state per model state with %o",
-  async (set) => {
-    const { pairs } = await lockstep(model, both, { set });
-    expect(pairs).toBe((await check(model, { set })).states);
-  },
-);
+it.each<NonNullable<Options["set"]>>([
+  {},
+  { "partition.partial": true },
+  { "partition.total": 0, "pause.total": 1 },
+  { "pause.total": 2 },
+])("has one product state per model state with %o", async (set) => {
+  const { pairs } = await lockstep(model, both, { set });
+  expect(pairs).toBe((await check(model, { set })).states);
+});
 
 it("finds a backup that accepts writes from a deposed primary", async () => {
   const careless: Process = {
