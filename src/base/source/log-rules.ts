@@ -20,7 +20,7 @@ export const logRules = {
   assumed: {
     title: "A log conforms only with an assumption",
     explanation:
-      "The log conforms only with a fault that no line shows, with a line that is taken for a copy, or with times that go backwards, and nothing declares that. If it can happen, add the `accept` line to the mapping or the header. If it cannot, write `loggedFaults: true` or `repeats: false`, to see the violation that the assumption hides.",
+      "The log conforms only with a Byzantine node that its header does not name, with versions that are missing, or with times that go backwards, and nothing declares that. If it can happen, add the `accept` line to the mapping or the header.",
   },
   "no-events": {
     title: "No line of a log file is an event",

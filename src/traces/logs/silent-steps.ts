@@ -6,7 +6,7 @@ import { type Action, type Model, maxTicks } from "../../language/ir/index.ts";
 import { isAlwaysLogged, isLoggedOutsideGaps, observesResets } from "./log/logged.ts";
 import type { Survey } from "./log/survey.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
-import type { Mapping } from "./model/mapping.ts";
+import { loggedFaultsOf, type Mapping } from "./model/mapping.ts";
 import type { SilentSteps } from "./moves.ts";
 
 const defaultMaxSilentSteps = 4;
@@ -23,8 +23,10 @@ export function silentSteps(
 ): SilentSteps {
   const { losses, duplications } = survey;
   const declared = new Set(Object.keys(mapping.silent ?? {}));
+  const loggedFaults = loggedFaultsOf(mapping);
   const actions = model.actions.filter(
-    ({ name, kind }) => kind === "tick" || kind === "drift" || (declared.has(name) && !isFault(kind)),
+    ({ name, kind }) =>
+      kind === "tick" || (kind === "drift" && loggedFaults !== true) || (declared.has(name) && !isFault(kind)),
   );
   const faults = new Map<string, number | undefined>();
   // A lost message matters only if it blocks a queue, and the attacker can deliver copies of the messages behind it.
@@ -48,8 +50,8 @@ export function silentSteps(
     // Restarting a crashed node does not count as another fault.
     if (kind === "crash" && !faults.has("restart")) faults.set("restart", undefined);
   }
-  if (mapping.loggedFaults === true) faults.clear();
-  else for (const kind of mapping.loggedFaults || []) faults.delete(kind);
+  if (loggedFaults === true) faults.clear();
+  else for (const kind of loggedFaults || []) faults.delete(kind);
   const inGaps = new Set([...faults.keys()].filter((kind) => isLoggedOutsideGaps(kind, survey)));
   return {
     actions,

@@ -146,7 +146,11 @@ export function meaningOfResult(
   if (!type) {
     const hint = `\`--ignore-result ${name}\` treats every result as success. Log an operation that did not take effect as \`fail\``;
     if (!isAcknowledgement(logged, result, context)) return unclear("but it returns nothing", hint);
-    if (!context.unclearResults.has(name) && !reportsOnlySuccess(logged, result, context))
+    if (reportsOnlySuccess(logged, result, context)) return {};
+    const status = statusOf(logged, context) ?? "";
+    if (!isSuccess(status, name) && integerInText(status) === undefined)
+      return unclear("which is an unknown status", hint);
+    if (!context.unclearResults.has(name))
       context.unclearResults.set(name, {
         operation: logged,
         ...unclear("which is only taken for success", hint),
@@ -190,17 +194,18 @@ function isAcknowledgement(logged: Operation, result: Datum, context: ResultCont
   );
 }
 
+const isSuccess = (word: string, operation: string): boolean => word === "" || word === operation || meansSuccess(word);
+
 /** Whether an acknowledgement certainly says no more than that the operation took effect. */
 function reportsOnlySuccess(logged: Operation, result: Datum, context: ResultContext): boolean {
   const { name } = logged.call;
-  const isSuccess = (word: string) => word === "" || word === name || meansSuccess(word);
   if (result === true || repeatsArgument(logged, result)) return true;
   if (result === null) return !context.reportingSuccess.has(name);
-  if (!isFields(result)) return isSuccess(String(result));
+  if (!isFields(result)) return isSuccess(String(result), name);
   const { tag = "", presence, payload } = replyOf(result, context);
   const isEcho = ([field, value]: Reply["payload"][number]) =>
     value === null || /^(key|val|value|item|element)$/i.test(field);
-  return isSuccess(tag) && presence.length === 0 && payload.every(isEcho);
+  return isSuccess(tag, name) && presence.length === 0 && payload.every(isEcho);
 }
 
 /** Database drivers return a `bigint` column as a string of digits. */

@@ -15,6 +15,9 @@ import type { KeyEvent } from "./key-event.ts";
 /** The slack that allows only the sorted order, even among equal ranks. */
 export const asSorted = -1;
 
+/** Which lines may be copies: none, the identical ones, or also those whose prefixes have different times. */
+export type Copies = "none" | "identical" | "redelivered";
+
 /** How far an order may depart from the sorted one. */
 export interface Freedom {
   readonly slack: number;
@@ -60,8 +63,8 @@ export class EventOrder {
   readonly possibleCopies = new Set<KeyEvent>();
   /** Whether the times put two lines of one file in the opposite order, without `ordered`. */
   readonly invertsLines: boolean;
-  /** Whether two different lines have the same version. */
-  readonly hasSharedVersion: boolean;
+  /** The versions that several lines have. */
+  readonly sharedVersions: ReadonlySet<number | undefined> | undefined;
   /** The ranks that differ from the event's own time. */
   readonly #raised: ReadonlyMap<KeyEvent, number> | undefined;
   /** For each index, those of the events directly before it. An event with copies may be in several sequences. */
@@ -71,14 +74,14 @@ export class EventOrder {
   /** For each index, the lowest version from there on. */
   #lowestVersions: readonly number[] | undefined;
   readonly #logged: readonly KeyEvent[];
-  readonly #allowsRedelivery: boolean;
+  readonly #copies: Copies;
   /** The events that count as lines of their own. */
   readonly #split: ReadonlySet<KeyEvent> | undefined;
 
-  /** `logged` is in the order of the files and their lines. `allowsRedelivery` adds to the possible copies. */
-  constructor(logged: readonly KeyEvent[], allowsRedelivery = false, split?: ReadonlySet<KeyEvent>) {
+  /** `logged` is in the order of the files and their lines. */
+  constructor(logged: readonly KeyEvent[], copies: Copies, split?: ReadonlySet<KeyEvent>) {
     this.#logged = logged;
-    this.#allowsRedelivery = allowsRedelivery;
+    this.#copies = copies;
     this.#split = split;
     const { time, sequence } = logged[0]!;
     const hasVersions = logged.every(({ version }) => version !== undefined);
@@ -91,16 +94,17 @@ export class EventOrder {
         (one, other) => this.rankOf(one) - this.rankOf(other) || (this.by === "entry" ? one.entry - other.entry : 0),
       )
       .filter((event) => {
-        if (isFirst(event)) return true;
+        if (copies === "none" || isFirst(event)) return true;
         if (!event.isUnique) this.possibleCopies.add(event);
         return !event.isUnique;
       });
-    if (allowsRedelivery) for (const event of this.events) if (event.mayBeRedelivered) this.possibleCopies.add(event);
+    if (copies === "redelivered")
+      for (const event of this.events) if (event.mayBeRedelivered) this.possibleCopies.add(event);
     this.#previous =
       sequence === undefined
         ? this.events.map((_, index) => (this.#continuesLine(index) ? [index - 1] : noIndexes))
         : this.#linkSequences(logged);
-    this.hasSharedVersion = this.#findSharedVersion();
+    this.sharedVersions = this.#findSharedVersions();
     this.invertsLines =
       this.by === "time" &&
       sequence === undefined &&
@@ -118,7 +122,7 @@ export class EventOrder {
     const isLinked = (event: KeyEvent, index: number) =>
       split.has(event) && event.sequence === undefined && this.#continuesLine(index);
     return this.by === "time" && this.events.some(isLinked)
-      ? new EventOrder(this.#logged, this.#allowsRedelivery, split)
+      ? new EventOrder(this.#logged, this.#copies, split)
       : undefined;
   }
 
@@ -144,18 +148,19 @@ export class EventOrder {
     return [...(this.#raised ?? [])].reduce((most, [{ time }, rank]) => Math.max(most, rank - time!), 0);
   }
 
-  #findSharedVersion(): boolean {
+  #findSharedVersions(): ReadonlySet<number | undefined> | undefined {
     const { events, by } = this;
-    return (
-      by === "version" &&
-      events.some(
-        ({ version }, at) =>
-          Number.isInteger(version) &&
-          version === events[at - 1]?.version &&
-          !this.#continuesLine(at) &&
-          !this.possibleCopies.has(events[at]!),
-      )
-    );
+    const versioned =
+      by === "version"
+        ? events
+        : events.filter(({ version }) => version !== undefined).sort((one, other) => one.version! - other.version!);
+    const shared = versioned.filter(({ version, file, entry }, at) => {
+      const before = versioned[at - 1];
+      return (
+        Number.isInteger(version) && version === before?.version && (file !== before!.file || entry !== before!.entry)
+      );
+    });
+    return shared.length > 0 ? new Set(shared.map(({ version }) => version)) : undefined;
   }
 
   /**
@@ -246,7 +251,7 @@ export class EventOrder {
 
   /** A certain copy stands for its original, unless its sequence has had that event already. */
   #linkSequences(logged: readonly KeyEvent[]): readonly (readonly number[])[] {
-    const nameOf = (event: KeyEvent) => (event.isUnique ? (event.identity ?? event) : event);
+    const nameOf = (event: KeyEvent) => (event.isUnique && this.#copies !== "none" ? (event.identity ?? event) : event);
     const indexes = new Map(this.events.map((event, index) => [nameOf(event), index]));
     const previous = this.events.map((): number[] => []);
     const sequences = new Map<KeyEvent["sequence"], { last?: number; readonly members: Set<number> }>();

@@ -12,6 +12,7 @@ import { isLate, unfinishedSinceOf } from "./deadline.ts";
 import { contentOf, type KeyEvent } from "./key-event.ts";
 import { type EventItem, KeyModel, type Violation } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
+import { earlierChange } from "./lost-update.ts";
 import { mayStillBeSent } from "./pending-sends.ts";
 import { lacksMessage, missingMessageText } from "./received-message.ts";
 
@@ -32,6 +33,8 @@ export interface KeyFailure {
   readonly violation?: Violation | undefined;
   /** Set if the message that the event received is not in flight. It says which messages are. */
   readonly missing?: string;
+  /** Set if the event is possible, except that this one has already changed the state at the same version. */
+  readonly lostUpdate?: KeyEvent;
   /**
    * Set if the key does not finish in time. `event` is then its first late event, or else its last, which `from`
    * includes. `duration` is how many milliseconds the key is known to have been unfinished.
@@ -66,19 +69,20 @@ type Reason = Omit<KeyFailure, "search" | "from" | "alsoBlocked" | "loggedNames"
  */
 function blockedEvents(search: KeySearch, from: SearchNode, next: readonly KeyEvent[]): readonly Reason[] {
   const { model } = search;
-  const first = blockedReason(model, from, next[0]!);
+  const first = blockedReason(search, from, next[0]!);
   if (!isWaiting(first)) return [first];
   const byNode = new Map([[contentOf(first.event).node, first]]);
   for (const event of next.filter(({ time }) => !isLate(model, from, time)))
-    cached(byNode, contentOf(event).node, () => blockedReason(model, from, event));
+    cached(byNode, contentOf(event).node, () => blockedReason(search, from, event));
   const rankOf = (reason: Reason) => (isWaiting(reason) ? 1 + Number(mayStillBeSent(search, from, reason.event)) : 0);
   return [...byNode.values()].sort((one, other) => rankOf(one) - rankOf(other));
 }
 
 /** Whether only the messages that have been sent so far block an event. */
-const isWaiting = ({ missing, violation, blocked: { problem, mismatches, refusals } }: Reason): boolean =>
+const isWaiting = ({ missing, violation, lostUpdate, blocked: { problem, mismatches, refusals } }: Reason): boolean =>
   missing !== undefined ||
   (!violation &&
+    !lostUpdate &&
     problem === undefined &&
     mismatches.length === 0 &&
     refusals.every(({ formula, failure, label }) =>
@@ -106,15 +110,22 @@ function overdueReason({ model, order, allowance }: KeySearch, from: SearchNode,
   };
 }
 
-function blockedReason(model: KeyModel, from: SearchNode, event: KeyEvent): Reason {
+function blockedReason({ model, order }: KeySearch, from: SearchNode, event: KeyEvent): Reason {
   const items = model.itemsOf(event.content);
   const { matcher } = model.moves.context;
+  const { action } = items[0]!.event;
+  const span = model.machine.model.actions.find(({ name }) => name === action)?.span;
+  const lostUpdate = earlierChange(order, from, event);
+  const isPossible = (item: EventItem) =>
+    model.match(from, item, false).explanations.some(({ steps }) => !model.violationAlong(from.state, steps));
+  if (lostUpdate && items.some(isPossible)) {
+    const text = `\`${action}\` is a second change with the same version`;
+    return { event, blocked: withoutRefusals(items[0]!), lostUpdate, cause: { kind: "rejected", text, span } };
+  }
   const possible = items.filter(
     (item) => model.partial.has(from.state) || !lacksMessage(matcher, item, from.state, model.hasAdversary),
   );
   if (possible.length === 0) {
-    const { action } = items[0]!.event;
-    const span = model.machine.model.actions.find(({ name }) => name === action)?.span;
     return {
       event,
       blocked: withoutRefusals(items[0]!),

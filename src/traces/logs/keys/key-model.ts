@@ -12,7 +12,7 @@ import type { Item } from "../log/items.ts";
 import type { Matches } from "../matcher.ts";
 import type { FittedModel } from "../model/fitted-model.ts";
 import { withoutFaultCounters, withRetainedMessages } from "../model/lean-model.ts";
-import { actionNamesOf, loggedNameOf } from "../model/mapping.ts";
+import { actionNamesOf, loggedFaultsOf, loggedNameOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
@@ -72,7 +72,7 @@ export class KeyModel {
     ({ machine: this.machine, moves: this.moves, values: this.values } = search.partial());
     const { actions, faults } = this.moves.context.silent;
     const { attacker, byzantine } = this.machine.model;
-    this.hasAdversary = Boolean(attacker || byzantine) && settings.mapping.loggedFaults !== true;
+    this.hasAdversary = Boolean(attacker || byzantine) && loggedFaultsOf(settings.mapping) !== true;
     this.hasUnloggedFaults = faults.size > 0 || actions.some(isAssumedFault) || this.hasAdversary;
     this.#searchable = asSearchable(this.machine);
     this.partial = new PartialStates(

@@ -16,6 +16,7 @@ import { isLate, isOverdue, unfinishedSinceOf, withClock } from "./deadline.ts";
 import { type EventOrder, type Freedom, withTaken } from "./event-order.ts";
 import type { KeyEvent } from "./key-event.ts";
 import type { KeyModel } from "./key-model.ts";
+import { earlierChange, isChange, possibleLostUpdateText, withChange } from "./lost-update.ts";
 
 /** What one search of a key may assume. */
 export interface Allowance extends Freedom {
@@ -109,7 +110,14 @@ export class KeyMoves implements SearchSpace {
         this.#steps += explanations.length || 1;
         for (const { steps, target } of explanations) {
           if (!this.#isAllowed(from.state, steps)) continue;
-          const faults = withClock(model, from.faults, target, event);
+          let faults = withClock(model, from.faults, target, event);
+          if (this.#order.sharedVersions?.has(event.version) && isChange(model, from.state, steps, target)) {
+            if (earlierChange(this.#order, from, event)) {
+              if (model.partial.has(from.state)) this.doubt = possibleLostUpdateText;
+              continue;
+            }
+            faults = withChange(faults, index);
+          }
           found.push(afterEvent(from, index, { kind: "event", node: 0, item, event, steps }, target, faults));
         }
       }

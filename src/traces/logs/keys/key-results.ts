@@ -2,6 +2,7 @@
 
 import { cached } from "../../../base/support/index.ts";
 import type { AssumedFault } from "../assumed-faults.ts";
+import type { Mapping } from "../model/mapping.ts";
 import type { Assumptions } from "./key-assumptions.ts";
 import type { KeyEvent } from "./key-event.ts";
 import type { Cause, KeyFailure } from "./key-failure.ts";
@@ -15,7 +16,11 @@ export interface FailureGroup {
   /** The key with the fewest events before that one. */
   example: { readonly key: string; readonly failure: KeyFailure };
   remedies?: KeyRemedies;
+  /** The fields of the mapping with which the example does not fail, and the reason if it is then undecided. */
+  allowedBy?: { readonly fields: Allowing; readonly undecided: string | undefined };
 }
+
+export type Allowing = Pick<Mapping, "loggedFaults" | "repeats">;
 
 /** What a key that conforms contributes to the results. Keys with the same events share it. */
 export interface Conforming {

@@ -33,10 +33,6 @@ export class KeySearch {
   copies = 0;
   /** The greatest difference in rank by which an event overtook another. */
   overtaking = 0;
-  /** Whether two lines with the same version both change the state, as after a lost update. */
-  hasLostUpdate = false;
-  /** The last event that changed the state. It is followed only if lines share a version. */
-  #lastChange: KeyEvent | undefined;
   readonly #assumed = new AssumedFaults<KeyEvent>({ listsForgeries: true });
   #consumed = 0;
   #highestRank = -Infinity;
@@ -93,7 +89,6 @@ export class KeySearch {
     this.witness?.follow(searchNode);
     const recent = this.#recent;
     if (recent.length === 0) recent.push(searchNode.before!);
-    const { state: before } = recent.at(-1)!;
     if (recent.push(searchNode) > 3 * maxKeptMoves) recent.splice(0, maxKeptMoves);
     const { kind, event, steps }: KeyMove = searchNode.via!;
     for (const { label } of steps) {
@@ -105,12 +100,6 @@ export class KeySearch {
     this.#consumed += 1;
     if (searchNode.within.length > 1) this.firstMoved ??= event;
     if (steps.length === 0) this.copies += 1;
-    const { machine } = this.model;
-    if (this.order.hasSharedVersion && machine.key(before) !== machine.key(searchNode.state)) {
-      const last = this.#lastChange ?? event;
-      this.hasLostUpdate ||= last.version === event.version && (last.file !== event.file || last.entry !== event.entry);
-      this.#lastChange = event;
-    }
     const rank = this.order.rankOf(event);
     this.#highestRank = Math.max(this.#highestRank, rank);
     this.overtaking = Math.max(this.overtaking, this.#highestRank - rank);

@@ -93,9 +93,8 @@ function beyondLimits(searches: readonly KeySearch[], unlimited: KeySearch | und
   const [limited] = searches;
   const totals = unlimited?.isAccepted ? exceededTotals(unlimited) : [];
   const limits = totals.length > 0 ? totals : new Set([...limited!.result.limits, ...(unlimited?.result.limits ?? [])]);
-  const remedy = limited!.model.hasUnloggedFaults ? ["if the logs show every fault, add `loggedFaults: true`"] : [];
   const finished = searches.find(({ isExhausted, result }) => !isExhausted && result.stuck.length > 0);
-  return { kind: "undecided", reason: [...limits, ...remedy].join("; "), furthest: finished && failureOf(finished) };
+  return { kind: "undecided", reason: [...limits].join("; "), furthest: finished && failureOf(finished) };
 }
 
 function verdictOfUnaccepted(search: KeySearch, log: KeyedLog): KeyVerdict {
@@ -222,6 +221,7 @@ export function remediesOf(failure: KeyFailure): KeyRemedies {
   const { order, model } = search;
   // An over-approximation accepts keys that do not conform, so it cannot test a remedy.
   if (failsInAnyState(failure) || failure.overdue || search.allowance.partialStart === "initial") return {};
+  if (failure.lostUpdate) return {};
   const maxSteps = stepsPerRemedy + order.events.length;
   const repeat = (changes: Partial<Allowance>) => search.repeat({ ...changes, maxSteps, hasUnlimitedSilence: false });
   model.forgetIds();

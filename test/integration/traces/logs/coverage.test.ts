@@ -232,29 +232,37 @@ describe("several files and containers", () => {
     ["web-2  | ", {}, "rejected"],
     ["[pod/web-2/app] ", {}, "rejected"],
     ["web-2  | ", { version: 2 }, "rejected"],
-    ["web-2  | ", { id: 7 }, "unknown assumed"],
-    ["web-1     | ", {}, "unknown assumed"],
-    ["", {}, "unknown assumed"],
+    ["web-2  | ", { id: 7 }, "accepted"],
+    ["web-1     | ", {}, "accepted"],
+    ["", {}, "accepted"],
   ])("judges a line of web-1 that is repeated after %j, with %j", async (prefix, more, outcome) => {
     const reset = line("reset", 2, more);
     const lines = [`web-3  | ${line("up", 1)}`, `web-1  | ${reset}`, prefix + reset];
-    expect(outcomeOf(await check([lines]))).toBe(outcome);
-    expect(outcomeOf(await check([lines], { repeats: true }))).toBe(outcome === "rejected" ? outcome : "accepted");
+    const undeclared = await check([lines]);
+    expect([undeclared.verdict, undeclared.report.includes("`repeats: true`")]).toEqual([
+      "rejected",
+      outcome === "accepted",
+    ]);
+    expect(outcomeOf(await check([lines], { repeats: true }))).toBe(outcome);
   });
 
   it.each([
-    ["2025-03-01T08:07:00Z ", { version: 2 }, "unknown assumed"],
-    ["2025-03-01T08:07:00Z ", {}, "unknown assumed"],
-    ["web-1  | 2025-03-01T08:07:00Z ", { version: 2 }, "unknown assumed"],
+    ["2025-03-01T08:07:00Z ", { version: 2 }, "accepted"],
+    ["2025-03-01T08:07:00Z ", {}, "accepted"],
+    ["web-1  | 2025-03-01T08:07:00Z ", { version: 2 }, "accepted"],
     ["web-2  | 2025-03-01T08:07:00Z ", {}, "rejected"],
-    ["2025-03-01T08:07:00Z ", { id: 7 }, "unknown assumed"],
-    ["2025-03-01T08:00:00Z ", { version: 2 }, "unknown assumed"],
-    ["web-1  | ", { version: 2 }, "unknown assumed"],
+    ["2025-03-01T08:07:00Z ", { id: 7 }, "accepted"],
+    ["2025-03-01T08:00:00Z ", { version: 2 }, "accepted"],
+    ["web-1  | ", { version: 2 }, "accepted"],
   ])("judges a line with a timestamp that is repeated after %j, with %j", async (prefix, more, outcome) => {
     const reset = line("reset", 2, more);
     const lines = [line("up", 1), `web-1  | 2025-03-01T08:00:00Z ${reset}`, prefix + reset];
-    expect(outcomeOf(await check([lines]))).toBe(outcome);
-    expect(outcomeOf(await check([lines], { repeats: true }))).toBe(outcome === "rejected" ? outcome : "accepted");
+    const undeclared = await check([lines]);
+    expect([undeclared.verdict, undeclared.report.includes("`repeats: true`")]).toEqual([
+      "rejected",
+      outcome === "accepted",
+    ]);
+    expect(outcomeOf(await check([lines], { repeats: true }))).toBe(outcome);
   });
 
   const stamped = (...lines: string[]) => [lines.map((text, at) => `2025-03-01T08:0${at}:00Z ${text}`)];
@@ -264,9 +272,9 @@ describe("several files and containers", () => {
       const reset = line("reset", 2, { version: 2, ...more });
       return stamped(line("up", 1, { version: 1, ...more }), reset, reset);
     };
-    expect(outcomeOf(await check(twice()))).toBe("unknown assumed");
-    expect(outcomeOf(await check(twice(), { repeats: false }))).toBe("rejected");
-    expect(outcomeOf(await check(twice({ time: undefined }), { lag: undefined }))).toBe("rejected");
+    expect(outcomeOf(await check(twice(), { repeats: true }))).toBe("accepted");
+    expect(outcomeOf(await check(twice()))).toBe("rejected");
+    expect(outcomeOf(await check(twice({ time: undefined }), { lag: undefined, repeats: true }))).toBe("rejected");
   });
 
   it("assumes no redelivery if a second event conforms", async () => {

@@ -128,6 +128,10 @@ export function exampleReasons({ example: { failure } }: FailureGroup, width: nu
   const indented = (lines: readonly string[]) =>
     withNames(lines.flatMap((text) => wrap(text, width - 4).map((line) => `    ${line}`)));
   if (failure.missing) return indented([failure.missing]);
+  if (failure.lostUpdate)
+    return indented([
+      `${eventPlace(failure.lostUpdate)} has already changed the state at version ${failure.event.version}, so an update was lost`,
+    ]);
   if (failure.overdue) return indented(overdueLines(failure, failure.overdue));
   if (violation) {
     const { property, state } = violation;
@@ -175,8 +179,26 @@ export const exampleHints = (report: KeysReport, group: FailureGroup): readonly 
   ...group.example.failure.alsoBlocked
     .slice(0, maxAlsoBlocked)
     .map(({ event, cause }) => `Also blocked: ${eventPlace(event)}, where ${cause.text}.`),
+  ...declarationHints(group),
   ...remedyHints(report, group),
 ];
+
+function declarationHints({ allowedBy, example }: FailureGroup): readonly string[] {
+  if (!allowedBy)
+    return example.failure.lostUpdate
+      ? ["If several changes may share this number, return it as `time` instead of `version`, with `lag: 0`."]
+      : [];
+  const { fields, undecided } = allowedBy;
+  const causes = [
+    ...(fields.repeats ? ["the logs may have copies of a line"] : []),
+    ...(fields.loggedFaults === false ? ["a fault may have no line"] : []),
+  ];
+  const declaration = Object.entries(fields).map(([name, value]) => `${name}: ${value}`);
+  const outcome = undecided === undefined ? "do not fail" : `are undecided: ${undecided}`;
+  return [
+    `If ${causes.join(" and ")}, add \`${declaration.join(", ")}\` to the mapping. These events then ${outcome}.`,
+  ];
+}
 
 /** Names the changes to the mapping with which the example would not fail. */
 function remedyHints({ mapping }: KeysReport, { remedies = {} }: FailureGroup): readonly string[] {

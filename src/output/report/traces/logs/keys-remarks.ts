@@ -86,15 +86,11 @@ function faultAssumption(report: KeysReport): LogRemark | undefined {
       (key) => (log.hasKeys ? `key ${crop(key, 60)}: ` : "") + faultPlacesText(all.filter((one) => one.key === key)),
     );
   if (keys.length > maxKeysShown) lines.push(`and ${plural(keys.length - maxKeysShown, "more key")}, listed by --json`);
-  const isDeclared = report.mapping.loggedFaults !== undefined;
-  const before = results.assumedFaults.get(keys[0]!)![0]!.before;
   return {
     name: "no unlogged fault",
-    text: `assumed ${faultCountsText(all)} that no line shows${log.hasKeys ? `, in ${plural(keys.length, "key")}` : ""}${isDeclared ? "" : "; if the logs show every fault, add `loggedFaults: true` to the mapping"}`,
-    isDeclared,
-    accept: "loggedFaults: false",
+    text: `assumed ${faultCountsText(all)} that no line shows${log.hasKeys ? `, in ${plural(keys.length, "key")}` : ""}`,
+    isDeclared: true,
     lines,
-    place: before && placeOf(before),
   };
 }
 
@@ -104,8 +100,7 @@ function excuseAssumption(report: KeysReport): LogRemark | undefined {
   return {
     name: "no unlogged fault in a key that is not checked",
     text: `excused only together with unlogged faults: ${someKeys(report, excusedWithFaults)}`,
-    isDeclared: report.mapping.loggedFaults !== undefined,
-    accept: "loggedFaults: false",
+    isDeclared: true,
   };
 }
 
@@ -138,10 +133,7 @@ function copyAssumption(report: KeysReport): LogRemark | undefined {
       ? [`conforming only if repeated lines are copies: ${someKeys(report, assumedCopies)}`]
       : []),
   ];
-  if (parts.length === 0) return undefined;
-  const isDeclared = report.mapping.repeats === true;
-  if (!isDeclared) parts.push("if your logs never repeat a line, add `repeats: false` to the mapping");
-  return { name: "no assumed copy", text: parts.join("; "), isDeclared, accept: "repeats: true" };
+  return parts.length === 0 ? undefined : { name: "no assumed copy", text: parts.join("; "), isDeclared: true };
 }
 
 function versionAssumption({ conformance: { results }, mapping: { lost = 0 } }: KeysReport): LogRemark | undefined {

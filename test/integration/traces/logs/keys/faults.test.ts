@@ -16,6 +16,8 @@ const worker = (faults: string, more = "") => `param MaxEpoch = 2
   }
   ${faults}`;
 
+const unlogged: Mapping = { loggedFaults: false };
+
 const keys = {
   clean: "acquire write",
   once: "acquire acquire",
@@ -37,18 +39,16 @@ describe.each([
       assumedFaults,
     });
     const undeclared = await checkModel(model, lines);
-    expect(undeclared.verdict).toBe("unknown");
-    expect(undeclared.checks.filter(({ rule }) => rule === "assumed")).toMatchObject([{ file: "log", line: 4 }]);
-    expect(undeclared.report).toContain(`key once: ${kind} of runner before log:4`);
+    expect(undeclared).toMatchObject({ verdict: "rejected", assumedFaults: [], failures: [{ lines: ["log:4"] }] });
   });
 
   it("separates a budget that is too small from a violation", async () => {
-    const result = await checkModel(model, linesOf(keys));
+    const result = await checkModel(model, linesOf(keys), unlogged);
     expect(outcomes(result)).toEqual({ twice: "undecided", bad: "rejected" });
     expect(result.failures).toMatchObject([{ cause: "`write` is not enabled: isHolding is false", lines: ["log:10"] }]);
     expect(result.undecided[0]?.reason).toContain(`--fault ${kind}.total=2`);
     expect(result.report).toMatch(/furthest failure.*✗ acquire {4}log:7/s);
-    const raised = await checkModel(model, linesOf(keys), {}, { set: { [`${kind}.total`]: 2 } });
+    const raised = await checkModel(model, linesOf(keys), unlogged, { set: { [`${kind}.total`]: 2 } });
     expect(outcomes(raised)).toEqual({ bad: "rejected" });
   });
 
@@ -57,13 +57,14 @@ describe.each([
     const result = await checkModel(
       model,
       linesOf({ logged: `${logged} ${steps.join(" ")}`, more: `${logged} acquire` }),
+      unlogged,
     );
     expect([outcomes(result), result.assumedFaults]).toEqual([{ more: "undecided" }, []]);
   });
 
   it("assumes none if faults are logged, and takes a restart for evidence of a crash", async () => {
     const lines = linesOf({ ...keys, logged: "acquire restart acquire restart acquire" });
-    for (const loggedFaults of [true, ["restart"]] as const) {
+    for (const loggedFaults of [undefined, true, ["restart"]] as const) {
       const result = await checkModel(model, lines, { loggedFaults });
       expect(outcomes(result)).toEqual({ once: "rejected", twice: "rejected", bad: "rejected" });
       expect(result.assumedFaults).toEqual([]);
@@ -73,7 +74,7 @@ describe.each([
 
 it("rejects a key although every restart leads to a new state", async () => {
   const model = worker("fault restart { total: 1 }", "on restart { epoch += 1 }");
-  expect(outcomes(await checkModel(model, linesOf(keys)))).toEqual({ twice: "undecided", bad: "rejected" });
+  expect(outcomes(await checkModel(model, linesOf(keys), unlogged))).toEqual({ twice: "undecided", bad: "rejected" });
 });
 
 it("rejects a message that was never sent, however many duplicates there may be", async () => {
@@ -88,14 +89,14 @@ it("rejects a message that was never sent, however many duplicates there may be"
     { key, action: "ping", args: { n: 1 } },
     ...received.map((n) => ({ key, action: "on Ping", args: { n } })),
   ];
-  const result = await checkModel(model, [...run("copied", 1, 1), ...run("forged", 1, 2)]);
+  const result = await checkModel(model, [...run("copied", 1, 1), ...run("forged", 1, 2)], unlogged);
   expect(outcomes(result)).toEqual({ forged: "rejected" });
   expect(result.assumedFaults).toMatchObject([{ key: "copied", fault: "duplication" }]);
 });
 
 it("prefers an order that the lag allows to a fault", async () => {
   const lines = eventsOf("a", "acquire@0 acquire@10 release@12");
-  const result = await checkModel(worker("fault restart"), lines, { lag: 5 });
+  const result = await checkModel(worker("fault restart"), lines, { ...unlogged, lag: 5 });
   expect(result).toMatchObject({ assumedFaults: [], reorderedKeys: ["a"] });
 });
 
@@ -124,7 +125,7 @@ it("assumes exactly the restarts that counting finds", async () => {
     }
     return restarts > 2 ? "undecided" : restarts;
   };
-  const result = await checkModel(model, runs.flat());
+  const result = await checkModel(model, runs.flat(), unlogged);
   const failed = outcomes(result);
   const found = runs.map((_, key) => failed[key] ?? result.assumedFaults.filter((one) => one.key === `${key}`).length);
   expect(found).toEqual(runs.map(restartsOf));
@@ -169,9 +170,9 @@ it.each([
     { key: "cast", ...count },
     { key: "forged", ...count },
   ];
-  const { assumedFaults } = await checkModel(model, lines);
+  const { assumedFaults } = await checkModel(model, lines, unlogged);
   expect(assumedFaults).toMatchObject(kinds.map((fault) => ({ key: "forged", fault, node: "n1" })));
-  const { failures } = await checkModel(model, lines, { loggedFaults: true });
+  const { failures } = await checkModel(model, lines);
   expect(failures).toMatchObject([{ keys: ["forged"], cause: expect.stringContaining("not in flight") }]);
   const elect = (loggedFaults: boolean) =>
     checkModel(model, [{ action: "lead", node: "n2" }], { silent: { "on Vote": "not logged" }, loggedFaults });
@@ -181,7 +182,7 @@ it.each([
 
 it("does not let an excerpt hide faults", async () => {
   const lines = linesOf({ ...keys, early: "write release", both: "write acquire acquire" });
-  const result = await checkModel(worker("fault restart { total: 1 }"), lines, { window: 0 });
+  const result = await checkModel(worker("fault restart { total: 1 }"), lines, { ...unlogged, window: 0 });
   expect(outcomes(result)).toEqual({
     twice: "undecided",
     bad: "rejected",
@@ -190,7 +191,7 @@ it("does not let an excerpt hide faults", async () => {
   });
   expect(result.report).toContain("excused only together with unlogged faults: 1 key, both");
   const lossy = linesOf({ a: "acquire#1 acquire#2 release#3 write#5" });
-  const { report } = await checkModel(worker("fault restart"), lossy, { lost: 1 });
+  const { report } = await checkModel(worker("fault restart"), lossy, { ...unlogged, lost: 1 });
   expect(report).toContain("excused only together with unlogged faults: 1 key, a");
 });
 
@@ -259,7 +260,7 @@ it("gives each key that began before the log its own ids", async () => {
     }
     fault restart { total: 1 }`;
   const lines = Array.from({ length: 9 }, (_, key) => ({ key, action: "use", args: { user: `user-${key}` } }));
-  const { keys, report } = await checkModel(model, lines, { window: 0 });
+  const { keys, report } = await checkModel(model, lines, { ...unlogged, window: 0 });
   expect(keys?.unchecked).toBe(9);
   expect(report).not.toMatch(/widened|raised/);
 });

@@ -95,8 +95,8 @@ it("follows the order and the consumption of messages that the network has", asy
 
 it("accepts what a Byzantine sender may forge, beyond the model's bounds too", async () => {
   const model = election("set", "fault byzantine { of: Voter, atOnce: 1 }");
-  expect(outcomeOf(await check(model, [count("v1", 57)]))).toBe("unknown assumed");
-  expect((await check(model, [count("v1", 57), count("v2", 57)])).verdict).toBe("rejected");
+  expect(outcomeOf(await check(model, [count("v1", 57)], { loggedFaults: false }))).toBe("accepted");
+  expect((await check(model, [count("v1", 57), count("v2", 57)], { loggedFaults: false })).verdict).toBe("rejected");
 });
 
 it("translates the sender, also if the log's names overlap the model's", async () => {

@@ -74,7 +74,7 @@ describe("the order of events", () => {
         isCopy: events.findIndex(({ action, time }) => action === one.action && time === one.time) < at,
       }));
     const impossible = keys.filter((events) => !isPossible(0, marked(events))).map(([first]) => first!.key);
-    const result = await checkModel(model, keys.flat(), { lag });
+    const result = await checkModel(model, keys.flat(), { lag, repeats: true });
     expect(Object.keys(outcomes(result))).toEqual(impossible);
     expect(result.keys?.undecided).toBe(0);
     expect(Math.min(result.keys!.failing, result.keys!.conforming)).toBeGreaterThan(100);
@@ -90,7 +90,7 @@ describe("a repeated line", () => {
   };
 
   it("is a copy only if its time or version is repeated too", async () => {
-    const result = await checkOrders(keys, { lag: 5 });
+    const result = await checkOrders(keys, { lag: 5, repeats: true });
     expect(outcomes(result)).toEqual({ later: "rejected", bare: "rejected" });
     expect(result.report).toContain("ignored 1 repeated event");
     expect(result.report).toContain("only if repeated lines are copies: 1 key, timed");
@@ -98,24 +98,27 @@ describe("a repeated line", () => {
 
   it("may be a second event, unless it is a second change with one version", async () => {
     const twice = { a: "create:5@0 pay:5@1 refund:1@2 refund:1@2", b: "create:5#1 pay:5#2 refund:1#3 refund:2#3" };
-    expect(await checkOrders(twice, { lag: 0 })).toMatchObject({ assumedCopies: [], undecided: [{ keys: ["b"] }] });
+    expect(await checkOrders(twice, { lag: 0, repeats: true })).toMatchObject({
+      assumedCopies: [],
+      failures: [{ keys: ["b"] }],
+    });
   });
 
-  it("gets a warning if it can be a second event only after a reordering", async () => {
+  it("is listed as a copy if it can be a second event only after a reordering", async () => {
     const lock = `state held: Bool = False
       action acquire when not held { held := True }
       action release when held { held := False }`;
     const lines = linesOf({ twice: "acquire@0 acquire@0 release@50", again: "acquire@0 release@0 acquire@0" });
-    expect(await checkModel(lock, lines, { lag: 100 })).toMatchObject({ assumedCopies: ["twice"] });
+    expect(await checkModel(lock, lines, { lag: 100, repeats: true })).toMatchObject({ assumedCopies: ["twice"] });
   });
 
   it("is not another event of its own line with the next version", async () => {
     const twice = () => [2, 3].map((version) => ({ key: "a", id: "x", version, action: "close" }));
     const door = "state open: Bool = True\naction close when open { open := False }";
-    expect(outcomes(await checkModel(door, [{}], { read: twice }))).toEqual({ a: "rejected" });
+    expect(outcomes(await checkModel(door, [{}], { read: twice, repeats: true }))).toEqual({ a: "rejected" });
   });
 
-  it("is recognised by its id, and never with `repeats: false`", async () => {
+  it("is recognised by its id, and never without `repeats`", async () => {
     expect(
       (
         await checkOrders(keys, {
@@ -126,7 +129,7 @@ describe("a repeated line", () => {
         })
       ).report,
     ).toBe("");
-    expect((await checkOrders(keys, { lag: 5, repeats: false })).keys?.failing).toBe(4);
+    expect((await checkOrders(keys, { lag: 5 })).keys?.failing).toBe(4);
   });
 });
 
