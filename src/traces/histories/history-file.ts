@@ -12,7 +12,7 @@ import {
   lineSpan,
   lineText,
   readJson,
-  readLines,
+  readOutput,
 } from "../input/index.ts";
 import { datumOf, type Fields } from "./datum.ts";
 import { ednEntries } from "./edn-entries.ts";
@@ -111,8 +111,8 @@ function entriesOf(
   events: EventReader,
   ledger: Ledger,
 ): Iterable<HistoryEntry> {
-  if (format === "EDN") return ednEntries(readLines(open), events, ledger);
-  if (format === "Jepsen's log") return jepsenTextEntries(readLines(open), events, ledger);
+  if (format === "EDN") return ednEntries(readOutput(open), events, ledger);
+  if (format === "Jepsen's log") return jepsenTextEntries(readOutput(open), events, ledger);
   return jsonEntries(open, events, ledger);
 }
 

@@ -1,5 +1,5 @@
 /** Detects the format of a history from its first lines, skipping banners and other output. */
-import { type ByteSource, readLines, stripDecoration } from "../input/index.ts";
+import { type ByteSource, readOutput, stripDecoration } from "../input/index.ts";
 import { ednOperation, jsonOperation } from "./history-entry.ts";
 import { isJepsenTextOperation } from "./jepsen-text.ts";
 
@@ -15,7 +15,7 @@ export function formatOf(open: ByteSource): HistoryFormat {
   let start: string | undefined = "";
   let likely: HistoryFormat | undefined;
   let fallback: HistoryFormat = "JSON";
-  for (const line of readLines(open)) {
+  for (const line of readOutput(open)) {
     const text = stripDecoration(line.text.slice(0, maxExamined));
     if (start !== undefined) {
       start = (start + text).slice(-maxExamined);

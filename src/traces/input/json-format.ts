@@ -3,6 +3,7 @@
  * record.
  */
 import type { Json } from "../../base/log/index.ts";
+import { stripColours } from "./decoration.ts";
 import { timeInFields } from "./logged-time.ts";
 import { showJson } from "./numbers.ts";
 import { isObject, type JsonObject, type ParsedJson, parseJson } from "./parse-json.ts";
@@ -60,7 +61,11 @@ export function interpretRecord<T>(
   if (!("skip" in found) || envelopes === maxEnvelopes) return found;
   for (const field of envelopeFields) {
     for (const content of duplicates?.get(field) ?? [value[field]]) {
-      const innerText = isObject(content) ? showJson(content) : typeof content === "string" ? content.trim() : "";
+      const innerText = isObject(content)
+        ? showJson(content)
+        : typeof content === "string"
+          ? stripColours(content).trim()
+          : "";
       if (!innerText.startsWith("{")) continue;
       const inner = isObject(content) ? { value: content, nestedDuplicate } : parseJson(innerText);
       if ("problem" in inner) {

@@ -6,14 +6,16 @@
  */
 import type { Json } from "../../base/log/index.ts";
 import { BracketScanner, matchesAt } from "./brackets.ts";
+import type { Line } from "./decode.ts";
 import { stripColours, stripDecoration } from "./decoration.ts";
+import { journalMessage } from "./envelopes.ts";
 import { appendedRecordAt } from "./fragments.ts";
 import { interpretRecord, type JsonFormat } from "./json-format.ts";
 import { type Ledger, skipReasons } from "./ledger.ts";
 import { inputLimits, recordTooLong, tooDeep } from "./limits.ts";
-import { type Line, readLines } from "./lines.ts";
+import { readLines, readOutput } from "./lines.ts";
 import { timeInPrefix } from "./logged-time.ts";
-import { type ParsedJson, parseJson } from "./parse-json.ts";
+import { type JsonObject, type ParsedJson, parseJson } from "./parse-json.ts";
 import type { ByteSource } from "./source.ts";
 
 /** A record or an error. `line` is the line on which the record begins. */
@@ -29,6 +31,8 @@ export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
       readonly loggedAt: Json | undefined;
       /** The record's last line as it was written, with its prefix. */
       readonly raw: string;
+      /** As in `Line`. Only a format with text lines gets a value with invalid bytes. */
+      readonly invalidBytes: string | undefined;
     }
   | {
       readonly problem: string;
@@ -42,7 +46,8 @@ export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
 
 export function* readJson<T>(open: ByteSource, format: JsonFormat<T>, ledger: Ledger): Generator<JsonEntry<T>> {
   const reader = new RecordReader(format, ledger);
-  for (const line of readLines(open)) {
+  // A format with text lines is a service's log, whose mapping may read the fields of an envelope.
+  for (const line of format.interpretText ? readLines(open) : readOutput(open)) {
     const whole = reader.wholeLine(line);
     if (whole === undefined) yield* reader.read(line);
     else if (whole !== "skipped") yield whole;
@@ -99,6 +104,7 @@ class RecordReader<T> {
   /** True if an array opens on the first line. */
   #beginsWithArray = false;
   #lastLine = 0;
+  #lastInvalid: Line | undefined;
   /** The current line and the last line that contained a record, including their prefixes. */
   #rawText = "";
   #rawRecordText = "";
@@ -124,8 +130,10 @@ class RecordReader<T> {
 
   *read(raw: Line): Generator<JsonEntry<T>> {
     const line = { ...raw, text: stripDecoration(raw.text) };
-    const { number, text, problem } = line;
+    const { number, text } = line;
     const hasText = this.#format.interpretText !== undefined;
+    if (raw.invalidBytes !== undefined) this.#lastInvalid = raw;
+    const problem = hasText && !line.illegible ? undefined : line.problem;
     if (this.#record && problem === undefined) yield* this.#continueRecord(this.#record, raw, text);
     else if (this.#record) {
       while (this.#record) yield* this.#abandon();
@@ -169,7 +177,13 @@ class RecordReader<T> {
 
   #textEntry(line: number, text: string): JsonEntry<T> {
     this.#ledger.use(line);
-    return { line, text, value: this.#format.interpretText!(text), embedded: false, loggedAt: undefined, raw: text };
+    const [value, invalidBytes] = [this.#format.interpretText!(text), this.#invalidBytesIn(line, line)];
+    return { line, text, value, embedded: false, loggedAt: undefined, raw: text, invalidBytes };
+  }
+
+  #invalidBytesIn(first: number, last: number): string | undefined {
+    const line = this.#lastInvalid;
+    return line && line.number >= first && line.number <= last ? line.invalidBytes : undefined;
   }
 
   /** Blames an array in a format with text lines on its first line, unless a damaged line in it is the cause. */
@@ -349,7 +363,13 @@ class RecordReader<T> {
   }
 
   #entry(parsed: ParsedJson, text: string, line: number, last: number, embedded: boolean) {
-    const found = interpretRecord(this.#format, parsed, text);
+    const message = journalMessage(parsed.value as JsonObject);
+    if (message?.problem !== undefined && (message.illegible || !this.#format.interpretText)) {
+      this.#ledger.reject(line, last);
+      return { line, text, problem: message.problem };
+    }
+    const record = message ? { ...parsed, value: { ...(parsed.value as JsonObject), MESSAGE: message.text } } : parsed;
+    const found = interpretRecord(this.#format, record, text);
     if ("skip" in found) {
       this.#ledger.skip(found.skip, line, last);
       return undefined;
@@ -369,6 +389,7 @@ class RecordReader<T> {
       embedded: embedded || unwrapped !== undefined,
       loggedAt,
       raw: this.#rawText,
+      invalidBytes: message?.invalidBytes ?? this.#invalidBytesIn(line, last),
     };
   }
 

@@ -30,7 +30,10 @@ interface Tally {
   lines: number;
 }
 
-/** Lines are entered in ascending order. The last line entered may be entered again. */
+/**
+ * Lines are entered in ascending order. The last line entered may be entered again. The earlier parts of a split line
+ * are not entered, and count with the next line.
+ */
 export class Ledger {
   readonly #used: Tally = { rank: 1, lines: 0 };
   readonly #damaged: Tally = { rank: 2, lines: 0 };
@@ -79,7 +82,7 @@ export class Ledger {
       this.#lastTally = tally;
     }
     if (last <= this.#lastLine) return;
-    tally.lines += last - Math.max(first - 1, this.#lastLine);
+    tally.lines += last - this.#lastLine;
     this.#lastLine = last;
     this.#lastTally = tally;
   }

@@ -4,7 +4,7 @@ import type { Diagnostic, RuleId } from "../../base/source/index.ts";
 const mebibyte = 1024 * 1024;
 
 export const inputLimits = {
-  /** The maximum number of characters in a line, which may hold a whole array of records. */
+  /** The maximum number of bytes in a line, which may hold a whole array of records. */
   lineLength: 256 * mebibyte,
   /** The maximum number of characters in one record. */
   recordLength: 32 * mebibyte,

@@ -1,5 +1,6 @@
 /** Extracts the timestamp that a logger or container tool added to a record, from a field or from the line prefix. */
 import type { Json } from "../../base/log/index.ts";
+import { maxPrefixLength } from "./decoration.ts";
 import { timeOfDay } from "./numbers.ts";
 import type { JsonObject } from "./parse-json.ts";
 
@@ -13,7 +14,6 @@ export function timeInFields(record: JsonObject): Json | undefined {
 
 /** ISO 8601, or with slashes as Go's `log` writes it. */
 const timestamp = new RegExp(String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]${timeOfDay}`);
-const maxPrefixLength = 2000;
 
 /** Returns the first timestamp before the line's first brace, in ISO 8601 format. */
 export function timeInPrefix(line: string): string | undefined {

@@ -2,8 +2,9 @@
 import { constants } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import { textDecoder } from "../../../base/source/index.ts";
 import { codeOf } from "../../../files/index.ts";
-import { decodeText, InputError, megabytes, readLines } from "../../../traces/input/index.ts";
+import { InputError, megabytes, readLines } from "../../../traces/input/index.ts";
 import type { FileRecord, RecordOptions } from "../../protocol/definition/index.ts";
 import { decodeInChild, isBinaryFormat, isRecordFormat, recordFormats } from "../../records/index.ts";
 import { type Failure, failureOf, isFailure } from "../outside/failure.ts";
@@ -36,17 +37,14 @@ function readWith<Data>(path: string, decode: (bytes: Buffer) => Data): Data | F
 /** Returns the text with its own line ends, and without a byte order mark. */
 export const readDataFile = (path: string): string | Failure =>
   readWith(path, (bytes) => {
-    const open = () => [bytes];
-    for (const { number, problem } of readLines(open))
+    for (const { number, problem } of readLines(() => [bytes]))
       if (problem !== undefined)
         return refusal(
           path,
           problem.replace("this line", `line ${number}`),
           "convert the file to UTF-8, for example with `iconv`",
         );
-    return Array.from(decodeText(open), ({ text }) => text)
-      .join("")
-      .replace(/^\ufeff/, "");
+    return textDecoder(bytes).decode(bytes);
   });
 
 /** `decoder` is the script that decodes the formats. */

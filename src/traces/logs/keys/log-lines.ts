@@ -2,6 +2,7 @@
 
 import {
   type ByteSource,
+  dockerOutput,
   isObject,
   type JsonEntry,
   type JsonFormat,
@@ -58,13 +59,13 @@ export function watchFields(line: JsonObject, names: readonly string[], onRead: 
   return watched;
 }
 
-/** Docker's `json-file` driver wraps each line that a program writes, and splits one of more than 16 KB. */
+/** Docker's `json-file` driver wraps each line that a program writes. */
 function withoutDockerEnvelope({
   value,
   duplicates,
 }: JsonRecord): { readonly value: LogLine } | { readonly problem: string } {
-  const { log, stream } = value;
-  if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return lineOf(value, duplicates);
+  const log = dockerOutput(value);
+  if (log === undefined) return lineOf(value, duplicates);
   const parsed = log.startsWith("{") ? parseJson(log) : undefined;
   if (parsed && "value" in parsed && isObject(parsed.value)) return lineOf(parsed.value, parsed.duplicates);
   return log.startsWith('{"')
@@ -91,11 +92,11 @@ export function textsAt(
 ): ReadonlyMap<number, string> {
   const wanted = new Map(positions.map(({ line, entry }) => [isLinePerEntry ? line : entry, entry]));
   const texts = new Map<number, string>();
-  let number = 0;
-  for (const { text } of isLinePerEntry ? readLines(file.open) : readLogLines(file, new Ledger())) {
+  let count = 0;
+  for (const found of isLinePerEntry ? readLines(file.open) : readLogLines(file, new Ledger())) {
     if (texts.size === wanted.size) break;
-    const entry = wanted.get(++number);
-    if (entry !== undefined) texts.set(entry, text.slice(0, maxTextLength).replace(/\s*\n\s*/g, " "));
+    const entry = wanted.get("number" in found ? found.number : ++count);
+    if (entry !== undefined) texts.set(entry, found.text.slice(0, maxTextLength).replace(/\s*\n\s*/g, " "));
   }
   return texts;
 }

@@ -23,13 +23,24 @@ describe("encodings", () => {
   });
 
   it("that change within a file are an error, so that no part is skipped as text", () => {
-    const names = ["UTF-8", "UTF-16LE with a BOM", "UTF-16BE"];
+    const [utf8, little, big] = ["UTF-8", "UTF-16LE with a BOM", "UTF-16BE with a BOM"].map((name) => encodings[name]!);
     const text = `${third}\n`.repeat(40);
-    for (const one of names)
-      for (const other of names.filter((name) => name !== one)) {
-        const parts = [one, other].map((name) => encodings[name]?.(text) ?? Buffer.alloc(0));
-        expect(read(Buffer.concat(parts)).problems[0], `${one}, ${other}`).toMatch(/^41: .*another encoding/);
-      }
+    for (const utf16 of [little!(text), big!(text)]) {
+      expect(read(Buffer.concat([utf8!(text), utf16])).problems[0]).toMatch(/^41: .*another encoding/);
+      for (const appended of ["a", "up", "order A shipped\n", "order AB shipped\n", "Олег\r\n", text])
+        expect(() => read(Buffer.concat([utf16, utf8!(appended)])), appended).toThrow("another encoding");
+    }
+    expect(() => read(Buffer.concat([little!(text), big!(text)]))).toThrow("another encoding");
+    for (const between of ["order A shipped\n", "order AB shipped\n", text])
+      for (const chunkSize of [1, 4096])
+        expect(() => read(Buffer.concat([little!(text), utf8!(between), little!(text)]), chunkSize)).toThrow(
+          "another encoding",
+        );
+  });
+
+  it("do not mistake other scripts in UTF-16 for a change", () => {
+    const op = "订单已经上传 ありがとうございました上 “ਪੰਜਾਬੀ” ગુજરાતી 😊😊";
+    expect(read(Buffer.from(`\ufeff${op}\n{"op":"${op}"}`, "utf16le")).values).toEqual([{ op }]);
   });
 
   it("reject invalid bytes in a record, but not in a banner", () => {
@@ -39,8 +50,8 @@ describe("encodings", () => {
     expect(read('{"op":"\ufffd"}\n').problems).toEqual([]);
   });
 
-  it("do not mistake a short file with one NUL byte for UTF-16", () => {
-    expect(read('"op":0,"data"\0"\n').problems).toEqual([expect.stringContaining("NUL bytes")]);
+  it("reject UTF-16 without a byte order mark", () => {
+    expect(read(Buffer.from(third, "utf16le")).problems).toEqual([expect.stringContaining("NUL bytes")]);
   });
 
   it("name an unsupported compression format", () => {

@@ -184,7 +184,7 @@ describe("reading in chunks", () => {
     }
   });
 
-  it("does not keep an unterminated line in memory", () => {
+  it("stops at the limit on an unterminated line", () => {
     const piece = new Uint8Array(1024 * 1024).fill(0x61);
     function* pieces(): Iterable<Uint8Array> {
       yield new TextEncoder().encode(`${header}\n`);

@@ -17,20 +17,19 @@ function swapped(bytes: Buffer): Buffer {
   return Buffer.from(bytes).swap16();
 }
 
-test("UTF-16 is recognized with and without a BOM, in both byte orders", () => {
-  const plain = Buffer.from(model, "utf16le");
+test("UTF-16 with a BOM is read in both byte orders", () => {
   const marked = Buffer.from(`\ufeff${model}`, "utf16le");
-  for (const bytes of [plain, marked, swapped(plain), swapped(marked)])
-    expect(read(bytes)).toBe("not-text: `a.spec` is UTF-16");
+  for (const bytes of [marked, swapped(marked)]) expect(read(bytes)).toBe(model);
+  expect(read(marked.subarray(0, -1))).toBe("not-text: `a.spec` is not valid UTF-16LE");
 });
 
 test("UTF-8 is read with or without a BOM, and other bytes are rejected", () => {
   expect(read(Buffer.from(model))).toBe(model);
   expect(read(Buffer.from(`\ufeff${model}`))).toBe(model);
   expect(read(Buffer.from("model 名字\n"))).toBe("model 名字\n");
-  expect(read(Buffer.from([0x6d, 0xe9, 0x0a]))).toBe("not-text: invalid UTF-8");
+  expect(read(Buffer.from([0x6d, 0xe9, 0x0a]))).toBe("not-text: `a.spec` is not valid UTF-8");
   expect(read(Buffer.from(Array.from({ length: 600 }, (_, at) => (at * 37) % 256)))).toMatch(
-    /^not-text: .* is not text/,
+    /^not-text: .* is not valid UTF-8/,
   );
 });
 

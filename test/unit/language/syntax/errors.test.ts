@@ -274,7 +274,7 @@ describe("files without a model or theory", () => {
       "// only a comment\n",
       "1:1 empty-file: a file must contain a theory or a model | expected `theory Name` or `model Name` | found nothing",
     ],
-    ["\u0000\u0001binary", "1:1 not-text: the file is not text | found a zero byte"],
+    ["\u0000\u0001binary", "1:1 not-text: the file is not text | found a zero byte | hint: save it as UTF-8"],
     ["hello world", "1:1 syntax: unexpected `hello` | expected `theory` or `model` | found `hello`"],
     [
       "modle X\nstate y: = 3",

@@ -29,7 +29,7 @@ async function merge(a: string | Uint8Array) {
 
 it("merges prefixed and indented files by exact timestamps, and reports skipped lines", async () => {
   const text = ["starting", header, late, '{"end":{"a":1}}'].map((line) => `a-1  | ${line}\r\n`).join("");
-  const { lines, said: output } = await merge(Buffer.from(text, "utf16le"));
+  const { lines, said: output } = await merge(Buffer.from(`\ufeff${text}`, "utf16le"));
   expect(lines).toEqual([early, late, '{"end":{"a":1,"b":1}}']);
   expect(output).toContain("a: skipped 1 of 4 lines: 1 plain text (line 1)");
 });

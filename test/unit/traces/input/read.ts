@@ -37,8 +37,6 @@ export function read(input: string | Uint8Array, chunkSize?: number) {
 export const encodings: Readonly<Record<string, (text: string) => Buffer>> = {
   "UTF-8": (text) => Buffer.from(text),
   "UTF-8 with a BOM": (text) => Buffer.from(`\ufeff${text}`),
-  "UTF-16LE": (text) => Buffer.from(text, "utf16le"),
   "UTF-16LE with a BOM": (text) => Buffer.from(`\ufeff${text}`, "utf16le"),
-  "UTF-16BE": (text) => Buffer.from(text, "utf16le").swap16(),
   "UTF-16BE with a BOM": (text) => Buffer.from(`\ufeff${text}`, "utf16le").swap16(),
 };

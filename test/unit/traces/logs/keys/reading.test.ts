@@ -112,7 +112,7 @@ const [create, pay, ship] = [
 it.each([
   [
     "a record that Docker has split",
-    "unknown",
+    "rejected",
     [create, { log: '{"act', stream: "stdout" }, { log: 'ion":"ship"}\n', stream: "stdout" }],
   ],
   [

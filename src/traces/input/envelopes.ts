@@ -1,0 +1,44 @@
+/** Reads the JSON records in which Docker's `json-file` driver and `journalctl -o json` give a program's output. */
+import { decodeLine, type Line } from "./decode.ts";
+import { isTimestamp, stripColours } from "./decoration.ts";
+import { inputLimits } from "./limits.ts";
+import { isObject, type JsonObject, parseJson } from "./parse-json.ts";
+
+/** The output in a record of Docker, or undefined for another record. */
+export const dockerOutput = ({ log, stream }: JsonObject): string | undefined =>
+  typeof log === "string" && (stream === "stdout" || stream === "stderr") ? log : undefined;
+
+const isByte = (value: unknown): value is number => typeof value === "number" && value === (value & 0xff);
+
+/**
+ * Reads a `MESSAGE` of journald that is not a whole string. It is a list of bytes if it has a colour code or is not UTF-8,
+ * and `null` if it is long. Undefined for any other record.
+ */
+export function journalMessage(record: JsonObject): Omit<Line, "number" | "terminated"> | undefined {
+  const { MESSAGE: message } = record;
+  if (message === undefined && record.__CURSOR === undefined) return undefined;
+  const damaged = (problem: string) => ({ text: "", problem, illegible: true as const });
+  if (message == null) return damaged("this record has no `MESSAGE`: `journalctl` omits a long one without `--all`");
+  if (record._LINE_BREAK === "line-max" || record.CONTAINER_PARTIAL_MESSAGE === "true")
+    return damaged("the `MESSAGE` of this record is only a part of a long line");
+  if (!Array.isArray(message)) return undefined;
+  if (!message.every(isByte)) return damaged("this record has several values for `MESSAGE`");
+  const line = decodeLine(Uint8Array.from(message), 0, true);
+  return { ...line, text: stripColours(line.text) };
+}
+
+const mayBeEnvelope = (text: string): boolean =>
+  text.length < inputLimits.recordLength && (text.startsWith('{"log"') || text.includes("__CURSOR"));
+
+/** Returns the line that the program wrote, after Docker's time as `--timestamps` prints it. */
+export function withoutEnvelope(line: Line): Line {
+  const parsed = !line.illegible && mayBeEnvelope(line.text) ? parseJson(line.text) : undefined;
+  if (!parsed || "problem" in parsed || !isObject(parsed.value) || parsed.duplicates) return line;
+  const { MESSAGE, time } = parsed.value;
+  const message = journalMessage(parsed.value);
+  if (message?.illegible) return { ...line, problem: message.problem, illegible: true };
+  const output = message?.text ?? dockerOutput(parsed.value) ?? MESSAGE;
+  if (typeof output !== "string" || output.trimEnd().includes("\n")) return line;
+  const text = (isTimestamp(time) ? `${time} ` : "") + output.replace(/\r?\n$/, "");
+  return { number: line.number, text, terminated: true, problem: line.problem ?? message?.problem };
+}
