@@ -370,6 +370,11 @@ export const semanticRules = {
     explanation:
       "The members of a process type or symmetric type are interchangeable unless the type is declared `ordered`. Naming a specific member, comparing members by order or using their indices would silently break that symmetry. Tuples can be compared by order only if all their components can.\n\n    process Node as n[0..N-1] ordered { … }",
   },
+  include: {
+    title: "An `include` cannot be expanded",
+    explanation:
+      "`include M as X` adds the declarations of the model M, under names that start with `X.`. M must be in the same file or in one that it uses, and must not include itself. X must differ from the includer's other names. In `with`, a parameter of M gets a value, a type stands for a type of the includer, and a process stands for a process of the includer.\n\n    include Log as Data with { Slots = 4, Entry = Record, Caller = Server }",
+  },
   variant: {
     title: "A variant changes a declaration that does not exist, or does not mark a change",
     explanation:

@@ -21,6 +21,20 @@ export interface Span {
   readonly source: Source;
   readonly start: number;
   readonly end: number;
+  /** Set in the text of an included model. Each `include` has its own copy of the spans. */
+  readonly component?: Component | undefined;
+}
+
+/** One inclusion of a model in the model that is being checked. */
+export interface Component {
+  /** What its names start with: `Data`, or `Shard.Data` if it is nested. */
+  readonly name: string;
+  /** The name of the included model. */
+  readonly model: string;
+  /** The full names of the parameters, types, processes, variables and definitions, by the names in its text. */
+  readonly names: ReadonlyMap<string, string>;
+  /** The name in the `include`. */
+  readonly span: Span;
 }
 
 /** A position for display. Lines and columns start at 1, and columns count UTF-16 code units. */
@@ -70,7 +84,7 @@ export function spanText(span: Span): string {
 
 /** The smallest span that covers `first` and `last`, which must be in the same source. */
 export function cover(first: Span, last: Span): Span {
-  return { source: first.source, start: Math.min(first.start, last.start), end: Math.max(first.end, last.end) };
+  return { ...first, start: Math.min(first.start, last.start), end: Math.max(first.end, last.end) };
 }
 
 /** Formats a character as its code point (`U+202E`), for characters that are invisible or confusable. */

@@ -5,7 +5,6 @@ import {
   allCodeIn,
   type Bound,
   BoundNames,
-  capacitySetting,
   componentsOf,
   cuttingBoundsOf,
   type Expr,
@@ -41,7 +40,10 @@ export const parametersThatCut = (model: Model, statistics: Statistics): readonl
 ];
 
 /** The setting that gives a network its own capacity, whatever its parameters are. */
-export const capacityOf = ({ id, capacity }: Network): Size => ({ name: capacitySetting(id), value: capacity! });
+export const capacityOf = ({ capacitySetting, capacity }: Network): Size => ({
+  name: capacitySetting,
+  value: capacity!,
+});
 
 /** Adds the setting that keeps a network at its own capacity. */
 export const withOwnCapacity = (sizes: readonly Size[], network: Network): readonly Size[] => [

@@ -6,3 +6,4 @@ export { ignoreDirective } from "./lexer/ignore-directive.ts";
 export { isSameTree } from "./tree/equality.ts";
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";
+export { typeWrittenAs } from "./tree/written-types.ts";

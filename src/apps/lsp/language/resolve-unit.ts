@@ -157,6 +157,8 @@ export class UnitResolver extends SpecificationResolver {
       case "refines":
         this.mapping(node);
         break;
+      case "include":
+        break;
       case "history":
         this.history(node);
         break;

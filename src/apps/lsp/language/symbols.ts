@@ -112,6 +112,8 @@ export function declaredSymbol(node: Declaration): SpecSymbols {
       const operations = node.operations.map((op) => symbolAt(op.name, "op", { node: op }));
       return own("object", { parts: [...node.fields.flatMap(declaredSymbol), ...operations] });
     }
+    case "include":
+      return [];
     default:
       return own(node.kind);
   }

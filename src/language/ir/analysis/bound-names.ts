@@ -3,11 +3,12 @@
  * their source text and line.
  */
 
-import { positionAt, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+import { positionAt, type Span, spanText } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import { declaredSizeOf } from "../model/declared-sizes.ts";
 import type { Action, Expr, Model, Network, Parameter } from "../model/model.ts";
 import type { Type } from "../model/types.ts";
+import { namesWrittenAt } from "../program/component-names.ts";
 import { limitSpansOf } from "./limit-spans.ts";
 
 /** Something that cuts steps from the search. Within one search, bounds with the same text are the same object. */
@@ -66,7 +67,7 @@ export class BoundNames {
       // A model that declares no network has a default one, whose span is that of its first message.
       spanText(network.span).startsWith("network")
         ? this.#named([capacitySpanIn(network.span)], network.span)
-        : this.#interned(`the default network's capacity of ${network.capacity}`, []),
+        : this.#interned(`the default network's capacity of ${network.capacity}${inComponent(network.span)}`, []),
     );
   }
 
@@ -89,22 +90,32 @@ export class BoundNames {
   }
 
   #parametersIn(spans: readonly Span[]): readonly Parameter[] {
-    const texts = spans.map((span) => spanText(span).replace(/\/\/.*/g, ""));
+    const { parameters } = this.#model;
     // The limit of a range such as `First..3` is the number.
-    const words = new Set(texts.flatMap((text) => (/\.\.\s*[1-9]\d*\]?$/.test(text) ? [] : wordsOfText(text))));
-    return this.#model.parameters.filter(({ name }) => words.has(name));
+    const limits = spans.filter((span) => !/\.\.\s*[1-9]\d*\]?$/.test(spanText(span).replace(/\/\/.*/g, "")));
+    const names = new Set(limits.flatMap((span) => namesWrittenAt(span, parameters)));
+    // After `with { Slots = MaxEpoch }`, the parameter to set is `MaxEpoch`.
+    for (const name of names) {
+      const { boundTo = [] } = parameters.find((one) => one.name === name) ?? {};
+      const sources = parameters.filter((one) => boundTo.includes(one.name));
+      if (sources.length > 0) names.delete(name);
+      for (const source of sources) names.add(source.name);
+    }
+    return parameters.filter(({ name }) => names.has(name));
   }
 
   #quoted(span: Span): string {
     const { line } = positionAt(span.source, span.start);
     const file = span.source.path === this.#model.path ? "" : ` of ${span.source.path.replace(/^.*[\\/]/, "")}`;
     const text = spanText(span).replace(/\/\/.*/g, "");
-    return `\`${text.replace(/\s+/g, " ").trim()}\` (line ${line}${file})`;
+    return `\`${text.replace(/\s+/g, " ").trim()}\` (line ${line}${file}${inComponent(span)})`;
   }
 
   #interned = (text: string, settings: Bound["settings"]): Bound =>
     cached(this.#byText, text, () => ({ text, settings }));
 }
+
+const inComponent = ({ component }: Span): string => (component ? ` in ${component.name}` : "");
 
 /** The part of a network's declaration that has its capacity, and not its number of rounds. */
 function capacitySpanIn(declaration: Span): Span {

@@ -1,9 +1,10 @@
 /** Finds the parameters that set the size of a model, as opposed to switches and constants of the protocol. */
-import { type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+import type { Span } from "../../../base/source/index.ts";
 import { declaredSizeOf } from "../model/declared-sizes.ts";
 import type { Model } from "../model/model.ts";
 import { innerTypesOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
+import { namesWrittenAt } from "../program/component-names.ts";
 import { cuttingBoundsOf } from "./cutting-bounds.ts";
 import { sizeSpansIn } from "./limit-spans.ts";
 
@@ -43,7 +44,7 @@ function parametersBehind(
   spans: readonly Span[],
   names: readonly string[] = [],
 ): ReadonlySet<string> {
-  const words = new Set([...spans.flatMap((span) => wordsOfText(spanText(span).replace(/\/\/.*/g, ""))), ...names]);
+  const words = new Set([...spans.flatMap((span) => namesWrittenAt(span, parameters)), ...names]);
   for (const word of words) for (const used of namesUsedBy?.(word) ?? []) words.add(used);
   return new Set(parameters.map(({ name }) => name).filter((name) => words.has(name)));
 }

@@ -245,7 +245,7 @@ function call(context: Context, code: BlockContext, scope: Scope, node: Extract<
     return [];
   }
   const { name } = target.callee;
-  const entry = scope.names.procedureOf(scope.self, name);
+  const entry = scope.names.seenBy(name, target.callee.span).procedureOf(scope.self, name);
   if (!entry) {
     context.report("unknown-name", target.callee.span, `unknown procedure \`${name}\``, {
       hint: scope.names.defineOf(scope.self, name)

@@ -15,6 +15,7 @@ import type { ProcessKind, ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { constantSize, recordedSize, resolveFields } from "../names/type-nodes.ts";
+import { type NamedNetwork, networksIn } from "../program/networks.ts";
 import { reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { operation } from "../program/size-expressions.ts";
@@ -25,10 +26,8 @@ const defaultCapacity = 8;
 /** Declares the networks and messages of `unit`, and assigns each message to a network. */
 export function declareMessages(context: Context, unit: Unit, names: Names, capacities: Settings["capacities"]): void {
   const nodes = unit.declarations.filter((node): node is MessageDeclaration => node.kind === "message");
-  const declared = unit.declarations.filter((node): node is NetworkDeclaration => node.kind === "network");
-  const [first] = nodes;
-  const implicit = first && { discipline: "unordered" as const, each: false, span: first.span };
-  for (const [id, node] of (declared.length === 0 && implicit ? [implicit] : declared).entries())
+  const declared = networksIn(unit.declarations);
+  for (const [id, node] of declared.entries())
     names.networks.push(
       network(context, names, { ...node, ...(capacities?.has(id) && { capacity: capacities.get(id)! }) }),
     );
@@ -58,7 +57,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names, capa
       candidate.carries.some((name) => name.text === node.name.text) ? [at] : [],
     );
     if (carriers.length > 1) context.report("network-carries", node.span, `two networks carry \`${node.name.text}\``);
-    const at = carriers[0] ?? (declared.length === 0 ? 0 : rest);
+    const at = carriers[0] ?? rest;
     if (at < 0)
       context.report("network-carries", node.span, `no network carries \`${node.name.text}\``, {
         hint: "add it to a `carries` list, or declare a network without one",
@@ -116,7 +115,7 @@ function declareNotice(
   });
 }
 
-function network(context: Context, names: Names, node: Omit<NetworkDeclaration, "kind" | "carries">): Network {
+function network(context: Context, names: Names, node: NamedNetwork): Network {
   const capacity = node.capacity && recordedSize(context, names, node.capacity, "a network's capacity");
   const rounds = node.rounds && constantSize(context, names, node.rounds, "the number of rounds");
   if (capacity !== undefined && capacity < 0)
@@ -150,6 +149,7 @@ function network(context: Context, names: Names, node: Omit<NetworkDeclaration, 
       return {
         id: names.networks.length,
         discipline: "unordered",
+        capacitySetting: node.capacitySetting,
         handshake: true,
         capacity: 1,
         each: false,
@@ -162,6 +162,7 @@ function network(context: Context, names: Names, node: Omit<NetworkDeclaration, 
     id: names.networks.length,
     discipline: node.discipline,
     capacity: capacity ?? (unlimited ? undefined : defaultCapacity),
+    capacitySetting: node.capacitySetting,
     each: node.each,
     overflow: node.overflow ?? "error",
     maxDuplicates: 0,
@@ -217,12 +218,20 @@ function message(
     });
     return { kind: "process", kinds: everyone.kinds.filter((kind) => kinds.includes(kind)) };
   };
-  const to = ends(node.to, handled.kinds.length > 0 ? handled : everyone);
+  // By default, a message stays among the processes of the model that declares it, and those that send it.
+  const { component } = node.span;
+  const own = new Set(component?.names.values());
+  const senders = names.senders.get(node.name.text);
+  const kinds = everyone.kinds.filter(
+    (kind) => (component ? own.has(kind.name) : !kind.name.includes(".")) || senders?.has(kind),
+  );
+  const peers: ProcessType = kinds.length > 0 ? { kind: "process", kinds } : everyone;
+  const to = ends(node.to, handled.kinds.length > 0 ? handled : peers);
   return {
     id: names.messages.size,
     name: node.name.text,
     fields: resolveFields(context, names, node.fields),
-    from: ends(node.from, everyone),
+    from: ends(node.from, peers),
     to,
     // All handshake messages share one slot, so that a second handshake in the same step overflows it.
     network: names.networks[at]?.handshake ? names.networks.findIndex(({ handshake }) => handshake) : at,

@@ -281,7 +281,7 @@ export function declareField(
   id: number,
 ): MutableVariable {
   const { text } = node.name;
-  if (kind ? names.fieldOf(kind, text) || names.isTaken(text, undefined) : names.isTaken(text, undefined))
+  if (names.fieldOf(kind, text) || names.seenBy(text, node.name.span).isTaken(text, undefined))
     reportDuplicate(context, node.name);
   if (!kind && node.storage !== "state" && node.storage !== "ghost") {
     context.report("field-storage", node.span, `a \`${node.storage}\` field must be declared in a process`, {
@@ -344,7 +344,7 @@ function declareCode(context: Context, names: Names, node: CodeDeclaration, kind
 function declareDefine(context: Context, names: Names, node: DefineDeclaration, kind: ProcessKind | undefined): void {
   const { text } = node.name;
   const table = (kind && names.processDefines.get(kind)) ?? names.defines;
-  if (table.has(text) || names.fieldOf(kind, text) || names.isTaken(text, undefined))
+  if (table.has(text) || names.fieldOf(kind, text) || names.seenBy(text, node.name.span).isTaken(text, undefined))
     reportDuplicate(context, node.name, table.get(text)?.node.name.span);
 
   table.set(text, { node, process: kind });

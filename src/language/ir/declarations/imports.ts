@@ -9,7 +9,14 @@ import { nodesIn, type TypeNode, type Unit } from "../../syntax/tree.ts";
 import type { Type } from "../model/types.ts";
 import type { Context, TheorySettings } from "../names/context.ts";
 import type { Imports, Names } from "../names/names.ts";
-import { declares, exportersOf, exportsOf, visibleTheories, whyNotImported } from "../program/exports.ts";
+import {
+  componentUnit,
+  declares,
+  exportersOf,
+  exportsOf,
+  visibleTheories,
+  whyNotImported,
+} from "../program/exports.ts";
 
 /** Builds the symbol tables of a unit, in which `types` replace the declarations with those names. */
 type DeclareUnit = (unit: Unit, types: ReadonlyMap<string, Type>) => Names;
@@ -43,7 +50,13 @@ export function importsOf(context: Context, unit: Unit, declare: DeclareUnit): I
   };
   const exporters = new Map<string, readonly Unit[]>();
   const theoryNamed = (text: string) => visibleTheories(unit).find(({ name }) => name.text === text);
+  const ofComponents = new Map<string, Imports | undefined>();
   return {
+    ofComponent: (model) =>
+      cached(ofComponents, model, () => {
+        const component = unit.kind === "model" ? componentUnit(unit, model) : undefined;
+        return component && importsOf(context, component, declare);
+      }),
     homeOf: (name, span) => {
       const [first, second] = cached(exporters, name, () => exportersOf(unit, name));
       if (first && second) reportAmbiguous(context, name, span, first, second);

@@ -102,7 +102,15 @@ export function observeResets({ hidden, messages, networks }: Names): void {
   const notice = messages.get(noticeName);
   if (!notice?.isNotice) return;
   const id = networks.length;
-  networks.push({ id, discipline: "fifo", each: false, overflow: "error", maxDuplicates: 0, span: notice.span });
+  networks.push({
+    id,
+    discipline: "fifo",
+    capacitySetting: networks[notice.network]!.capacitySetting,
+    each: false,
+    overflow: "error",
+    maxDuplicates: 0,
+    span: notice.span,
+  });
   messages.set(noticeName, { ...notice, network: id });
 }
 

@@ -36,7 +36,8 @@ export function declarePools(
 ): void {
   for (const node of unit.declarations) {
     if (!spanText(node.span).includes("fresh") && node.kind !== "process") continue;
-    if (names.defineOf(node.kind === "process" ? names.kinds.get(node.name.text) : undefined, "fresh")) continue;
+    const kind = node.kind === "process" ? names.kinds.get(node.name.text) : undefined;
+    if (names.seenBy("fresh", node.span).defineOf(kind, "fresh")) continue;
     for (const name of picksIn(node).flatMap((pick) => freshTypeName(pick) ?? [])) {
       const type = names.resolve(name);
       if (!type || names.hidden.drawn.has(type)) continue;
@@ -57,7 +58,7 @@ export function freshPick(
   body: (inner: Scope) => readonly Stmt[],
 ): Stmt[] | undefined {
   const { names } = scope;
-  const name = names.defineOf(scope.self, "fresh") ? undefined : freshTypeName(node);
+  const name = names.seenBy("fresh", node.span).defineOf(scope.self, "fresh") ? undefined : freshTypeName(node);
   const type = name && names.resolve(name);
   const drawn = type && names.hidden.drawn.get(type);
   const [binder] = node.binders;

@@ -200,7 +200,7 @@ function valueType(type: Type): Type {
 
 /** For `Node[i]`, the member type that `node` names. Undefined if it is not a process type or symmetric type. */
 function memberType(context: Context, scope: Scope, node: Expression): Type | undefined {
-  if (node.kind !== "name" || scope.names.isTaken(node.name, scope.self)) return undefined;
+  if (node.kind !== "name" || scope.names.seenBy(node.name, node.span).isTaken(node.name, scope.self)) return undefined;
   const type = scope.names.resolve({ text: node.name, span: node.span });
   if (type?.kind !== "process" && type?.kind !== "symmetric") return undefined;
   if (!isOrderedType(type)) {

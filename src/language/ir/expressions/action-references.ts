@@ -14,6 +14,7 @@ import type { Context } from "../names/context.ts";
 import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
+import { qualifiedAt } from "../program/component-names.ts";
 import { expression } from "./expected.ts";
 
 /** Returns the referenced actions (lazily, since they may not be lowered yet) and the process that takes them. */
@@ -50,10 +51,12 @@ export function actionReference(
     }
   }
   const wanted = name;
+  // In a component, a plain name can mean an action of a process and a top-level action, whose name is qualified.
+  const topLevel = wanted && qualifiedAt(wanted, node.span);
   const actions = (): readonly Action[] => {
-    const all = names
-      .actionsNamed(wanted ?? "")
-      .filter(({ process }) => process === undefined || kinds.includes(process));
+    const all = [...new Set([wanted, topLevel])]
+      .flatMap((text) => names.actionsNamed(text ?? ""))
+      .filter((action) => (action.process ? kinds.includes(action.process) : action.name === topLevel));
     // `p.reset` does not also mean a top-level `reset`.
     const own = all.filter(({ process }) => process !== undefined);
     return node.kind === "field" && own.length > 0 ? own : all;

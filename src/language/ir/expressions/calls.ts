@@ -12,6 +12,7 @@ import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { HistoryEntry } from "../names/names.ts";
 import { findLocal, readGhost, type Scope } from "../names/scope.ts";
+import { unhiddenBuiltins } from "../program/unhidden-builtins.ts";
 import { actionReference, enabledExpression } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, incarnation, isKnown, membership, partitioned, timerState } from "./environment-reads.ts";
@@ -33,9 +34,13 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
     return context.poison(span);
   }
   const { name } = callee;
-  const own = scope.names.defineOf(scope.self, name);
-  const isExpectedCase = expected?.kind === "variant" && expected.cases.some((one) => one.name === name);
-  const home = own || isExpectedCase ? undefined : scope.names.imports.homeOf(name, callee.span);
+  const names = scope.names.seenBy(name, callee.span);
+  const own = names.defineOf(callee.isTopLevel ? undefined : scope.self, name);
+  const isExpectedCase =
+    expected?.kind === "variant" &&
+    expected.cases.some((one) => one.name === name) &&
+    scope.names.mayBeCase(name, callee.span);
+  const home = own || isExpectedCase ? undefined : names.imports.homeOf(name, callee.span);
   const define = findLocal(scope, name) ? undefined : (own ?? home?.defines.get(name));
   const builtin = builtins[name];
   const isUnhidden = builtin !== undefined && unhiddenBuiltins.has(name);
@@ -438,9 +443,3 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
 } satisfies Record<string, BuiltIn>);
 
 export const builtinNames: ReadonlySet<string> = new Set(Object.keys(builtins));
-
-/** The functions that a case, or a definition without parameters, does not hide. */
-const unhiddenBuiltins: ReadonlySet<string> = new Set(
-  `len count sum min max abs subsets isQuorum index head last tail toSet indexOf bitAnd bitOr bitXor old up paused byzantine
-   correct partitioned running expired inbox idle linearizable taken enabled canReach`.split(/\s+/),
-);

@@ -23,7 +23,8 @@ export function declareBound(
 ): Scope {
   const { text, span } = name;
   const cases = caseIndicesOf(local.type);
-  const isOwnCase = cases?.has(text) ?? false;
+  const names = scope.names.seenBy(text, span);
+  const isOwnCase = Boolean(cases?.has(text)) && scope.names.mayBeCase(text, span);
   const looksLikeCase = place === "pattern" && isCapitalized(name);
   const reject = () =>
     context.report(
@@ -36,15 +37,15 @@ export function declareBound(
           : `the type of this value has no case \`${text}\`; bind a lowercase name and test that, or write \`_\``,
       },
     );
-  const isCase = isOwnCase || (looksLikeCase && scope.names.isCase(text));
+  const isCase = isOwnCase || (looksLikeCase && names.isCase(text));
   const mayMatch = place === "pattern" && (isOwnCase || (looksLikeCase && cases !== undefined));
-  if (!mayMatch && !(isCase && scope.names.describeShadowed(text))) {
+  if (!mayMatch && !(isCase && names.describeShadowed(text))) {
     // A local may hide an imported case, as it may hide any imported name. If nothing reads it, the case was meant.
     if (isCase)
       context.postpone(() => {
         if (!context.readLocals.has(local)) reject();
       });
-    else if (place === "pattern") checkUnreadValue(context, scope, name, local);
+    else if (place === "pattern") checkUnreadValue(context, { ...scope, names }, name, local);
     return declareLocal(context, scope, name, local);
   }
   if (isCase) reject();
@@ -72,7 +73,7 @@ export function reportUnknownCase(context: Context, type: Type, { text, span }: 
 function checkUnreadValue(context: Context, { names, self }: Scope, { text, span }: Name, local: Local): void {
   if (names.isTaken(text, self) || names.isCase(text)) return;
   const meant = names.imports.hasValue(text) ? text : caseSpelledLike(text, local.type);
-  if (meant === undefined) return;
+  if (meant === undefined || (meant !== text && span.component)) return;
   const test = meant !== text && local.type.kind !== "bool" ? "is" : "=";
   context.postpone(() => {
     if (!context.readLocals.has(local))

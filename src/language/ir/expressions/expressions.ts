@@ -5,6 +5,7 @@
  * expression of type `never`, which is compatible with every type.
  */
 
+import { spanText } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
@@ -21,7 +22,7 @@ import { checkCommonType, condition, expression, itemList, lowerPair, mismatch, 
 import { foldExpression, letExpression } from "./locals.ts";
 import { mapLiteral } from "./map-literals.ts";
 import { sentExpression } from "./messages.ts";
-import { nameExpression } from "./name-expressions.ts";
+import { nameExpression, scopeIn } from "./name-expressions.ts";
 import { binaryExpression, unaryExpression } from "./operators.ts";
 import { caseOf, lowerMatch } from "./patterns.ts";
 import { typeValues } from "./type-values.ts";
@@ -37,7 +38,7 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
     case "boolean":
       return literalOf(node.value, span);
     case "name":
-      return nameExpression(context, scope, node.name, span, expected);
+      return nameExpression(context, node.isTopLevel ? scopeIn(scope, scope.names) : scope, node.name, span, expected);
     case "unary":
       return unaryExpression(context, scope, node);
     case "binary":
@@ -150,11 +151,11 @@ function asShorthandRecord(
   { items, span }: Extract<Expression, { kind: "set" }>,
   expected: Extract<Type, { kind: "record" }>,
 ): Expression | undefined {
-  const fields = items.flatMap((value) =>
-    value.kind === "name" && expected.fields.some(({ name }) => name === value.name)
-      ? [{ name: { text: value.name, span: value.span }, value }]
-      : [],
-  );
+  const fields = items.flatMap((value) => {
+    // In a component, linking has qualified the name that is written.
+    const text = value.kind === "name" && (value.span.component ? spanText(value.span) : value.name);
+    return text && expected.fields.some(({ name }) => name === text) ? { name: { text, span: value.span }, value } : [];
+  });
   return fields.length > 0 && fields.length === items.length ? { kind: "record", fields, span } : undefined;
 }
 

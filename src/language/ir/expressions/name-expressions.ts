@@ -29,7 +29,7 @@ export function nameExpression(context: Context, scope: Scope, name: string, spa
     return standsFor ? { ...standsFor, type, span: isCondition ? standsFor.span : span } : localOf(local, span);
   }
   if (name === "self") return selfExpression(context, scope, span);
-  const { names } = scope;
+  const names = scope.names.seenBy(name, span);
   const field = names.fieldOf(scope.self, name);
   if (field && scope.self) return variableExpression(context, scope, field, span, selfOf(scope.self, span));
   const symbol = names.symbols.get(name);
@@ -77,9 +77,9 @@ export function qualifierOf(
   scope: Scope,
   { object, field }: Extract<Expression, { kind: "field" }>,
 ): Names | "withheld" | undefined {
-  const { names } = scope;
-  if (object.kind !== "name" || findLocal(scope, object.name) || names.isTaken(object.name, scope.self))
-    return undefined;
+  if (object.kind !== "name" || findLocal(scope, object.name)) return undefined;
+  const names = scope.names.seenBy(object.name, object.span);
+  if (names.isTaken(object.name, scope.self)) return undefined;
   const home = names.imports.theory(object.name);
   const advice = home && names.imports.advice(field.text, object.name);
   if (!advice) return home;
@@ -223,8 +223,9 @@ export function findCase(
     context.listener?.case(span, type);
     return { type, index: indexIn(type) };
   };
-  if (expected?.kind === "variant" && indexIn(expected) >= 0) return at(expected);
-  const candidates = scope.names.cases.get(name) ?? scope.names.imports.homeOf(name, span)?.cases.get(name) ?? [];
+  if (expected?.kind === "variant" && indexIn(expected) >= 0 && scope.names.mayBeCase(name, span)) return at(expected);
+  const { cases, imports } = scope.names.seenBy(name, span);
+  const candidates = cases.get(name) ?? imports.homeOf(name, span)?.cases.get(name) ?? [];
   const [only] = candidates;
   if (only && candidates.length === 1) return at(only);
   if (candidates.length === 0) return undefined;

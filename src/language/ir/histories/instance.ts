@@ -19,6 +19,7 @@ import type { TypedObject } from "../model/model.ts";
 import type { Type } from "../model/types.ts";
 import { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { qualifiedAt } from "../program/component-names.ts";
 import type { Program } from "../program/program.ts";
 import { checkNamesakes, foldSetting } from "../program/theory-settings.ts";
 import { mappedType } from "../properties/properties.ts";
@@ -71,7 +72,10 @@ export function objectOfHistory(
   names: Names,
   history: HistoryDeclaration,
 ): TypedObject | undefined {
-  const found = findObject(context, objectsIn([model, ...program.theories.values()]), history);
+  const { text, span } = history.object;
+  // A plain name in a component does not mean an object of the includer.
+  const own = qualifiedAt(text, span) === text ? [model] : [];
+  const found = findObject(context, objectsIn([...own, ...program.theories.values()]), history);
   if (!found) return undefined;
   const { unit, node } = found;
   const errorsBefore = context.diagnostics.length;
@@ -139,7 +143,8 @@ const isAbstract = ({ definition }: TypeDeclaration): boolean =>
  * The model's type with the same name as an abstract type of the theory. `Client` resolves to the history's client
  * type.
  */
-function namesake(type: TypeDeclaration, names: Names, { by }: HistoryDeclaration): Type | undefined {
+function namesake(type: TypeDeclaration, names: Names, { by, span }: HistoryDeclaration): Type | undefined {
   if (!isAbstract(type)) return undefined;
-  return type.name.text === "Client" ? names.resolve(by) : names.resolveOwn(type.name);
+  const own = span.component?.names.get(type.name.text) ?? qualifiedAt(type.name.text, span);
+  return type.name.text === "Client" ? names.resolve(by) : names.resolveOwn({ ...type.name, text: own });
 }

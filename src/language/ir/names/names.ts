@@ -149,6 +149,8 @@ export interface Imports {
   hasCase(name: string): boolean;
   /** Whether this is the name of an imported member, parameter or other value. A definition with parameters is none. */
   hasValue(name: string): boolean;
+  /** What an included model imports. Undefined unless this unit is a model. */
+  ofComponent(model: string): Imports | undefined;
   /** Says why a name of another unit, or of the unit `from`, was not imported. */
   advice(name: string, from?: string): Guidance | undefined;
 }
@@ -161,6 +163,8 @@ export class Names implements ConstantNames {
   /** Resolves a type that the unit itself declares. Set by `declare.ts`. */
   resolveOwn: (name: Name) => Type | undefined = () => undefined;
   typeNames: () => Iterable<string> = () => [];
+  /** The names after `as` in the includes. */
+  readonly components: ReadonlySet<string>;
   readonly kinds = new Map<string, ProcessKind>();
   readonly members = new Map<string, ProcessType | SymmetricType>();
   readonly cases = new Map<string, VariantType[]>();
@@ -215,6 +219,7 @@ export class Names implements ConstantNames {
     this.sizes = sizes;
     this.imports = imports;
     this.unit = unit.name.text;
+    this.components = new Set(unit.declarations.flatMap((node) => (node.kind === "include" ? node.name.text : [])));
     this.functions = new Map(
       unit.declarations.flatMap((node) => (node.kind === "define" && node.parameters ? [[node.name.text, node]] : [])),
     );
@@ -222,7 +227,35 @@ export class Names implements ConstantNames {
 
   /** Resolves a declared or imported type. */
   resolve(name: Name): Type | undefined {
-    return this.resolveOwn(name) ?? this.imports.homeOf(name.text, name.span)?.resolveOwn(name);
+    const { resolveOwn, imports } = this.seenBy(name.text, name.span);
+    return resolveOwn(name) ?? imports.homeOf(name.text, name.span)?.resolveOwn(name);
+  }
+
+  /**
+   * The tables in which to look up a name that is written at `span`. Linking has qualified the top-level names of a
+   * component, so a plain name in its text is a local, a field, an import of its own or a built-in. It gets a view
+   * without the top level: `max(a, b)` in a component does not call the includer's `define max`.
+   */
+  seenBy(name: string, { component }: Span): Names {
+    const imports = component && !name.includes(".") && this.imports.ofComponent(component.model);
+    if (!imports) return this;
+    const none = new Map<string, never>();
+    const view: Names = Object.assign(Object.create(this) as Names, {
+      imports,
+      ...{ components: none, members: none, cases: none, constants: none, structured: none, defines: none },
+      functions: none,
+      variables: this.outer ? this.variables : none,
+      resolveOwn: () => undefined,
+      typeNames: () => [],
+      seenBy: () => view,
+      procedureOf: (kind: ProcessKind | undefined, text: string) => kind && this.procedures.get(kind)?.get(text),
+      // The component's own top level still cannot be shadowed.
+      describeName: (text: string, self: ProcessKind | undefined) =>
+        Names.prototype.describeName.call(view, text, self) ?? this.describeName(`${component.name}.${text}`, self),
+      describeShadowed: (text: string) =>
+        Names.prototype.describeShadowed.call(view, text) ?? this.describeShadowed(`${component.name}.${text}`),
+    });
+    return view;
   }
 
   /** A view of these tables with an empty variable table, for the fields of an object. */
@@ -268,6 +301,7 @@ export class Names implements ConstantNames {
   /** Describes what `name` refers to in the code of `self`, for use in messages. */
   describeName(name: string, self: ProcessKind | undefined): string | undefined {
     if (this.variables.has(name)) return "a variable";
+    if (this.components.has(name)) return "a component";
     if (this.constants.has(name) || this.structured.has(name)) return "a parameter";
     const member = this.memberOf(name);
     if (member !== undefined) return member;
@@ -291,6 +325,12 @@ export class Names implements ConstantNames {
   /** Whether `name` is a case of an option, or of a declared or imported type. */
   isCase(name: string): boolean {
     return name === "None" || name === "Some" || this.cases.has(name) || this.imports.hasCase(name);
+  }
+
+  /** False if the text is a component's, to which a case with this name would be one of the includer's. */
+  mayBeCase(name: string, span: Span): boolean {
+    const names = this.seenBy(name, span);
+    return names === this || names.isCase(name);
   }
 
   /** Describes the constructor, type or `self` that a value with this name would shadow. */
@@ -317,21 +357,23 @@ export class Names implements ConstantNames {
   }
 
   constant(name: string, span: Span): Constant | Expression | undefined {
-    const known = this.constants.get(name);
+    const { constants, defines, imports } = this.seenBy(name, span);
+    const known = constants.get(name);
     if (known !== undefined) return known;
-    const define = this.defines.get(name);
+    const define = defines.get(name);
     if (define) return define.node.parameters ? undefined : define.node.value;
-    const home = this.imports.homeOf(name, span);
+    const home = imports.homeOf(name, span);
     return home && evaluateUnpinned({ kind: "name", name, span }, home);
   }
 
   callee(name: string, span: Span): ReturnType<ConstantNames["callee"]> {
-    const node = this.functions.get(name);
-    return node ? { node, names: this } : this.imports.homeOf(name, span)?.callee(name, span);
+    const { functions, imports } = this.seenBy(name, span);
+    const node = functions.get(name);
+    return node ? { node, names: this } : imports.homeOf(name, span)?.callee(name, span);
   }
 
-  theory(name: string): Names | undefined {
-    return this.imports.theory(name);
+  theory(name: string, span: Span): Names | undefined {
+    return this.seenBy(name, span).imports.theory(name);
   }
 
   size(name: string): number | undefined {
@@ -339,10 +381,11 @@ export class Names implements ConstantNames {
   }
 
   formula(name: string, span: Span): Size | undefined {
-    if (this.constants.has(name)) return this.formulas.get(name);
-    const define = this.defines.get(name)?.node;
+    const { constants, defines, imports } = this.seenBy(name, span);
+    if (constants.has(name)) return this.formulas.get(name);
+    const define = defines.get(name)?.node;
     if (define) return define.parameters ? undefined : this.sizes?.translate(define.value, this);
-    return this.imports.homeOf(name, span)?.formula(name, span);
+    return imports.homeOf(name, span)?.formula(name, span);
   }
 
   formulaOfCount(name: string): Size | undefined {

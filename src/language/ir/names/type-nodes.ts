@@ -7,6 +7,7 @@ import { extentOfType } from "../model/extent.ts";
 import type { SizeBounds } from "../model/sizes.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { bool, type Case, type Field, integer, never, type SymmetricType, type Type } from "../model/types.ts";
+import { qualifiedAt } from "../program/component-names.ts";
 import { evaluateUnpinned } from "../program/constants.ts";
 import { operation } from "../program/size-expressions.ts";
 import type { Context } from "./context.ts";
@@ -72,7 +73,7 @@ export function constantRange(
 
 /** Resolves `node` to a type, or to `never` after an error. `hint` is the name to give an inline variant. */
 export function resolveType(context: Context, names: Names, node: TypeNode, hint: string): Type {
-  const type = describedType(context, names, node, hint);
+  const type = describedType(context, names, node, qualifiedAt(hint, node.span));
   context.listener?.typed(node.span, type);
   const size = type === never ? undefined : sizeSpanOf(node);
   if (size) recordSize(type, { declaration: node.span, size });

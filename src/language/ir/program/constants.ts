@@ -18,7 +18,7 @@ export interface ConstantNames {
   /** The definition with parameters that has this name, and the names that its body sees. */
   callee(name: string, span: Span): { readonly node: DefineDeclaration; readonly names: ConstantNames } | undefined;
   /** The names that a theory exports. */
-  theory(name: string): ConstantNames | undefined;
+  theory(name: string, span: Span): ConstantNames | undefined;
   /** When lowering for a proof: the size behind `constant(name)`. */
   formula(name: string, span: Span): Size | undefined;
   /** When lowering for a proof: the size behind `size(name)`. */
@@ -156,7 +156,7 @@ export function evaluateUnpinned(
 export function qualified(node: Expression, names: ConstantNames): { home: ConstantNames; name: string } | undefined {
   if (node.kind === "name") return { home: names, name: node.name };
   if (node.kind !== "field" || node.object.kind !== "name") return undefined;
-  const home = names.theory(node.object.name);
+  const home = names.theory(node.object.name, node.object.span);
   return home && { home, name: node.field.text };
 }
 

@@ -1,4 +1,5 @@
 /** Determines, from the syntax alone, which declarations of a theory other units can use. */
+import type { Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import {
   type Declaration,
@@ -61,6 +62,14 @@ export const exportsOf = (theory: Unit): Unit =>
 export const visibleTheories = (unit: Unit): readonly Unit[] =>
   unit.visibleUnits?.().filter(({ kind }) => kind === "theory") ?? [];
 
+/** The model with this name, which `unit` includes. */
+export const componentUnit = (unit: Unit, model: string): Unit | undefined =>
+  unit.programUnits?.().find(({ kind, name }) => kind === "model" && name.text === model);
+
+/** The unit whose imports a plain name at `span` can mean: `unit`, or the component in whose text it is. */
+export const importerAt = (unit: Unit, name: string, { component }: Span): Unit =>
+  (component && !name.includes(".") && unit.kind === "model" && componentUnit(unit, component.model)) || unit;
+
 /** The theories from which `unit` can import `name`. Its own declarations hide theirs. */
 export function exportersOf(unit: Unit, name: string): readonly Unit[] {
   const theories = visibleTheories(unit).filter(
@@ -76,7 +85,7 @@ export function whyNotImported(importer: Unit, units: readonly Unit[], name: str
     ({ kind, declarations }) => kind === "model" && declares(declarations.filter(isStateful), name),
   );
   if (base && importer.kind === "model" && !declares(importer.declarations, name))
-    return `\`${name}\` belongs to the model ${base.name.text}, and \`use\` imports no processes or state; a model can inherit those of one other: \`model ${importer.name.text} from ${base.name.text}\``;
+    return `\`${name}\` belongs to the model ${base.name.text}, and \`use\` imports no processes or state; write \`include ${base.name.text} as X\` and \`X.${name}\`, or inherit them: \`model ${importer.name.text} from ${base.name.text}\``;
   const owner = units.find(({ declarations }) =>
     declarations.some((node) => (node.kind === "define" || node.kind === "type") && node.name.text === name),
   );

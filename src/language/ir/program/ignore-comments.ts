@@ -12,6 +12,7 @@ import {
   commandLinePath,
   type Diagnostic,
   ignoreComment,
+  isAboutUnusedPart,
   modelWarningRules,
   type RuleId,
   type Span,
@@ -132,6 +133,8 @@ export const markAccepted = <Warning extends Diagnostic>(
     if (span.source.path === commandLinePath) return needs === "search" ? asNote(warning) : warning;
     const comment = comments.find((one) => accepts(one, warning));
     if (comment) return { ...warning, acceptance: { reason: comment.reason, span: comment.span } };
+    // An includer need not use all of a component, whose own check reports what can never be used.
+    if (span.component && isAboutUnusedPart(warning)) return asNote(warning);
     if (warning.accept) return warning;
     const accept = ignoreComment(rule);
     if (!/(?:^|[\\/])node_modules[\\/]/.test(span.source.path)) return { ...warning, accept };

@@ -74,6 +74,7 @@ const hintsInTheory: Readonly<Record<Declaration["kind"], string | undefined>> =
   refines: moveToModel,
   terminal: moveToModel,
   history: moveToModel,
+  include: moveToModel,
   check: moveToModel,
   proof: moveToModel,
   run: moveToModel,

@@ -1,6 +1,7 @@
 /** Resolves the settings from a configuration and the command line: parameter values, fault budgets and capacities. */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Declaration, Expression, Setting } from "../../syntax/tree.ts";
+import { networksIn } from "./networks.ts";
 import type { Reporter } from "./reporter.ts";
 
 /** The faults, and the settings that apply to each. */
@@ -41,9 +42,6 @@ export interface Settings {
   readonly capacities?: ReadonlyMap<number, Expression>;
 }
 
-/** The setting for the capacity of a network: `network.capacity` for the first, then `network2.capacity`. */
-export const capacitySetting = (id: number): string => `network${id === 0 ? "" : id + 1}.capacity`;
-
 export const isFaultKind = (name: string): name is FaultKind => (faultKinds as readonly string[]).includes(name);
 
 /** Whether the fault makes a process lose its volatile state. */
@@ -56,7 +54,7 @@ export const settingName = ({ target }: Setting): string =>
 /** The parameters and faults that a model declares or imports, which settings may override. */
 export interface Adjustable {
   readonly parameterNames: ReadonlySet<string>;
-  /** The `capacitySetting` of each network. */
+  /** The setting for the capacity of each network. */
   readonly capacityNames: readonly string[];
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
 }
@@ -83,10 +81,11 @@ export function adjustable(
     faults.set(kind, { span: node.span, values, declared: values });
     for (const setting of node.settings ?? []) setFault(reporter, values, kind, setting);
   }
-  const count = (wanted: Declaration["kind"]): number => declarations.filter(({ kind }) => kind === wanted).length;
-  // Messages without a declared network get a default one.
-  const networks = count("network") || Math.min(1, count("message"));
-  return { parameterNames, capacityNames: Array.from({ length: networks }, (_, id) => capacitySetting(id)), faults };
+  return {
+    parameterNames,
+    capacityNames: networksIn(declarations).map(({ capacitySetting }) => capacitySetting),
+    faults,
+  };
 }
 
 /** Applies `settings` over the declared defaults. Later settings take precedence, and unknown names are reported. */
@@ -111,12 +110,12 @@ export function applySettings(
       parameters.set(name, setting.value);
     } else if (capacityNames.includes(name)) {
       capacities.set(capacityNames.indexOf(name), setting.value);
-    } else if (path.length === 2 && /^network\d*$/.test(first!)) {
+    } else if (/^network\d*$/.test(path.at(-2) ?? "")) {
       reporter.report("unknown-parameter", setting.span, `unknown setting \`${name}\``, {
         expected: capacityNames.join(", ") || "a parameter or a fault setting (the model has no network)",
       });
     } else {
-      // In a two-part name such as `crsh.total`, the first part must be a fault or a theory.
+      // In a two-part name such as `crsh.total`, the first part must be a fault, a theory or a component.
       const known = [...parameterNames];
       const isForFault = path.length === 2 && !known.some((one) => one.startsWith(`${first}.`));
       const kind = isForFault ? closest(first ?? "", faultKinds) : undefined;

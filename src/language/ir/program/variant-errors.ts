@@ -1,5 +1,5 @@
-/** Reports invalid edits in a variant, each with a hint. */
-import { closest, didYouMean, replace, type Span, spanBefore } from "../../../base/source/index.ts";
+/** Reports invalid edits in a variant and invalid references to other models, each with a hint. */
+import { closest, didYouMean, type RuleId, replace, type Span, spanBefore } from "../../../base/source/index.ts";
 import type { Edit, Name, Unit } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 import {
@@ -28,21 +28,28 @@ export class VariantErrors {
     this.#skippedNames = skippedNames;
   }
 
-  /** Reports a cycle of `from` clauses. */
-  cycle(base: Name, chain: readonly string[]): void {
-    const found = [...chain.slice(Math.max(0, chain.indexOf(base.text))), base.text].join(" from ");
-    this.#reporter.report("variant", base.span, `\`${base.text}\` is a variant of itself`, { found });
+  /** Reports a cycle of `from` clauses and includes. */
+  cycle({ text, span }: Name, chain: readonly string[], relation: "from" | "include"): void {
+    const names = [...chain.slice(chain.indexOf(text)), text];
+    if (relation === "from")
+      this.#reporter.report("variant", span, `\`${text}\` is a variant of itself`, { found: names.join(" from ") });
+    else this.#reporter.report("include", span, `\`${text}\` includes itself`, { found: names.join(" → ") });
   }
 
-  unknownBase({ text, span }: Name, models: ReadonlyMap<string, Unit>, theories: ReadonlyMap<string, Unit>): void {
+  unknownModel(
+    { text, span }: Name,
+    models: ReadonlyMap<string, Unit>,
+    theories: ReadonlyMap<string, Unit>,
+    relation: "from" | "include",
+  ): void {
     const isTheory = theories.has(text);
-    const message = isTheory
-      ? `\`${text}\` is a theory, but only a model can be the base of a variant`
-      : `unknown model \`${text}\``;
-    const hint = isTheory
-      ? `write \`satisfies ${text}\` in the model instead`
-      : 'import the models of another file with `use "that.spec"`';
-    this.#missing(text, span, message, models.keys(), hint);
+    const [rule, role, instead] =
+      relation === "from"
+        ? (["variant", "the base of a variant", `write \`satisfies ${text}\` in the model instead`] as const)
+        : (["include", "included", "remove the `include`; `use` already imports a theory's names"] as const);
+    const message = isTheory ? `\`${text}\` is a theory, but only a model can be ${role}` : `unknown model \`${text}\``;
+    const hint = isTheory ? instead : 'import the models of another file with `use "that.spec"`';
+    this.#missing(text, span, message, models.keys(), hint, rule);
   }
 
   /**
@@ -113,10 +120,17 @@ export class VariantErrors {
     });
   }
 
-  #missing(name: string, span: Span, message: string, names: Iterable<string>, otherwise?: string): void {
+  #missing(
+    name: string,
+    span: Span,
+    message: string,
+    names: Iterable<string>,
+    otherwise?: string,
+    rule: RuleId = "variant",
+  ): void {
     if (this.#skippedNames.has(name.slice(name.lastIndexOf(" ") + 1))) return;
     const near = closest(name, names);
-    this.#reporter.report("variant", span, message, didYouMean(near, span, name) ?? { hint: otherwise });
+    this.#reporter.report(rule, span, message, didYouMean(near, span, name) ?? { hint: otherwise });
   }
 }
 

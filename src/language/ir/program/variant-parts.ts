@@ -3,7 +3,7 @@
  * model's list of declarations. It records its earlier contents, so that a variant can be displayed next to its base.
  */
 import { type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
-import type { Declaration, HandlerEvent, RemovalTarget, TaskStep } from "../../syntax/tree.ts";
+import type { Cites, Declaration, HandlerEvent, RemovalTarget, TaskStep } from "../../syntax/tree.ts";
 import type { Removed } from "../model/model.ts";
 
 /** Anything that can be replaced, removed or added. */
@@ -43,6 +43,10 @@ export const partsIn = (slots: readonly DeclarationSlot[]): readonly ModelPart[]
 /** What the edits have replaced or removed, also inside processes and tasks. */
 export const editsIn = (slots: readonly DeclarationSlot[]): readonly FormerContents[] =>
   slots.flatMap(({ before, within = [] }) => [...before, ...editsIn(within)]);
+
+/** Gives a property without citations those of the model that declares it. */
+export const cited = <Part extends ModelPart>(part: Part, cites: readonly Cites[]): Part =>
+  "form" in part && part.cites.length === 0 ? { ...part, cites } : part;
 
 export const kindOf = (part: ModelPart): Declaration["kind"] | "step" => ("kind" in part ? part.kind : "step");
 

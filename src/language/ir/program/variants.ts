@@ -1,21 +1,26 @@
 /**
  * Expands model variants. `model B from A` is exactly A's declarations with B's edits applied. This is a tree-to-tree
  * transformation at the end of linking, so later passes see only ordinary units. Every declaration keeps its span in
- * the file where it was written.
+ * the file where it was written. Includes are expanded in the same pass, because a variant can edit a component, and
+ * a component can be a variant.
  */
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { groupBy } from "../../../base/support/index.ts";
 import {
-  type Cites,
   type Declaration,
   type Edit,
   isSameTree,
+  type Name,
   type OpenedProcess,
   type OpenedTask,
   type Unit,
+  type VariantEdit,
 } from "../../syntax/tree.ts";
+import { checkComponentNames, Includes, isPartOf } from "./includes.ts";
 import type { Reporter } from "./reporter.ts";
 import { type Found, findNamed, VariantErrors } from "./variant-errors.ts";
 import {
+  cited,
   type DeclarationSlot,
   type Derivation,
   kindOf,
@@ -23,10 +28,11 @@ import {
   partName,
   partsIn,
   slotOf,
+  targetName,
 } from "./variant-parts.ts";
 
-/** Replaces each variant in `models` with its expanded unit, and returns the derivations. */
-export function deriveVariants(
+/** Replaces each variant and each includer in `models` with its expanded unit, and returns the derivations. */
+export function expandModels(
   reporter: Reporter,
   models: Map<string, Unit>,
   theories: ReadonlyMap<string, Unit>,
@@ -34,27 +40,52 @@ export function deriveVariants(
 ): ReadonlyMap<string, Derivation> {
   const derived = new Map<string, Derivation>();
   const errors = new VariantErrors(reporter, skippedNames);
-  const derive = ({ variant, ...unit }: Unit, below: readonly string[]): void => {
-    if (!variant) return;
-    const chain = [...below, unit.name.text];
-    // Mark the variant as processed first, so that it is visited only once even if its base is invalid.
-    models.set(unit.name.text, unit);
-    const base = models.get(variant.base.text);
-    if (chain.includes(variant.base.text)) errors.cycle(variant.base, chain);
-    else if (!base) errors.unknownBase(variant.base, models, theories);
-    else {
-      derive(base, chain);
-      const from = models.get(variant.base.text) ?? base;
-      const editor = new Editor(errors, from.name.text);
-      const inherited = inheritedSlots(from, derived.get(from.name.text));
-      const slots = editor.change(inherited, variant.edits, unit.declarations, from.name.text);
-      derived.set(unit.name.text, { base: from.name.text, slots, warnings: editor.warnings });
-      const cites = unit.cites.length > 0 ? unit.cites : from.cites;
-      // The grammar allows steps only inside tasks, so these are all declarations.
-      models.set(unit.name.text, { ...unit, cites, declarations: partsIn(slots) as readonly Declaration[] });
-    }
+  const visited = new Set<string>();
+  /** The models that are being expanded, each of which is a variant or an includer of the next. */
+  const chain: string[] = [];
+
+  const dependency = (name: Name, relation: "from" | "include"): Unit | undefined => {
+    if (chain.includes(name.text)) errors.cycle(name, chain, relation);
+    else if (models.has(name.text)) return expand(name.text);
+    else errors.unknownModel(name, models, theories, relation);
+    return undefined;
   };
-  for (const name of [...models.keys()]) derive(models.get(name)!, []);
+
+  const derive = (unit: Unit, edits: readonly VariantEdit[], base: Unit): Unit => {
+    const editor = new Editor(errors, base.name.text);
+    const inherited = inheritedSlots(base, derived.get(base.name.text));
+    const replacements = edits.flatMap((edit) => (edit.kind === "replace" ? edit.by : []));
+    const written = [...replacements, ...unit.declarations];
+    const includes = new Includes(reporter, unit, written, base.declarations, (name) => dependency(name, "include"));
+    const slots = editor.changeModel(inherited, includes.resolve(edits), includes.resolve(unit.declarations), includes);
+    derived.set(unit.name.text, { base: base.name.text, slots, warnings: editor.warnings });
+    const cites = unit.cites.length > 0 ? unit.cites : base.cites;
+    // The grammar allows steps only inside tasks, so these are all declarations.
+    return { ...unit, cites, declarations: partsIn(slots) as readonly Declaration[] };
+  };
+
+  const withComponents = (unit: Unit): Unit => {
+    const includes = new Includes(reporter, unit, unit.declarations, [], (name) => dependency(name, "include"));
+    const declarations = includes
+      .resolve(unit.declarations)
+      .flatMap((node) => (node.kind === "include" ? [node, ...includes.declarationsOf(node)] : node));
+    return { ...unit, declarations };
+  };
+
+  const expand = (name: string): Unit => {
+    const written = models.get(name)!;
+    const { variant, ...unit } = written;
+    if (visited.has(name) || !(variant || unit.declarations.some(({ kind }) => kind === "include"))) return written;
+    visited.add(name);
+    chain.push(name);
+    const base = variant && dependency(variant.base, "from");
+    const expanded = base ? derive(unit, variant.edits, base) : withComponents(unit);
+    chain.pop();
+    checkComponentNames(reporter, expanded);
+    models.set(name, expanded);
+    return expanded;
+  };
+  for (const name of [...models.keys()]) expand(name);
   return derived;
 }
 
@@ -70,9 +101,6 @@ function inheritedSlots({ declarations, cites }: Unit, derivation: Derivation | 
 }
 
 const isOwn = (part: ModelPart): boolean => ["check", "proof", "run"].includes(kindOf(part));
-
-const cited = (part: ModelPart, cites: readonly Cites[]): ModelPart =>
-  "kind" in part && part.kind === "property" && part.cites.length === 0 ? { ...part, cites } : part;
 
 type Opened = OpenedProcess | OpenedTask;
 type AnyEdit = Edit<ModelPart> | Opened;
@@ -92,6 +120,34 @@ class Editor {
   constructor(errors: VariantErrors, model: string) {
     this.#errors = errors;
     this.#model = model;
+  }
+
+  /** Changes the includes first, outermost first, so that the other edits can refer to the parts of new components. */
+  changeModel(
+    inherited: readonly DeclarationSlot[],
+    edits: readonly VariantEdit[],
+    added: readonly Declaration[],
+    includes: Includes,
+  ): readonly DeclarationSlot[] {
+    const componentOf = (change: VariantEdit | Declaration): string | undefined => {
+      const node = change.kind === "replace" ? change.by : change;
+      if (node.kind === "include") return node.name.text;
+      return node.kind === "remove" && includes.has(targetName(node.target)) ? targetName(node.target) : undefined;
+    };
+    const [editsOf, addedOf] = [groupBy(edits, componentOf), groupBy(added, componentOf)];
+    const apply = (slots: readonly DeclarationSlot[], component: string | undefined) =>
+      this.change(slots, editsOf.get(component) ?? [], addedOf.get(component) ?? [], this.#model);
+    const changed = [...new Set([...editsOf.keys(), ...addedOf.keys()])].filter((name) => name !== undefined);
+    let slots = inherited;
+    for (const name of changed.sort((a, b) => a.split(".").length - b.split(".").length))
+      slots = apply(slots, name).flatMap((slot) => {
+        const [part] = slot.now;
+        const original = slot.before[0]?.parts[0] ?? part;
+        if (original && isPartOf(name, original.span)) return [];
+        const isChanged = part && "kind" in part && part.kind === "include" && part.name.text === name;
+        return isChanged ? [slot, ...includes.declarationsOf(part).map(slotOf)] : slot;
+      });
+    return apply(slots, undefined);
   }
 
   /**

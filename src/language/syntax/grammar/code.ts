@@ -36,7 +36,7 @@ import { intendedStorage, multipleStorageKeywordsError } from "./storage-keyword
 
 /** The first words of the declarations that are allowed only at the top level. */
 const topLevelWords =
-  /^(?:invariant|axiom|lemma|property|reachable|possible|terminal|constraint|initially|assume|param|type|message|network|fault|fair|satisfies|refines|object|history|check|proof|run)$/;
+  /^(?:invariant|axiom|lemma|property|reachable|possible|terminal|constraint|initially|assume|param|type|message|network|fault|fair|satisfies|refines|object|history|include|check|proof|run)$/;
 
 export abstract class CodeGrammar extends StatementGrammar {
   protected abstract readonly declaration: ParserMethod<[], Declaration>;
@@ -46,9 +46,9 @@ export abstract class CodeGrammar extends StatementGrammar {
     let range: Expression | undefined;
     let ordered = false;
     const first = this.CONSUME(keywords.process);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.declaredName);
     this.CONSUME(keywords.as);
-    const alias = this.SUBRULE2(this.name);
+    const alias = this.SUBRULE2(this.declaredName);
     this.OPTION(() => {
       this.CONSUME(LeftBracket);
       range = this.SUBRULE(this.expression);
@@ -123,7 +123,7 @@ export abstract class CodeGrammar extends StatementGrammar {
       },
     });
     const optional = this.OPTION2({ GATE: () => this.sees(2, NameToken), DEF: () => this.CONSUME(keywords.optional) });
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.declaredName);
     if (hasInvalidModifiers) {
       const inProcess = this.#isInProcess();
       this.reportError(multipleStorageKeywordsError(words, name, inProcess));
@@ -223,7 +223,7 @@ export abstract class CodeGrammar extends StatementGrammar {
     const doc = this.docComment();
     const first = this.CONSUME(keywords.loop);
     this.CONSUME(keywords.invariant);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.declaredName);
     this.CONSUME(In);
     const target = this.SUBRULE(this.#codeTarget);
     this.CONSUME(keywords.for);
@@ -237,7 +237,7 @@ export abstract class CodeGrammar extends StatementGrammar {
   readonly #codeTarget = this.RULE("codeTarget", (): CodeTarget => {
     // An action may be named `on`.
     const on = this.OPTION({ GATE: () => this.sees(2, NameToken), DEF: () => this.CONSUME(keywords.on) });
-    return { isEvent: on !== undefined, name: this.SUBRULE(this.name) };
+    return { isEvent: on !== undefined, name: this.SUBRULE(this.qualifiedName) };
   });
 
   /** `[using A, B]`. */
@@ -296,7 +296,7 @@ export abstract class CodeGrammar extends StatementGrammar {
         { ALT: () => this.CONSUME(keywords.restart) && { kind: "restart" } },
         {
           ALT: () => {
-            const message = this.SUBRULE(this.name);
+            const message = this.SUBRULE(this.qualifiedName);
             let from: Name | undefined;
             this.OPTION2(() => {
               this.CONSUME(keywords.from);
@@ -318,7 +318,7 @@ export abstract class CodeGrammar extends StatementGrammar {
       urgent = true;
     });
     this.CONSUME(keywords.action);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.declaredName);
     this.OPTION2(() => {
       this.CONSUME(LeftParen);
       this.OPTION3(() => {
@@ -364,7 +364,7 @@ export abstract class CodeGrammar extends StatementGrammar {
   readonly #procedure = this.RULE("procedure", (): CodeDeclaration => {
     const doc = this.docComment();
     const first = this.CONSUME(keywords.procedure);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.declaredName);
     const parameters = this.SUBRULE(this.parameters);
     const body = this.SUBRULE(this.block);
     return { kind: "procedure", name, parameters, body, doc, span: this.spanFrom(first) };
@@ -375,7 +375,7 @@ export abstract class CodeGrammar extends StatementGrammar {
     let parameters: TypedName[] | undefined;
     let result: TypeNode | undefined;
     const first = this.CONSUME(keywords.define);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.declaredName);
     this.OPTION(() => {
       parameters = this.SUBRULE(this.parameters);
     });

@@ -113,7 +113,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
 
   readonly pattern = this.RULE("pattern", (): Pattern => {
     const first = this.LA(1);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.qualifiedName);
     const inner: Pattern[] = [];
     this.OPTION(() => {
       this.CONSUME(LeftParen);
@@ -127,7 +127,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
 
   readonly messageValue = this.RULE("messageValue", (): MessageValue => {
     const first = this.LA(1);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.qualifiedName);
     const fields: { name: Name; value?: Expression }[] = [];
     this.OPTION(() => {
       this.CONSUME(LeftBrace);

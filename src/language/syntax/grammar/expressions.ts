@@ -36,7 +36,7 @@ import { CollectionGrammar } from "./collections.ts";
 /** The built-in types that take arguments. */
 const genericTypes = ["Option", "Set", "Seq", "Bag", "Map"];
 /** The tokens other than names that type arguments consist of. */
-const typeArgumentToken = /^(?:\d+|\.\.|div|mod|[,:+*(){}-])$/;
+const typeArgumentToken = /^(?:\d+|\.\.?|div|mod|[,:+*(){}-])$/;
 /** The rules that appear to start with any name, with the names that their gates accept. */
 export const leadingNames = { extreme: ["min", "max"], copiesExpression: ["copies"] };
 
@@ -67,7 +67,7 @@ export abstract class ExpressionGrammar extends CollectionGrammar {
                 GATE: () => this.sees(1, keywords.on) && this.sees(2, NameToken),
                 ALT: () => {
                   this.CONSUME(keywords.on);
-                  const field = this.SUBRULE(this.name);
+                  const field = this.SUBRULE(this.qualifiedName);
                   return { kind: "field", object, field, on: true, span: this.spanFrom(first) };
                 },
               },
@@ -178,7 +178,7 @@ export abstract class ExpressionGrammar extends CollectionGrammar {
     return (
       this.sees(2, LeftParen) &&
       this.sees(3, NameToken) &&
-      this.sees(4, LeftBrace, keywords.from, keywords.to, keywords.before)
+      this.sees(this.distanceAfterName(3), LeftBrace, keywords.from, keywords.to, keywords.before)
     );
   }
 

@@ -23,6 +23,7 @@ import {
   tokenSpan,
 } from "../lexer/tokens.ts";
 import type { Block, Expression, Name, Pattern, Statement } from "../tree/index.ts";
+import { joinNames } from "./cursor.ts";
 import { TypeGrammar } from "./types.ts";
 
 export class StatementGrammar extends TypeGrammar {
@@ -270,9 +271,13 @@ export class StatementGrammar extends TypeGrammar {
       {
         ALT: () => {
           this.CONSUME(keywords.invoke);
-          const history = this.SUBRULE(this.name);
-          this.CONSUME(Dot);
-          const operation = this.SUBRULE(this.word);
+          const parts = [this.SUBRULE(this.name)];
+          this.AT_LEAST_ONE(() => {
+            this.CONSUME(Dot);
+            parts.push(this.SUBRULE(this.word));
+          });
+          const operation = parts.pop()!;
+          const history = this.ACTION(() => joinNames(parts));
           const items = this.SUBRULE(this.callArguments);
           const by = this.SUBRULE(this.#client);
           return { kind: "invoke", history, operation, arguments: items, by, span: this.spanFrom(first) };
@@ -281,7 +286,7 @@ export class StatementGrammar extends TypeGrammar {
       {
         ALT: () => {
           this.CONSUME(keywords.respond);
-          const history = this.SUBRULE2(this.name);
+          const history = this.SUBRULE2(this.qualifiedName);
           this.OPTION2(() => {
             this.CONSUME(keywords.with);
             value = this.SUBRULE2(this.expression);

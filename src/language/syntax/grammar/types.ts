@@ -23,7 +23,7 @@ import {
   RightBracket,
   RightParen,
 } from "../lexer/tokens.ts";
-import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "../tree/index.ts";
+import type { CaseNode, Expression, Name, TypeArgument, TypedName, TypeNode } from "../tree/index.ts";
 import { ExpressionGrammar } from "./expressions.ts";
 
 export class TypeGrammar extends ExpressionGrammar {
@@ -39,7 +39,7 @@ export class TypeGrammar extends ExpressionGrammar {
             ALT: () => this.SUBRULE(this.#symmetricType),
           },
           {
-            GATE: () => this.sees(2, LeftBracket) && !this.#rangeStarts(),
+            GATE: () => this.sees(this.distanceAfterName(1), LeftBracket) && !this.#rangeStarts(),
             ALT: () => this.SUBRULE(this.#memberType, { ARGS: [false, this.LA(1)] }),
           },
           { ALT: () => this.SUBRULE(this.#alternatives) },
@@ -53,7 +53,8 @@ export class TypeGrammar extends ExpressionGrammar {
       {
         ALT: () => {
           this.CONSUME(LeftBrace);
-          const members = this.SUBRULE(this.names);
+          const members: Name[] = [];
+          this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => members.push(this.SUBRULE(this.declaredName)) });
           this.CONSUME(RightBrace);
           return { kind: "symmetricType", members, span: this.spanFrom(first) };
         },
@@ -64,7 +65,7 @@ export class TypeGrammar extends ExpressionGrammar {
 
   readonly #memberType = this.RULE("memberType", (symmetric: boolean, first: IToken): TypeNode => {
     let ordered = false;
-    const prefix = this.SUBRULE(this.name);
+    const prefix = this.SUBRULE(this.declaredName);
     this.CONSUME(LeftBracket);
     const range = this.SUBRULE(this.expression);
     this.CONSUME(RightBracket);
@@ -100,7 +101,10 @@ export class TypeGrammar extends ExpressionGrammar {
 
   #caseOf(type: TypeNode): readonly CaseNode[] {
     if (type.kind === "variantType") return type.cases;
-    if (type.kind === "namedType" && type.arguments.length === 0) return [{ name: type.name, fields: [] }];
+    if (type.kind === "namedType" && type.arguments.length === 0) {
+      this.checkDeclaredName(type.name);
+      return [{ name: type.name, fields: [] }];
+    }
     this.reportError({
       rule: "syntax",
       span: type.span,
@@ -179,7 +183,7 @@ export class TypeGrammar extends ExpressionGrammar {
 
   readonly #namedType = this.RULE("namedType", (): TypeNode => {
     const first = this.LA(1);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.qualifiedName);
     const items: TypeArgument[] = [];
     let fields: TypedName[] | undefined;
     this.OPTION(() =>
@@ -194,6 +198,7 @@ export class TypeGrammar extends ExpressionGrammar {
         {
           ALT: () => {
             fields = this.SUBRULE(this.parameters);
+            this.ACTION(() => this.checkDeclaredName(name));
           },
         },
       ]),

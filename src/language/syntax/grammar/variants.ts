@@ -60,7 +60,8 @@ export abstract class VariantGrammar extends RunGrammar {
   /** A top-level item of a unit: a declaration, or an edit of the base model. */
   protected readonly unitEntry = this.RULE("unitEntry", (): Declaration | VariantEdit => {
     // `process Name {` without `as` reopens a process of the base model.
-    const isOpened = () => this.isVariant && this.sees(3, LeftBrace);
+    const isOpened = () => this.isVariant && this.sees(this.distanceAfterName(2), LeftBrace);
+    this.isReplacing = this.sees(1, keywords.replace);
     return this.OR<Declaration | VariantEdit>({
       ERR_MSG: "a declaration",
       DEF: [
@@ -158,7 +159,7 @@ export abstract class VariantGrammar extends RunGrammar {
           return { kind: "refines", target: this.SUBRULE3(this.name) };
         },
       },
-      { ALT: () => ({ kind: "name", name: this.SUBRULE4(this.name) }) },
+      { ALT: () => ({ kind: "name", name: this.SUBRULE4(this.qualifiedName) }) },
     ]);
   });
 
@@ -167,7 +168,7 @@ export abstract class VariantGrammar extends RunGrammar {
     const body: (FieldDeclaration | CodeDeclaration)[] = [];
     const edits: ProcessEdit[] = [];
     const first = this.CONSUME(keywords.process);
-    const name = this.SUBRULE(this.name);
+    const name = this.SUBRULE(this.qualifiedName);
     this.CONSUME(LeftBrace);
     const items = this.processItems(name, undefined, () =>
       this.OR<FieldDeclaration | CodeDeclaration | ProcessEdit>({

@@ -54,7 +54,7 @@ export const declarationWords: ReadonlySet<string> = new Set([
 ]);
 
 /** These start declarations too, but must not close brackets, since a valid model may start any line with such a name. */
-const proofWords: ReadonlySet<string> = new Set(["lemma", "proof", "loop", "after"]);
+const proofWords: ReadonlySet<string> = new Set(["lemma", "proof", "loop", "after", "include"]);
 
 export const mayStartDeclaration = (word: string): boolean => declarationWords.has(word) || proofWords.has(word);
 

@@ -81,6 +81,7 @@ const contextualWords = [
   "object",
   "op",
   "history",
+  "include",
   "check",
   "checks",
   "expect",

@@ -83,6 +83,10 @@ export class DeclarationPrinter extends StatementPrinter {
         const settings = d.settings ? [" with ", this.settings(d.settings, { ...d.span, start: d.by.span.end })] : "";
         return ["history ", d.name.text, ": ", d.object.text, " by ", d.by.text, settings];
       }
+      case "include": {
+        const settings = d.settings ? [" with ", this.settings(d.settings, { ...d.span, start: d.name.span.end })] : "";
+        return ["include ", d.model.text, " as ", d.name.text, settings];
+      }
       case "check": {
         const { family } = d;
         const before = family?.where ?? family?.binders.at(-1)?.domain ?? d.name;

@@ -20,6 +20,7 @@ export type Declaration =
   | ConditionDeclaration
   | ObjectDeclaration
   | HistoryDeclaration
+  | IncludeDeclaration
   | CheckDeclaration
   | ProofDeclaration
   | RunDeclaration;
@@ -269,6 +270,14 @@ export interface HistoryDeclaration extends Declared {
   readonly name: Name;
   readonly object: Name;
   readonly by: Name;
+  readonly settings?: readonly Setting[];
+}
+
+/** `include Log as Data with { Entry = Record, Slots = 2 }`. Linking adds the declarations of `Log` after it. */
+export interface IncludeDeclaration extends Declared {
+  readonly kind: "include";
+  readonly model: Name;
+  readonly name: Name;
   readonly settings?: readonly Setting[];
 }
 

@@ -72,7 +72,13 @@ export type BinaryOperator =
 export type Expression =
   | { readonly kind: "integer"; readonly value: number; readonly span: Span }
   | { readonly kind: "boolean"; readonly value: boolean; readonly span: Span }
-  | { readonly kind: "name"; readonly name: string; readonly span: Span }
+  | {
+      readonly kind: "name";
+      readonly name: string;
+      /** Set by linking on a name of the includer in a component's text, which no local or field there hides. */
+      readonly isTopLevel?: true;
+      readonly span: Span;
+    }
   | {
       readonly kind: "unary";
       readonly operator: UnaryOperator;

@@ -1,7 +1,7 @@
 /** The leaves of the syntax tree: names, strings, comments and citations. */
 import type { Span } from "../../../base/source/index.ts";
 
-/** An identifier and its location. */
+/** An identifier and its location. The name of a part of a component has dots: `Data.Append`. */
 export interface Name {
   readonly text: string;
   readonly span: Span;
