@@ -11,7 +11,7 @@ import { endsInStuttering, loopStart } from "./behaviours/behaviour.ts";
 import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { type Snapshot, snapshot } from "./formatted-trace.ts";
-import { actionText } from "./text/label.ts";
+import { abstractStepText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 
 /** Returns the fairness conditions of the abstract model. */
@@ -173,8 +173,6 @@ export function explainFairnessViolation(
       return "value" in result ? [result.value] : [];
     });
   const labels = images.flatMap((state) => new AbstractSteps(machine, state).enabled(condition));
-  const text = (label: Step["label"]) =>
-    label.self === undefined ? actionText(label, show) : `${label.self}.${actionText(label, show)}`;
   const here = images.at(-1);
   return {
     model: machine.model.name,
@@ -182,6 +180,6 @@ export function explainFairnessViolation(
     strength: condition.strength,
     span: condition.family.span,
     here: here && snapshot(here, machine),
-    enabled: [...new Set(labels.map(text))],
+    enabled: [...new Set(labels.map((label) => abstractStepText(label, show)))],
   };
 }

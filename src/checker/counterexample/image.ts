@@ -12,7 +12,7 @@ import { type Snapshot, snapshot } from "./formatted-trace.ts";
 import type { LastWrite } from "./origins.ts";
 import { stateChanges } from "./text/changes.ts";
 import { oneLine } from "./text/expressions.ts";
-import { actionText } from "./text/label.ts";
+import { abstractStepText, arrow, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 
 export interface RefinementExplanation {
@@ -29,6 +29,8 @@ export interface RefinementExplanation {
     readonly refusal?: { readonly reason: string; readonly span: Span; readonly values: readonly string[] };
     /** The changes that the action would make. Empty if it would lead to the same state. */
     readonly instead: readonly string[];
+    /** Set if the changes are unknown: the name of the wanted message that the action sends. */
+    readonly sends?: string;
     readonly span: Span;
     /** The variables that the action reads and the last step leaves unchanged, and the steps that last changed them. */
     readonly inputs: Snapshot["groups"];
@@ -65,13 +67,13 @@ function nearestOf(image: Image, before: State, after: State, trace: Trace): Ref
   const { machine } = image;
   const found = image.nearest(before, after);
   if (!found) return undefined;
-  const { label, refusal, target } = found;
+  const { label, refusal, target, sends } = found;
   const show = valueFormatter(machine);
   const inputs = variablesReadBy(label, machine).filter(({ variable, owner }) =>
     is(before.get(variable, owner), after.get(variable, owner)),
   );
   return {
-    action: label.self === undefined ? actionText(label, show) : `${label.self}.${actionText(label, show)}`,
+    action: abstractStepText(label, show),
     refusal: refusal && {
       reason: refusal.reason,
       span: refusal.span,
@@ -81,6 +83,7 @@ function nearestOf(image: Image, before: State, after: State, trace: Trace): Ref
         .map(({ text, shown }) => `${text} = ${shown}`),
     },
     instead: machine.key(target) === machine.key(after) ? [] : changesBetween(before, target, machine),
+    ...(sends && { sends: sends.name }),
     span: label.action.span,
     inputs: [...groupBy(inputs, ({ owner = "" }) => owner)].flatMap(([owner, own]) => {
       const others = machine.model.variables.filter((other) => !own.some(({ variable }) => variable === other));
@@ -113,5 +116,20 @@ function variablesReadBy(
   });
 }
 
-const changesBetween = (before: State, after: State, machine: Machine): readonly string[] =>
-  stateChanges(machine.model, before, after, undefined, valueFormatter(machine));
+/** The changes of variables, and then the new messages. */
+function changesBetween(before: State, after: State, machine: Machine): readonly string[] {
+  const { model } = machine;
+  const show = valueFormatter(machine);
+  const parcelsOf = (state: State) => model.networks.flatMap(({ id }) => state.envelopes(id));
+  const known = new Set(parcelsOf(before).map(({ text }) => text));
+  const sent = parcelsOf(after).flatMap(({ envelope, text }) => (known.has(text) ? [] : envelope));
+  const groups = groupBy(sent, (envelope) => `${envelope.from} ${messageText(envelope, show)}`);
+  const arrows = [...groups.values()].map((same) =>
+    arrow(
+      same[0]!,
+      same.map(({ to }) => to),
+      show,
+    ),
+  );
+  return [...stateChanges(model, before, after, undefined, show), ...arrows];
+}

@@ -317,8 +317,10 @@ export function withImages(
   naming?: Naming,
 ): ImagedGraph | CapacityOverflow {
   const behaviours = images.map((image) => new AbstractEngine(graph, image, images[0]!.from));
-  const crowded = behaviours.find((behaviour) => behaviour.crowded !== undefined)?.crowded;
-  if (crowded !== undefined) return { kind: "crowded", crowded: model.networks.length + crowded };
   const abstract = new Map(fairRefinements(model).map((one, at) => [one, behaviours[at]!]));
+  for (const [{ abstraction }, behaviour] of abstract) {
+    const offset = model.networks.length - abstraction!.model.networks.length;
+    if (behaviour?.crowded !== undefined) return { kind: "crowded", crowded: offset + behaviour.crowded };
+  }
   return { graph, numberOf, failed, abstract, naming };
 }

@@ -49,7 +49,8 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
     });
   };
   for (const { name, type, process, span } of model.variables) measure(name, type, process?.members.length ?? 1, span);
-  for (const { abstraction } of model.properties) if (abstraction) found.push(...limitsOf(abstraction.model));
+  for (const { abstraction } of model.properties)
+    if (abstraction) found.push(...limitsOf(abstraction.model), ...envelopeLimitsOf(abstraction.model));
   for (const message of model.messages) measure(message.name, contentType(message), 1, message.span);
   if (found.length > 0) return found;
   const formulas = model.properties.map(({ formula }) => formula);
@@ -123,4 +124,16 @@ function domainsIn(holder: CodeHolder): readonly Domain[] {
   const none = new Set<Expr>();
   for (const code of codeOf(holder)) visit(code, none);
   return [...found];
+}
+
+/** An image has one bit for each envelope that the abstract model could send. */
+function envelopeLimitsOf(abstract: Model): readonly Diagnostic[] {
+  const shapes = new Shapes(abstract, makeCapacities(abstract, []).items);
+  const countOf = ({ from, to, fields }: Message) => shapes.product([from, to, ...fields.map(({ type }) => type)]);
+  return abstract.networks.flatMap(({ id, span }): readonly Diagnostic[] => {
+    const carried = abstract.messages.filter(({ network }) => network === id);
+    if (carried.reduce((sum, message) => sum + countOf(message), 0) <= maxBits) return [];
+    const message = `the abstract model ${abstract.name} has too many possible messages`;
+    return [{ rule: "state-size", span, message, expected: `at most ${maxBits} on one network`, hint }];
+  });
 }

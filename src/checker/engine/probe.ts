@@ -137,7 +137,7 @@ export const assembleImages = (compiled: CompiledModel, frame: number): Readonly
       {
         address: frame + offset,
         abstract: assembleProbe(layout, []),
-        capacityIdOffset: compiled.layout.model.networks.length,
+        capacityIdOffset: compiled.layout.model.networks.length - layout.model.networks.length,
       },
     ]),
   );

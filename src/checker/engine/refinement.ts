@@ -5,16 +5,19 @@
  */
 
 import { assert } from "../../base/support/index.ts";
-import type { Property } from "../../language/ir/index.ts";
+import { abstractMessagesOf, mappedValuesOf, type Property } from "../../language/ir/index.ts";
 import type { ImageBuffer } from "./code/compiled-model.ts";
 import { evaluate } from "./code/evaluate.ts";
 import { packWords } from "./code/packing.ts";
 import { type Address, addressCode, offsetBy } from "./code/representation.ts";
 import { type Compilation, Routine, type Scope } from "./code/routine.ts";
-import { copyCells, sameCells } from "./code/values.ts";
+import { clearCells, copyCells, hold, put, sameCells } from "./code/values.ts";
 import { type Layout, layOutAbstraction } from "./layout/layout.ts";
+import { cellsOfNetwork, contentType } from "./layout/plan.ts";
 import { memoize, notPassed, type PropertyFunction, statesOfStep } from "./memo/properties.ts";
-import { convertInto } from "./values/conversion.ts";
+import { bitAt, bitOf, contentOrdinal, type Envelope, endOrdinal } from "./network/envelopes.ts";
+import { eachInBits, eachInSlots } from "./symmetry/images.ts";
+import { convert, convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, local } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
@@ -84,6 +87,7 @@ export function imageWriter(
   const cells = routine.temporary(layout.cellCount);
   const write = (state: Code, to: Address): Code => [
     evaluateInto({ routine, state, past: state, changes: false, names: new Map() }, layout, property, cells),
+    copyEnvelopes(routine, state, concrete, layout, cells),
     packAll(layout, cells, to),
   ];
   return { wordCount: layout.wordCount, write };
@@ -92,15 +96,46 @@ export function imageWriter(
 /**
  * Evaluates the refinement mapping in a state, and writes the values to the cells of the abstract model's variables.
  */
-function evaluateInto(scope: Scope, { model, plan }: Layout, { formula }: Property, cells: Address): Code {
-  assert(formula.kind === "tuple", "a mapping is a tuple");
+function evaluateInto(scope: Scope, { model, plan }: Layout, property: Property, cells: Address): Code {
   const cellIndices = model.variables.flatMap((variable) => {
     const { cell, stride } = plan.variables.get(variable) ?? { cell: 0, stride: 0 };
     return Array.from({ length: variable.process?.members.length ?? 1 }, (_none, member) => cell + member * stride);
   });
-  return formula.items.map((item, at) =>
+  return mappedValuesOf(property).map((item, at) =>
     convertInto(scope.routine, offsetBy(cells, 4 * (cellIndices[at] ?? 0)), evaluate(item, scope), item.type),
   );
+}
+
+/** Fills the abstract model's networks with the envelopes of the messages that both models have. */
+function copyEnvelopes(routine: Routine, state: Code, concrete: Layout, { model, plan }: Layout, cells: Address): Code {
+  const messages = abstractMessagesOf(concrete.model, model);
+  const copy = ({ message: own, from, to, content }: Envelope): Code => {
+    const message = messages.get(own);
+    if (!message) return [];
+    const network = plan.networks[message.network];
+    assert(network?.kind === "bits", "an abstract network is a bitset");
+    const { before, value } = hold(routine, convert(routine, content, contentType(message)));
+    const [sender, receiver] = [endOrdinal(routine, message.from, from), endOrdinal(routine, message.to, to)];
+    const index = routine.local();
+    const { at, bit } = bitAt(routine, { state: addressCode(cells) }, network, local.get(index));
+    return [
+      before,
+      local.set(index, bitOf(routine, network, message, sender, receiver, contentOrdinal(routine, message, value))),
+      put(at, i32.or(i32.load(at.base, at.offset), i32.shl(i32.const(1), bit))),
+    ];
+  };
+  const sources = concrete.plan.networks.flatMap((network) => {
+    const shared = network.messages.filter((message) => messages.has(message));
+    for (const message of shared) routine.readsOf(state)?.addMessage(message, network);
+    if (shared.length === 0 || network.kind === "channels") return [];
+    return network.kind === "bits"
+      ? [eachInBits(routine, { ...network, messages: shared }, state, copy)]
+      : [eachInSlots(routine, network, state, copy)];
+  });
+  const clear = plan.networks.map((network) =>
+    clearCells(offsetBy(cells, 4 * network.cell), cellsOfNetwork(plan, network).length),
+  );
+  return [clear, sources];
 }
 
 function packAll({ plan, cellCount }: Layout, cells: Address, words: Address): Code {

@@ -1,7 +1,7 @@
 /** Creates the `Machine` of a model, which is the interface through which other modules use the interpreter. */
-import { is, type List } from "immutable";
+import { is } from "immutable";
 import { assert } from "../../base/support/index.ts";
-import type { Expr, Model, Property } from "../../language/ir/index.ts";
+import { abstractMessagesOf, type Expr, type Model, mappedValuesOf, type Property } from "../../language/ir/index.ts";
 import { blockedIn, expand } from "./actions/expand.ts";
 import { take } from "./actions/take.ts";
 import { evaluatorOf } from "./evaluate.ts";
@@ -53,16 +53,23 @@ export function createMachine(model: Model, observer?: Observer): Machine {
   const refinementOf = (property: Property): Refinement => {
     const cached = refinements.get(property);
     if (cached) return cached;
-    const { abstraction, formula } = property;
-    assert(abstraction, "only a refinement has an image");
-    const valuesOf = (state: State) => {
+    assert(property.abstraction, "only a refinement has an image");
+    const abstract = property.abstraction.model;
+    const abstractUniverse = new Universe(abstract);
+    const [values, messages] = [mappedValuesOf(property), [...abstractMessagesOf(model, abstract)]];
+    const imageOf = (state: State) => {
       const view = stored(state);
-      return attempt(
-        () => evaluate(formula, new Scope(evaluator, view, { locals, memo: memoOf(view) })) as List<Value>,
-      );
+      const scope = new Scope(evaluator, view, { locals, memo: memoOf(view) });
+      const networks = abstract.networks.map((network) => {
+        const envelopes = messages.flatMap(([own, message]) =>
+          message.network === network.id ? view.parcelsOf(own).map(({ envelope }) => ({ ...envelope, message })) : [],
+        );
+        return parcelsFromEnvelopes(abstractUniverse, network, envelopes);
+      });
+      const slots = () => values.map((value) => evaluate(value, scope));
+      return attempt(() => new StoredState(abstractUniverse, slots(), networks));
     };
-    const abstract = abstraction.model;
-    const refinement = new Refinement(createMachine(abstract), evaluatorOf(new Universe(abstract)), valuesOf);
+    const refinement = new Refinement(createMachine(abstract), evaluatorOf(abstractUniverse), imageOf);
     refinements.set(property, refinement);
     return refinement;
   };

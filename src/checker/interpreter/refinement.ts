@@ -1,15 +1,15 @@
 /**
- * Checks that a model refines another. The mapping gives each concrete state an image, which assigns values to the
- * abstract model's variables. Each step must either leave the image unchanged or be a step of the abstract model. Each
+ * Checks that a model refines another. The mapping gives each concrete state an image, which is a state of the
+ * abstract model. Each step must either leave the image unchanged or be a step of the abstract model. Each
  * abstract state is expanded once, and the keys of its successors are cached.
  */
-import type { List } from "immutable";
 import { nearest } from "./actions/nearest.ts";
 import type { Evaluator } from "./expressions/scope.ts";
 import type { Evaluation, Image, Machine } from "./machine.ts";
-import { StoredState } from "./states/state.ts";
+import type { StoredState } from "./states/state.ts";
 import type { ClosestAction, Failure, State } from "./states/steps.ts";
-import type { Value } from "./values/values.ts";
+
+type Mapping = (state: State) => { readonly value: StoredState } | { readonly failure: Failure };
 
 interface KeyedState {
   readonly state: StoredState;
@@ -19,21 +19,17 @@ interface KeyedState {
 export class Refinement implements Image {
   readonly machine: Machine;
   readonly #evaluator: Evaluator;
-  readonly #valuesOf: (state: State) => { readonly value: List<Value> } | { readonly failure: Failure };
+  readonly #mapping: Mapping;
   readonly #images = new WeakMap<State, KeyedState>();
   /** The keys of the successors of each abstract state, by its key. */
   readonly #successors = new Map<string, ReadonlySet<string>>();
   #initial: ReadonlySet<string> | undefined;
 
-  /** `evaluator` belongs to the abstract model. `valuesOf` computes the abstract variables from a concrete state. */
-  constructor(
-    machine: Machine,
-    evaluator: Evaluator,
-    valuesOf: (state: State) => { readonly value: List<Value> } | { readonly failure: Failure },
-  ) {
+  /** `evaluator` belongs to the abstract model. `mapping` computes the image of a concrete state. */
+  constructor(machine: Machine, evaluator: Evaluator, mapping: Mapping) {
     this.machine = machine;
     this.#evaluator = evaluator;
-    this.#valuesOf = valuesOf;
+    this.#mapping = mapping;
   }
 
   of(state: State): { readonly value: State } | { readonly failure: Failure } {
@@ -77,10 +73,9 @@ export class Refinement implements Image {
   #imageOf(state: State): { readonly value: KeyedState } | { readonly failure: Failure } {
     const known = this.#images.get(state);
     if (known) return { value: known };
-    const values = this.#valuesOf(state);
-    if ("failure" in values) return values;
-    const image = new StoredState(this.#evaluator.universe, values.value.toArray(), []);
-    const seen = { state: image, key: this.machine.key(image) };
+    const image = this.#mapping(state);
+    if ("failure" in image) return image;
+    const seen = { state: image.value, key: this.machine.key(image.value) };
     this.#images.set(state, seen);
     return { value: seen };
   }

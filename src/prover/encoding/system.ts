@@ -1,6 +1,7 @@
 /** A model as a transition system in logic: its states, initial states, steps and properties. */
 import {
   type Action,
+  abstractMessagesOf,
   allCodeIn,
   type CodeHolder,
   conjunctsOf,
@@ -8,12 +9,13 @@ import {
   type Expr,
   type Message,
   type Model,
+  mappedValuesOf,
   mentions,
   type Property,
   type TrialSlice,
   type Variable,
 } from "../../language/ir/index.ts";
-import { all, and, andThen, any, False, ite, literal, not, or, type Term, True } from "../logic/index.ts";
+import { all, and, andThen, any, False, ite, not, or, same, type Term, True } from "../logic/index.ts";
 import { contains } from "./collections.ts";
 import { isOfShape, isWithinMaxima } from "./counting.ts";
 import { isDefined } from "./errors.ts";
@@ -131,20 +133,29 @@ export class System {
     return within(property.span, () => {
       refuseEnabled(property.abstraction!.model.actions, "an abstract model");
       const abstract = new System(property.abstraction!.model, this.evaluator.types);
-      const target = this.#imageOf(property, state);
+      const target = this.#imageOf(property, state, abstract);
       const isTarget = (other: State) => all([...target].map(([slot, value]) => equal(other.get(slot)!, value)));
       const startsThere = (run: Run) => {
         abstract.#initialize(run, target);
         return run.reached();
       };
+      // The proof starts with empty networks too, so the initial messages need no comparison.
       if (!old) return Run.forSomeChoices("exclude", startsThere);
-      const source = this.#imageOf(property, old);
+      const source = this.#imageOf(property, old, abstract);
       const leadsThere = (action: Action) =>
         Run.forSomeChoices("exclude", (run) => {
           const after = abstract.#take(action, source, run);
-          return run.reached(isTarget(after));
+          // This follows from `isTarget`. It names the step's own envelopes, by which the solver finds its choices.
+          const { networks } = abstract.evaluator;
+          const differs = someOf(run.envelopes, ({ message, some }) =>
+            some((one) => not(same(networks.has(after, message, one), networks.has(target, message, one)))),
+          );
+          return run.reached(and(not(differs), isTarget(after)));
         });
-      return or(isTarget(source), someOf(abstract.#model.actions, leadsThere));
+      return and(
+        this.#showsAllMessages(state, abstract),
+        or(isTarget(source), someOf(abstract.#model.actions, leadsThere)),
+      );
     });
   }
 
@@ -161,9 +172,22 @@ export class System {
     );
   }
 
+  /** Whether the image has every message that it should. The types of the two models may differ at other sizes. */
+  #showsAllMessages(state: State, abstract: System): Term {
+    const messages = [...abstractMessagesOf(this.#model, abstract.#model)];
+    return not(
+      someOf(messages, ([message, theirs]) =>
+        this.evaluator.networks.someInFlight(state, { message, fields: [] }, (envelope) =>
+          not(fits(envelope, abstract.evaluator.networks.shapeOf(theirs))),
+        ),
+      ),
+    );
+  }
+
   /** The expression for each abstract variable. The formula repeats that of a process for each of today's members. */
-  #mappingOf({ formula, abstraction, span }: Property): readonly (readonly [Variable, Expr])[] {
-    const items = formula.kind === "tuple" ? [...formula.items] : [];
+  #mappingOf(property: Property): readonly (readonly [Variable, Expr])[] {
+    const { abstraction, span } = property;
+    const items = [...mappedValuesOf(property)];
     return abstraction!.model.variables.map((variable) => {
       const [item] = items.splice(0, variable.process?.members.length ?? 1);
       if (item && !variable.process) return [variable, item];
@@ -171,13 +195,17 @@ export class System {
     });
   }
 
-  #imageOf(property: Property, state: State): State {
+  #imageOf(property: Property, state: State, abstract: System): State {
     const { evaluator } = this;
     const slots = this.#mappingOf(property).map(([variable, expr]) => {
       const valueFor = (self?: Value) => evaluator.value(expr, { ...frameOf(state), self });
       return [slotOf(variable), this.#forEachOwner(variable, valueFor)] as const;
     });
-    return new Map([...slots, ["end of channels", literal(1)]]);
+    const { networks } = abstract.evaluator;
+    return [...abstractMessagesOf(this.#model, abstract.#model)].reduce<State>(
+      (image, [own, message]) => networks.change(image, message, (one) => evaluator.networks.has(state, own, one)),
+      new Map([...slots, ...networks.slots("empty")]),
+    );
   }
 
   #forEachOwner({ process }: Variable, valueFor: (self?: Value) => Value): Value {

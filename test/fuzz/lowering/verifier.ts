@@ -124,7 +124,11 @@ class Verifier {
       const items = abstraction.model.variables.flatMap(
         ({ process, type }) => process?.members.map(() => type) ?? [type],
       );
-      this.#rules.fits(formula, { kind: "tuple", items }, "mapping");
+      const envelopes = abstraction.model.messages.map(({ from, to, fields }) => {
+        const item = { kind: "tuple", items: [from, to, ...fields.map(({ type }) => type)] } as const;
+        return { kind: "set", item } as const;
+      });
+      this.#rules.fits(formula, { kind: "tuple", items: [...items, ...envelopes] }, "mapping");
       this.#rules.errors.push(...new Verifier(abstraction.model).errors());
     }
   }

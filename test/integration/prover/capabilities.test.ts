@@ -32,6 +32,12 @@ const lease = `${nodes(`volatile timer lease: 0..N
     urgent action release when expired(lease) { held := False; stop lease }`)}
   invariant Claim: ∀ p ∈ Node: p.held → running(p.lease) ∨ expired(p.lease)`;
 
+const echo = (handlers: string) => `message Ask { n: 1..N } from Client to Server
+  message Tell { n: 1..N } from Server to Client
+  network set
+  process Client as c[1..N] { action ask(n in 1..N) { send Ask { n } to server } }
+  process Server as server { ${handlers} }`;
+
 const models: Record<string, string> = {
   "two majorities intersect": `${votes}
     invariant Claim: ¬(isQuorum(yes) ∧ isQuorum(no))`,
@@ -170,6 +176,13 @@ const models: Record<string, string> = {
     state halves: 0..2 * N = 0
     action add when halves < 2 * N { halves += 1 }
     refines Example with { N = N, total = halves div 2 }`,
+  "a refinement with messages": `${echo("on Ask { broadcast Tell { n: msg.n } }")}
+    model Relay
+    param N = 3
+    message Note { n: 1..N } from Server to Server
+    ${echo("on Ask { send Note { n: msg.n } to self }\n on Note { broadcast Tell { n: msg.n } }")}
+    lemma Asked: ∀ n ∈ 1..N: sent(Note { n }) → sent(Ask { n })
+    refines Example with { N = N }`,
 };
 
 it.each(Object.entries(models))("proves %s", async (_, body) => {

@@ -42,6 +42,13 @@ export function actionText(label: Label, show: Show): string {
   return `${label.action.name}${values === "" ? "" : `(${values})`}${picks}`;
 }
 
+/** Formats a step of an abstract model with its process: `r1.commit`, `server.on Put{key: k1} from c1`. */
+export function abstractStepText(label: Label, show: Show): string {
+  const { self, envelope, action } = label;
+  const name = envelope ? `on ${messageText(envelope, show)} from ${envelope.from}` : action.name;
+  return `${self === undefined ? "" : `${self}.`}${actionText({ ...label, action: { ...action, name } }, show)}`;
+}
+
 /** Formats the parameter values, in order. */
 export function parameterTexts(label: Label, show: Show): readonly string[] {
   return label.parameters.map((parameter, index) => show(parameter.value, label.action.parameters[index]?.local.type));

@@ -17,6 +17,7 @@ import {
   type PlanOptions,
   type SlotsPlan,
 } from "./plan.ts";
+import { maxBits } from "./shapes.ts";
 
 interface PlainEnvelope {
   readonly message: Message;
@@ -89,10 +90,11 @@ export function layOut(model: Model, options: PlanOptions = {}): Layout {
 
 /**
  * Lays out the abstract model of a refinement. It uses the same process numbers and capacities as the concrete model,
- * so values of the same type have the same representation in both.
+ * so values of the same type have the same representation in both. Its networks are bitsets, which cannot overflow.
  */
 export function layOutAbstraction({ plan }: Layout, { model }: Abstraction): Layout {
-  return layOut(model, { slots: capacityList(plan.capacities) });
+  const slots = [...model.networks.map(() => undefined), ...capacityList(plan.capacities)];
+  return layOut(model, { slots, maxEnvelopeBits: maxBits });
 }
 
 /**

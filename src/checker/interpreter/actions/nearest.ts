@@ -2,9 +2,10 @@
  * Finds the action that comes closest to leading from one state to another, to explain a refinement violation. Disabled
  * actions are run too, to see where they would lead. The closest action matches the wanted state in the most variables.
  * In a tie, the action that changes the same variables wins, and then a disabled one, because its guard is the better
- * explanation.
+ * explanation. If no action comes close, a blocked one that sends a wanted type of message is the next best.
  */
 import { is } from "immutable";
+import { allCodeIn } from "../../../language/ir/index.ts";
 import { contributingValues } from "../expressions/contributing-values.ts";
 import { type Evaluator, Scope } from "../expressions/scope.ts";
 import { StoredState } from "../states/state.ts";
@@ -17,19 +18,26 @@ import { endings } from "./run.ts";
 export function nearest(evaluator: Evaluator, before: StoredState, after: StoredState): ClosestAction | undefined {
   const { universe } = evaluator;
   let best: (ClosestAction & { readonly rank: readonly number[] }) | undefined;
-  const maxDistance = distanceOf(before, after);
+  let sender: ClosestAction | undefined;
+  const changed = differencesOf(before, after);
+  const wanted = after.networks.flat().flatMap(({ envelope, text }) => (changed.has(text) ? envelope : []));
+  const maxDistance = changed.size;
   const locals = new Map<number, Value>();
   for (const action of universe.model.actions) {
+    const sent = allCodeIn(action.body).flatMap((code) => (code.kind === "send" ? code.message : []));
     for (const self of actors(action)) {
+      const sends = wanted.find(({ from, message }) => from === self && sent.includes(message))?.message;
       const scope = new Scope(evaluator, before, { self, locals });
       const visit = (instance: Instance, status: InstanceStatus): void => {
         if (instance.parameters.length < action.parameters.length) return;
         endings(instance, scope, ({ kind, branch }) => {
+          const refusal = refusalOf(status, kind === "blocked" ? branch.blocked : undefined, scope);
+          if (sends && refusal && kind !== "completed")
+            sender ??= { label: labelOf(instance, branch), target: before, refusal, sends };
           if (kind === "failed" || (kind === "blocked" && status.kind !== "ready")) return;
           const target = new StoredState(universe, branch.slots, branch.networks);
           if (distanceOf(target, before) === 0) return;
           const distance = distanceOf(target, after);
-          const refusal = refusalOf(status, kind === "blocked" ? branch.blocked : undefined, scope);
           const rank = [distance, changedByOnlyOne(before, target, after), refusal ? 0 : 1];
           const isBetter = best === undefined || isLower(rank, best.rank);
           if (distance <= maxDistance && isBetter) best = { label: labelOf(instance, branch), target, refusal, rank };
@@ -38,18 +46,24 @@ export function nearest(evaluator: Evaluator, before: StoredState, after: Stored
       eachInstance(action, self, scope, visit, { unguarded: true });
     }
   }
-  return best;
+  return best ?? sender;
 }
 
-/** Counts the slots in which two states differ. */
-function distanceOf(left: StoredState, right: StoredState): number {
-  return left.slots.reduce<number>((sum, value, at) => sum + (is(value, right.slots[at]) ? 0 : 1), 0);
+/** The slots in which two states differ, and the envelopes that only one of them has. */
+function differencesOf(left: StoredState, right: StoredState): ReadonlySet<number | string> {
+  const envelopesOf = ({ networks }: StoredState) => new Set(networks.flat().map(({ text }) => text));
+  const slots = [...left.slots.keys()].filter((at) => !is(left.slots[at], right.slots[at]));
+  return new Set([...slots, ...inOnlyOne(envelopesOf(left), envelopesOf(right))]);
 }
 
-/** Counts the slots that exactly one of two successors of `before` changes. */
-function changedByOnlyOne(before: StoredState, left: StoredState, right: StoredState): number {
-  return before.slots.filter((value, at) => is(value, left.slots[at]) !== is(value, right.slots[at])).length;
-}
+const inOnlyOne = <Item>(left: ReadonlySet<Item>, right: ReadonlySet<Item>): readonly Item[] =>
+  [...left, ...right].filter((item) => left.has(item) !== right.has(item));
+
+const distanceOf = (left: StoredState, right: StoredState): number => differencesOf(left, right).size;
+
+/** Counts the slots and envelopes that exactly one of two successors of `before` changes. */
+const changedByOnlyOne = (before: StoredState, left: StoredState, right: StoredState): number =>
+  inOnlyOne(differencesOf(before, left), differencesOf(before, right)).length;
 
 function isLower(rank: readonly number[], other: readonly number[]): boolean {
   const at = rank.findIndex((value, index) => value !== other[index]);

@@ -277,4 +277,6 @@ export interface ClosestAction {
   readonly target: State;
   /** Why the action is disabled. If absent, it is enabled but leads to a different state. */
   readonly refusal?: Omit<Refusal, "label">;
+  /** Set if the action is blocked before its effect is known. It was chosen because it sends this wanted message. */
+  readonly sends?: Message;
 }

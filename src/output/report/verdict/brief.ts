@@ -18,14 +18,14 @@ export function briefExplanation(explanation: Explanation): Explanation {
   };
 }
 
-/** Of the processes whose image has not changed, keeps only what the nearest action reads. */
+/** Of the processes whose image has not changed, keeps only what the nearest action reads. The steps show the messages. */
 function withoutUnchanged(image: RefinementExplanation): RefinementExplanation {
   const { before, after, nearest } = image;
   if (!before) return image;
   const valuesIn = ({ groups }: Snapshot, owner: string): string | undefined =>
     groups.find((group) => group.owner === owner)?.values.join("\n");
   const brief = (state: Snapshot): Snapshot => ({
-    ...state,
+    inFlight: [],
     groups: state.groups.flatMap((group) =>
       valuesIn(before, group.owner) === valuesIn(after, group.owner)
         ? (nearest?.inputs.filter(({ owner }) => owner === group.owner) ?? [])

@@ -251,17 +251,17 @@ function refinementRemarks(
   const seen = before ? `no step of ${model} matches the last step` : `this is not an initial state of ${model}`;
   const remarks = [
     strong("image", `under this mapping, ${seen}`, {
-      states: after.groups.length > 0 ? sideBySide(before, after, "start") : [],
+      states: after.groups.length + after.inFlight.length > 0 ? sideBySide(before, after, "start") : [],
     }),
     ...faint("change", changes),
   ];
   if (!before) return remarks;
-  if (!nearest) return [...remarks, strong("near", `no action of ${model} changes any of these variables`)];
-  const { action, refusal, instead } = nearest;
+  if (!nearest) return [...remarks, strong("near", `no action of ${model} makes any of these changes`)];
+  const { action, refusal, instead, sends } = nearest;
   const { span } = refusal ?? nearest;
   const does =
     instead.length === 0 ? "would make this change" : `would make a different change: ${instead.join(" · ")}`;
-  const text = `${action} ${does}${refusal ? `, but ${refusal.reason}` : ""}   (${lineName(span, path)})`;
+  const text = `${action} ${sends ? `can send ${sends}` : does}${refusal ? `, but ${refusal.reason}` : ""}   (${lineName(span, path)})`;
   return [...remarks, strong("near", text, { span, values: refusal?.values })];
 }
 
@@ -283,6 +283,7 @@ const sideBySide = (before: Snapshot | undefined, after: Snapshot, alone: string
     const old = before && (before.groups.find((group) => group.owner === owner)?.values ?? []);
     return [[owner === "" ? "model" : owner], ...(old ? [old] : []), values];
   }),
+  ...(after.inFlight.length > 0 ? [[["sent"], ...(before ? [before.inFlight] : []), after.inFlight]] : []),
 ];
 
 /** Remarks on a full network: its declaration, its contents, and the `overflow` clauses that the model could use. */

@@ -51,7 +51,10 @@ function formulaOn(trace: Trace, property: Property | TemporalProperty, machine:
     // For a refinement, show the state of the abstract model.
     const image = machine.image(property);
     const mapped = image.of(state);
-    return { holds, values: "value" in mapped ? qualifiedValues(stateData(mapped.value, image.machine)) : [] };
+    if ("failure" in mapped) return { holds, values: [] };
+    const data = stateData(mapped.value, image.machine);
+    const sent = { name: "sent messages", value: data.inFlight.join(" · ") || "none" };
+    return { holds, values: [...qualifiedValues(data), ...(image.machine.model.messages.length > 0 ? [sent] : [])] };
   };
 }
 

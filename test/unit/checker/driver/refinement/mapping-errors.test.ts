@@ -50,7 +50,7 @@ refines Upper with { A = P, B = P, A.u = y, B.v = y }`,
     lower('refines Upper only { Up } with { level = x, Node.mode = Off } except Up because "no"'),
     ["refinement", "refinement"],
   ],
-  "an abstract model with messages": [
+  "an abstract model with messages that are not on a `network set`": [
     `model Upper
 message Hello from P to P
 process P as p[1..2] { shared u: 0..1 = 0 on Hello { u := 1 } action say { broadcast Hello } }
