@@ -14,7 +14,8 @@ const archives: readonly (readonly [signature: string, name: string, command: st
 ];
 const startLength = 10;
 
-const [utf8, encoder] = [new TextDecoder(), new TextEncoder()];
+export const utf8 = new TextDecoder();
+const encoder = new TextEncoder();
 
 export const bytesOf = (text: string): Uint8Array => encoder.encode(text);
 

@@ -81,6 +81,19 @@ export function inputReaderTests(sample: Sample): void {
     );
   });
 
+  it("splits a whole block into the same lines as one byte at a time", () => {
+    const time = "2026-03-01T08:00:00Z";
+    const pieces = ["a", "\n", "\n", "\r", "\0", "\xc3", "\xa9", "\xef\xbb\xbf", "\xef\xbf\xbd"];
+    const piece = fc.constantFrom(...pieces, `\n${time} stdout P `, `\n${time} stdout F `, `\n${time} stderr P `);
+    fc.assert(
+      fc.property(fc.array(piece), (parts) => {
+        const bytes = Buffer.from(parts.join(""), "latin1");
+        expect([...readLines(sourceOf(bytes))]).toEqual([...readLines(sourceOf(bytes, 1))]);
+      }),
+      runs,
+    );
+  });
+
   it("throws only input errors on random bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600, size: "max" }), (bytes) => {
