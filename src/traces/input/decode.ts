@@ -34,10 +34,10 @@ export function utf8Blocks(open: ByteSource): Iterable<Uint8Array> {
 }
 
 /**
- * UTF-8 that is appended to UTF-16 decodes without an error, to characters beyond U+00FF and no line end. So the file
- * ends with such a character. If more UTF-16 follows, the last two appended bytes show: `}\n` becomes U+0A7D.
+ * UTF-8 that is appended to UTF-16 decodes without an error, into one line. Text has the bytes 09 to F7, so the file's
+ * last character is then in this range. If more UTF-16 follows, the appended line end shows: `}\n` becomes U+0A7D.
  */
-const appendedEnd = /[^\0-\xff]$/;
+const appendedEnd = /[\u0900-\uf7ff]$/;
 const appendedLineEnd = /[^\0-\xff\u0a00-\u0aff]{2}[\u0a00-\u0aff\u0d0a\u7d0a]/;
 
 function* fromUtf16(open: ByteSource, decoder: InstanceType<typeof TextDecoder>): Generator<Uint8Array> {

@@ -64,7 +64,7 @@ test("checks a model, also with Windows line endings", () => {
 test("rejects binary data without a stack trace", () => {
   const { status, stderr } = run(["bytes.spec"]);
   expect(status).toBe(150);
-  expect(stderr).toMatch(/^error\[not-text\] `bytes.spec`/);
+  expect(stderr).toMatch(/^bytes.spec:1:5 error\[not-text\] `bytes.spec` is not valid UTF-8/);
   expect(stderr).not.toMatch(/\bat .*\.js/);
 });
 

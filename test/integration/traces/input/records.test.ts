@@ -40,7 +40,7 @@ describe("encodings", () => {
 
   it("do not mistake other scripts in UTF-16 for a change", () => {
     const op = "订单已经上传 ありがとうございました上 “ਪੰਜਾਬੀ” ગુજરાતી 😊😊";
-    expect(read(Buffer.from(`\ufeff${op}\n{"op":"${op}"}`, "utf16le")).values).toEqual([{ op }]);
+    expect(read(Buffer.from(`\ufeff${op}\n{"op":"${op}"}\nконец`, "utf16le")).values).toEqual([{ op }]);
   });
 
   it("reject invalid bytes in a record, but not in a banner", () => {
