@@ -27,7 +27,7 @@ export const conform = {
       flag: "--gap <n>",
       library: types.integer(0),
       type: types.integer(0),
-      help: "maximum number of missing events in an open-ended gap (default: 8)",
+      help: "maximum number of missing events in an open-ended gap, or in one key (default: 8)",
     },
     work: {
       flag: "--work <n>",

@@ -78,6 +78,7 @@ export class KeyModel {
     this.partial = new PartialStates(
       this.moves,
       this.values,
+      fitted.bounds,
       search.starts.map(({ state }) => state),
     );
     const byzantineCount = ({ state }: SearchNode) => byzantineNodes(this.machine.model, state).size;

@@ -26,7 +26,10 @@ export interface Allowance extends Freedom {
   readonly faults?: SilentSteps["faults"];
   /** The maximum number of steps to try. */
   readonly maxSteps: number;
-  /** The number of lines that may be missing: in total, and directly before the event with some index. */
+  /**
+   * The number of lines that may be missing: in total, and directly before the event with some index. An infinite total
+   * needs a `partialStart`, and only a rejection is meaningful.
+   */
   readonly lost?: { readonly total: number; readonly before: (index: number) => number };
   /** Whether to ignore the limits on silent steps and faults. A rejection then holds for any number of them. */
   readonly hasUnlimitedSilence?: boolean;
@@ -57,6 +60,8 @@ export class KeyMoves implements SearchSpace {
   readonly hasSilent: boolean;
   /** Set if a step was discarded for a violation that is not certain. The key then cannot fail. */
   doubt: string | undefined;
+  /** Whether a larger total of lost lines would allow more steps. */
+  hasSpentLostLines = false;
   readonly #model: KeyModel;
   readonly #order: EventOrder;
   readonly #allowance: Allowance;
@@ -82,7 +87,10 @@ export class KeyMoves implements SearchSpace {
 
   isAtEnd(searchNode: SearchNode): boolean {
     const { logEnd } = this.#allowance;
-    return searchNode.explained === this.#order.events.length && !isOverdue(this.#model, searchNode, logEnd);
+    if (searchNode.explained < this.#order.events.length || isOverdue(this.#model, searchNode, logEnd)) return false;
+    const doubt = this.#model.partial.doubtAbout(searchNode.state);
+    if (doubt !== undefined) this.limits.add(doubt);
+    return doubt === undefined;
   }
 
   stateKey(state: State): string {
@@ -189,13 +197,18 @@ export class KeyMoves implements SearchSpace {
     const { lost } = this.#allowance;
     const index = from.within[0]!;
     const [total, inRow] = [from.faults.get(lostInTotal, 0), from.faults.get(lostInRow, 0)];
-    if (!lost || total >= lost.total || inRow >= lost.before(index)) return [];
-    const faults = from.faults.set(lostInTotal, total + 1).set(lostInRow, inRow + 1);
+    if (!lost || inRow >= lost.before(index)) return [];
+    this.hasSpentLostLines ||= total >= lost.total;
+    if (total >= lost.total) return [];
+    const isAnyNumber = lost.total === Infinity;
+    const faults = isAnyNumber ? from.faults : from.faults.set(lostInTotal, total + 1).set(lostInRow, inRow + 1);
     const { partial, moves } = this.#model;
     return this.machine.model.actions
       .filter(({ kind }) => nodeActionKinds.has(kind))
       .flatMap((action) =>
-        partial.has(from.state) ? partial.unloggedSteps(from.state, action) : moves.take(from, action, undefined),
+        partial.has(from.state)
+          ? partial.lostSteps(from.state, action, isAnyNumber)
+          : moves.take(from, action, undefined),
       )
       .filter(({ target }) => target !== from.state)
       .map((step) => ({

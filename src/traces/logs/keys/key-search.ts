@@ -21,6 +21,7 @@ export class KeySearch {
   readonly result: SearchResult;
   readonly doubt: KeyMoves["doubt"];
   readonly isExhausted: boolean;
+  readonly hasSpentLostLines: boolean;
   /** Undefined if the search only tests a doubt or an excuse, so that its path cannot make the key conform. */
   readonly witness: KeyWitness | undefined;
   /** The first event that was taken before one that precedes it in the sorted order. */
@@ -62,6 +63,7 @@ export class KeySearch {
       this.#assumed.all.push({ kind: "byzantine", member, before: undefined });
     this.doubt = moves.doubt;
     this.isExhausted = moves.isExhausted;
+    this.hasSpentLostLines = moves.hasSpentLostLines;
   }
 
   get faults(): readonly AssumedFault<KeyEvent>[] {
@@ -110,6 +112,6 @@ function startsOf(model: KeyModel, allowance: Allowance): readonly SearchNode[] 
   const { partial } = model;
   const { partialStart } = allowance;
   const starts = model.hasAdversary && allowance.faults ? model.starts : model.honestStarts;
-  if (partialStart === "unknown") return [{ ...starts[0]!, state: partial.start }];
+  if (partialStart === "unknown") return Array.from(partial.starts, (state) => ({ ...starts[0]!, state }));
   return partialStart ? starts.map((start) => ({ ...start, state: partial.from(start.state) })) : starts;
 }

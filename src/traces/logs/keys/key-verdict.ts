@@ -31,8 +31,8 @@ export type KeyVerdict =
 /** The default number of steps that one search of a key may try, and the number added for each of its events. */
 export const defaultStepsPerKey = 50_000;
 const stepsPerEvent = 20;
-/** The number of missing lines that are tried for one key where no version says how many there are. */
-const maxGuessedLines = 2;
+/** After this many missing lines, it is cheaper to ask first whether any number of them could explain a key. */
+const fewLines = 2;
 
 /**
  * Batches are split only for a key that needs it. The additional orders could exhaust the search of a key that passes
@@ -120,13 +120,23 @@ function fillGaps(
   most: number,
   before: NonNullable<Allowance["lost"]>["before"],
 ): { readonly filled: KeySearch; readonly limit: string | undefined } {
+  const { gap } = rejected.model.settings.limits;
+  const failsWithAnyNumber = (): boolean => {
+    const { partialStart = "initial" } = rejected.allowance;
+    const search = rejected.repeat({ lost: { total: Infinity, before }, partialStart });
+    return search.result.verdict === "rejected" && limitBehind(failureOf(search)) === undefined;
+  };
   let filled = rejected;
   let limit: string | undefined;
-  for (let total = 1; total <= most && filled.result.verdict === "rejected"; total++) {
+  for (let total = 1; total <= most; total++) {
+    if (total === Math.min(fewLines, gap) + 1 && failsWithAnyNumber()) return { filled, limit: undefined };
+    if (total > gap) return { filled, limit: `more than ${gap} lines of one key may be missing; raise --gap` };
     filled = rejected.repeat({ lost: { total, before } });
     const unlimited = withUnlimitedSilence(filled);
     if (unlimited?.result.verdict === "rejected") filled = unlimited;
-    if (filled.result.verdict === "rejected") limit = limitBehind(failureOf(filled));
+    if (filled.result.verdict !== "rejected") return { filled, limit: filled.result.limits.join("; ") };
+    limit = limitBehind(failureOf(filled));
+    if (!filled.hasSpentLostLines) break;
   }
   return { filled, limit };
 }
@@ -163,9 +173,10 @@ function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefi
     order.by === "version" ? order.missingBefore(index, log.lowestVersion) : Infinity;
   const isEarly = appearsEarly(search, log);
   const atStart = (index: number) => (timeAt(index - 1) - lag <= log.firstTime ? roomBefore(index) : 0);
-  const excuse = (kind: "began earlier" | "cut off", room: (index: number) => number) => {
-    const { filled } = fillGaps(search, maxGuessedLines, room);
-    return filled.isAccepted ? { kind, needsFaults: filled.faults.length > 0 } : undefined;
+  const excuse = (kind: "began earlier" | "cut off", room: (index: number) => number): KeyVerdict | undefined => {
+    const { filled, limit } = fillGaps(search, Infinity, room);
+    if (filled.isAccepted) return { kind, needsFaults: filled.faults.length > 0 };
+    return limit === undefined ? undefined : { kind: "undecided", reason: limit };
   };
   const atEnd = (index: number) => (timeAt(index) + lag >= log.lastTime ? roomBefore(index) : 0);
   const isLate = !complete && events.some((_, index) => atEnd(index) > 0);
@@ -184,23 +195,21 @@ function showsBeginning({ model, order, allowance }: KeySearch): boolean {
 /** Versions show where lines are missing. Without them, a declared loss or a damaged line may be anywhere. */
 function withLostLines(failure: KeyFailure, log: KeyedLog): KeyVerdict {
   const { order, model, allowance } = failure.search;
-  const { mapping, limits } = model.settings;
+  const { mapping } = model.settings;
   const needsNoEarlierLine = allowance.partialStart === "unknown" || showsBeginning(failure.search);
   const missingBefore = (index: number) =>
     index === 0 && needsNoEarlierLine ? 0 : order.missingBefore(index, log.lowestVersion);
+  const anywhere = (index: number) => (index === 0 && needsNoEarlierLine ? 0 : Infinity);
   const missing = order.events.reduce((sum, _, index) => sum + missingBefore(index), 0);
   const { filled, limit } =
     order.by === "version" && failure.from.explained < order.events.length
-      ? fillGaps(failure.search, Math.min(missing, limits.gap), missingBefore)
-      : fillGaps(failure.search, Math.min(Math.max(mapping.lost ?? 0, log.damaged), maxGuessedLines), () => Infinity);
+      ? fillGaps(failure.search, missing, missingBefore)
+      : fillGaps(failure.search, Math.max(mapping.lost ?? 0, log.damaged), anywhere);
   if (filled.isAccepted)
     return { kind: "needs lost lines", lines: filled.lost.length, failure, needsFaults: filled.faults.length > 0 };
-  if (filled.result.verdict === "unknown") return undecided(filled);
   if (limit !== undefined) return { kind: "undecided", reason: limit };
   const isAfterGap = order.events.some((_, index) => index <= failure.from.explained && missingBefore(index) > 0);
-  if (!isAfterGap) return { kind: "fails", failure };
-  if (missing <= limits.gap) return { kind: "fails", failure: failureOf(filled) };
-  return { kind: "undecided", reason: `more than ${limits.gap} versions are missing; raise --gap` };
+  return { kind: "fails", failure: isAfterGap ? failureOf(filled) : failure };
 }
 
 /** Changes to the mapping with which a failing key would not fail. Each has been tested. */
