@@ -1,14 +1,22 @@
 /** The library's `conform`, for tests that inspect its result whether or not the log passes. */
 import { type CheckItem, type ConformResult, conform } from "../src/index.ts";
+import { offeredGrow } from "./offered-grow.ts";
 import { resultOf } from "./outcome.ts";
 
 export const conformResult: typeof conform = (...given) => resultOf(conform(...given));
 
-/** The checks that fail, apart from the one that every log fails which exceeds a size without `grow`. */
-export const doubtsOf = ({ checks }: { readonly checks: readonly CheckItem[] }): readonly CheckItem[] =>
-  checks.filter(({ name, verdict }) => !["holds", "not requested"].includes(verdict) && name !== "no guessed size");
+/** If a log exceeds a size, checks it once more with the `grow` that the verdict offers. */
+export const conformWithOfferedGrow: typeof conform = async (model, logs, options) => {
+  const result = await conformResult(model, logs, options);
+  const grow = offeredGrow(result.report);
+  return grow ? conformResult(model, logs, { ...options, grow }) : result;
+};
 
-/** The verdict, followed by the rules of the warnings and of the other doubts, if the guessed sizes are right. */
+/** The checks that fail or are undecided. */
+export const doubtsOf = ({ checks }: { readonly checks: readonly CheckItem[] }): readonly CheckItem[] =>
+  checks.filter(({ verdict }) => !["holds", "not requested"].includes(verdict));
+
+/** The verdict, followed by the rules of the warnings and of the other doubts. */
 export function outcomeOf(result: ConformResult): string {
   const doubts = doubtsOf(result);
   if (doubts.length === 0) return "accepted";

@@ -312,8 +312,6 @@ export interface ConformResult extends WithAcceptedWarnings, WithCheckLists {
   readonly neverTaken: readonly string[];
   /** The arguments that no event supplied, as in `refund(cents)`. Absent if there are none. */
   readonly omittedArguments?: readonly string[];
-  /** If the log exceeds the model's sizes without `grow`: the value of that option which would allow it. */
-  readonly guessedGrow?: readonly string[];
   /** The warnings, advice and notes that are not accepted. Absent if there are none. */
   readonly warnings?: readonly LogWarningItem[];
   /** The report as the command line prints it. It is empty for a pass. */
@@ -2781,6 +2779,8 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "projectionNeverChanges"
 /** Fitting the model to the values of the code may have hidden a violation. */
  | "weakenedModel"
+/** The values of the code exceed a size of the model that may not grow. */
+ | "exceededSize"
 /** The model was not searched far enough to accept or reject a step. */
  | "modelBudget";
 /** The part of an unfinished search that has passed: all `schedules` with at most this many `delays`, with all faults. */
@@ -2924,15 +2924,12 @@ interface ExploredModel {
   readonly keys?: number;
   /** The number of keys that were past the model's initial state before the code started. */
   readonly seededKeys?: number;
-  /** The parameters that were raised, and the types that were widened, to fit the code's values. */
+  /** The parameters that were raised to fit the code's values. */
   readonly lifted: readonly {
     readonly name: string;
     readonly from: number;
     readonly to: number;
   }[];
-  readonly widened: readonly string[];
-  /** If something grew without the option `grow`: the value of that option which matches the guess. */
-  readonly guessedGrow?: readonly string[];
 }
 /** The bounds within which a verdict holds. */
 interface ExploreBounds {

@@ -235,7 +235,7 @@ export interface ExploreOptions<
   readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
   /**
    * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
-   * in the model is then a rule. Without this list, a guess gives a warning.
+   * in the model is then a rule. Without this list, a run that exceeds a size is inconclusive.
    */
   readonly grow?: readonly string[];
   /**

@@ -12,7 +12,7 @@ import {
   withCodeWarnings,
 } from "../output/report/conformance/index.ts";
 import { type Omission, omissions, type Warning } from "../output/report/index.ts";
-import { type CodeVerdict, guessesBeyondBounds, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
+import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
 import { type Definition, settingsOf } from "./definition.ts";
 import { compareSearches, comparisonOf, type SearchesRequest, type SearchOptions } from "./searches.ts";
@@ -96,11 +96,9 @@ export function judgeSearch<Compared extends ComparedFile>(
   judge: MessageJudge,
 ): Compared & { readonly all: readonly Warning[] } {
   const { result } = compared;
-  const guess = result.kind === "holds" && !result.system && result.statistics.guess;
   const { ofCode, ofModel, warnings, failing } = judge.judge({
     ofCode: result.statistics.warnings ?? [],
     ofModel: compared.warnings,
-    guesses: guess ? guessesBeyondBounds([guess], result.model) : [],
     suite: { suite: `lockstep ${result.code}`, file: result.file },
   });
   return { ...compared, result: { ...withCodeWarnings(result, ofCode), failing }, warnings: ofModel, all: warnings };

@@ -19,7 +19,7 @@ import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison }
 import { type LoadedProtocol, settingsOf } from "./definition.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
-import { suitedGrow, suitedPartialDesign, validateSequences } from "./inherited-settings.ts";
+import { suitedGrow, suitedPartialDesign, usesFlags, validateSequences } from "./inherited-settings.ts";
 import { jobForCode, jobsOf, type ModelChoice, sourceOf, warningsOfJob } from "./jobs.ts";
 import { maskedComparison, maskFor } from "./masking.ts";
 import { prepareSystemComparison } from "./system-comparison.ts";
@@ -99,7 +99,10 @@ async function compare(
   const outcome = await compareWithModel({
     protocol,
     model,
-    source: sourceOf(job, suitedGrow(protocol, path, request.files)),
+    source: {
+      ...sourceOf(job, suitedGrow(protocol, path, request.files)),
+      usesFlags: usesFlags(definition.file, request.syntax),
+    },
     replay: replay && { steps: replay, mask: secretMask().text },
     runner,
     engine: request.engine,

@@ -2,7 +2,6 @@
 
 import { isAbsolute, relative } from "node:path";
 import { warningsForConformance } from "../base/source/index.ts";
-import { asWarning, type Remark, withRemarks } from "../explore/index.ts";
 import type { SystemOutcome } from "../explore/operations/index.ts";
 import { refusedOutputs } from "../host/outputs.ts";
 import { type Exploration, explorationChecks } from "../output/report/explore/index.ts";
@@ -42,11 +41,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   if (refusal) return { diagnostics: [refusal] };
   const found = await searchSystem(options, host);
   if (!("outcome" in found)) return found;
-  const { model, thrown } = found;
-  const outcome: SystemOutcome = withRemarks(found.outcome, [
-    ...found.outcome.remarks,
-    ...guessedGrowth(found.outcome),
-  ]);
+  const { outcome, model, thrown } = found;
   const origin = { suite: subject.name, isStrict: strict };
   const warnings = [
     ...warningsForConformance(found.modelWarnings).map((one): Warning => ({ ...one, ...origin })),
@@ -71,14 +66,4 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   const saved = [trace ?? [], html === undefined ? [] : savePage(exploration, warnings, html, files)].flat();
   const unwritten = saved.flatMap(({ error }) => (error ? checkedDiagnostic(error, exitCodes.usage) : []));
   return { ...exploration, checks: [...checks, ...unwritten], warnings, saved, thrown };
-}
-
-/** One warning for all cases of `operations`, so that its line accepts them all. */
-function guessedGrowth(outcome: SystemOutcome): readonly Remark[] {
-  if (outcome.verdict !== "holds") return [];
-  const searches = outcome.operations?.cases.map((found) => found.outcome) ?? [outcome];
-  const guessed = [...new Set(searches.flatMap(({ model }) => model?.guessedGrow ?? []))];
-  const message =
-    "the code's values exceed the model's sizes, and what may grow was guessed; if a size is a rule, leave it out of `grow`";
-  return guessed.length > 0 ? [asWarning(message, "grow", guessed)] : [];
 }

@@ -1,9 +1,11 @@
 /** Decides which parts of a bundled protocol apply to a definition that spreads it. */
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import type { OptionSyntax } from "../base/options/index.ts";
 import { type Protocol, withSearch } from "../conformance/protocol/definition/index.ts";
 import type { Files } from "../host/files.ts";
 import { bundledOriginalOf, configOf, fileOfModel } from "../host/model-path.ts";
+import { isOwn } from "../host/own-modules.ts";
 import type { Model } from "../language/ir/index.ts";
 import { sequencesProblem, withoutLabels } from "../traces/matching/index.ts";
 import type { ModelChoice } from "./jobs.ts";
@@ -17,6 +19,10 @@ export function validateSequences(model: Model, protocol: Protocol): string | un
 
 const isBundledModel = (original: Protocol, path: string, files: Files): boolean =>
   resolve(path) === resolve(files.packageFolder, String(fileOfModel(original.model)));
+
+/** Whether the user has no file to paste a line into, as with a bundled protocol or `--run`. */
+export const usesFlags = (file: string, syntax: OptionSyntax = "flags"): boolean =>
+  syntax === "flags" && (file.endsWith(".spec") || isOwn(resolve(file)));
 
 /** The `grow` of a definition for the model at `path`. That of a bundled protocol applies only to the bundled model. */
 export function suitedGrow(protocol: Protocol, path: string, files: Files): Protocol["grow"] {

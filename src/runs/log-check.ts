@@ -49,6 +49,8 @@ interface LogRequest extends LogOptions {
   readonly mapping:
     | { readonly value: unknown }
     | { load(cancellable: Supervisor["cancellable"]): Promise<LoadedMapping> };
+  /** Whether the user has no mapping in which to write `grow`. */
+  readonly usesFlags?: boolean | undefined;
   readonly movesToKeep?: number | undefined;
 }
 
@@ -187,6 +189,7 @@ async function checkLogs(
     const memory = new MemoryGuard(freeMemory());
     const request = {
       ...model,
+      usesFlags: options.usesFlags,
       limits: { ...defaultLimits, places, work, gap, memory: memory.heapBytes },
       checkpoint() {
         if (maxTime !== undefined) watch.throwIfStopped();

@@ -22,7 +22,7 @@ import {
 import { createLibrary, type Files } from "../host/files.ts";
 import { configOf } from "../host/model-path.ts";
 import { link, type Model } from "../language/ir/index.ts";
-import { boundingParameters, growProblem, isOnlyInProperties } from "../traces/logs/index.ts";
+import { boundingParameters, growProblem } from "../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { LoadedProtocol } from "./definition.ts";
 import { designScopeOf, validateUnchecked } from "./design-check.ts";
@@ -37,6 +37,8 @@ export interface RunOptions {
   readonly set: readonly string[];
   /** Replaces the definition's `grow`. */
   readonly grow?: readonly string[] | undefined;
+  /** See `ModelSource`. */
+  readonly usesFlags?: boolean | undefined;
   readonly fault: readonly string[];
   /** The number of nodes, whichever parameter of the model controls it. */
   readonly nodes?: number;
@@ -102,7 +104,7 @@ export function prepareRuns(
 
 export function protocolModels(
   { model: path, protocol }: Pick<LoadedProtocol, "model" | "protocol">,
-  { config = configOf(protocol), set, grow: named, fault, nodes, nodesInAll, validation }: RunOptions,
+  { config = configOf(protocol), set, grow: named, usesFlags, fault, nodes, nodesInAll, validation }: RunOptions,
   files: Files,
 ): ProtocolModels | { readonly diagnostics: readonly Diagnostic[] } {
   const defined = { ...protocol.set, ...protocol.runs };
@@ -155,11 +157,9 @@ export function protocolModels(
     if (!program || !unit || "diagnostics" in selected) return undefined;
     const texts = settingTexts(defined);
     const overrides = parseSettings([...texts.set, ...texts.fault, ...set], fault).value ?? [];
-    // A header omits these although they size nothing, and an invariant may read them.
+    // A header omits these, although they do not grow.
     const pinned = model.parameters.flatMap(({ name, shown }) =>
-      bounding.has(name) && (!Number.isSafeInteger(Number(shown)) || (!grow && isOnlyInProperties(unit, name)))
-        ? name
-        : [],
+      bounding.has(name) && (!grow || !Number.isSafeInteger(Number(shown))) ? name : [],
     );
     const settings = validationSettings(
       unit,
@@ -167,11 +167,11 @@ export function protocolModels(
       [...selected.jobs[0].configuration.settings, ...overrides],
       pinned,
     );
-    return { ...validation, program, unit, settings };
+    return { ...validation, program, unit, settings, usesFlags };
   };
   return {
     model,
-    source: sourceOf(jobs.get(model)!, grow),
+    source: { ...sourceOf(jobs.get(model)!, grow), usesFlags },
     design: designScopeOf(jobs.get(model)!, protocol),
     bounding,
     grow,

@@ -21,11 +21,12 @@ import {
   simulatedChecks,
   simulatedRunsText,
 } from "../output/report/conformance/index.ts";
-import { allHold, createPaint } from "../output/report/index.ts";
-import { type CodeVerdict, guessesBeyondBounds, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
+import { createPaint } from "../output/report/index.ts";
+import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
 import { inputModeOf, judgeSearch } from "./compare.ts";
 import type { NotCompared } from "./comparison-outcome.ts";
 import { type Definition, type LoadedProtocol, type LoadedSystem, withSettings } from "./definition.ts";
+import { usesFlags } from "./inherited-settings.ts";
 import { maskedCampaign, maskedLogLine, maskFor } from "./masking.ts";
 import type { RunOptions } from "./protocol-runs.ts";
 import { comparisonOf } from "./searches.ts";
@@ -137,7 +138,7 @@ async function simulateProtocol(
   context: SimulateContext,
 ): Promise<ProtocolRuns | NotCompared> {
   const { files, runner, syntax } = context;
-  const campaignOptions = { ...options, isOneRun, watch: runner };
+  const campaignOptions = { ...options, isOneRun, usesFlags: usesFlags(definition.file, syntax), watch: runner };
   const prepared = runner.runBriefly(() => prepareCampaign(definition, campaignOptions, files));
   if ("stop" in prepared) return prepared.stop;
   if ("diagnostics" in prepared.value) return prepared.value;
@@ -167,7 +168,6 @@ async function simulateProtocol(
   const { ofCode, warnings, failing } = judge.judge({
     ofCode: result.warnings,
     ofModel: model.warnings,
-    guesses: allHold(checks) ? guessesBeyondBounds(result.guesses ?? [], model) : [],
     suite: checks[0]!,
   });
   const runs: SimulatedRuns = {

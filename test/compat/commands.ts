@@ -39,7 +39,7 @@ export function runNode(cwd: string, args: readonly string[], variables: Record<
 
 export async function expectAsRecorded(project: Project, fixture: string, command: Command): Promise<void> {
   const { line, fields, values } = command;
-  const { flags, absent, exit = command.exit } = upgrades[`${fixture}: ${line}`] ?? {};
+  const { flags, absent = [], exit = command.exit } = upgrades[`${fixture}: ${line}`] ?? {};
   const cwd = join(project.folderOf(fixture), command.folder ?? "");
   const { args } = wordsOf(flags ? `lockstep ${line} ${flags}` : `lockstep ${line}`);
   const { code, text, output } = args[0] === "node" ? runNode(cwd, args.slice(1)) : await project.run(cwd, args);
@@ -48,6 +48,6 @@ export async function expectAsRecorded(project: Project, fixture: string, comman
   const report = JSON.parse(output);
   const today = new Set(fieldsOf(report));
   const missing = (fields ?? []).filter((field) => !today.has(field));
-  expect(missing).toEqual(absent ? fields?.filter((field) => field.startsWith(absent)) : []);
+  expect(missing).toEqual((fields ?? []).filter((field) => [absent].flat().some((one) => field.startsWith(one))));
   expect(report).toMatchObject(exit === command.exit ? (values ?? {}) : {});
 }

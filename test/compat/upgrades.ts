@@ -11,9 +11,12 @@ interface Upgrade {
   readonly flags?: string;
   /** Today's exit code, if no flags restore the recorded one. */
   readonly exit?: number;
-  /** A recorded JSON field that this result lacks today, together with all that is in it. */
-  readonly absent?: string;
+  /** The recorded JSON fields that this result lacks today, together with all that is in them. */
+  readonly absent?: string | readonly string[];
 }
+
+/** The rules of the last release that no longer exist. A program declares `grow` instead of accepting this one. */
+export const removedRules: readonly string[] = ["widened-type"];
 
 /** By fixture and recorded line. */
 export const upgrades: Readonly<Record<string, Upgrade>> = {
@@ -39,11 +42,14 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
   "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 15 },
   "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --json": { exit: 15 },
   // The use of a declared `lag` is no warning. It is in `reordered`.
-  "a2a68938/commands: conform order.spec a.jsonl b.jsonl --map order.map.ts --json": { absent: ".results[].warnings" },
-  "a2a68938/definitions: compare warm.mjs --workers 1 --json": { flags: "--accept widened-type" },
-  "a2a68938/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": {
-    flags: "--accept widened-type",
+  "a2a68938/commands: conform order.spec a.jsonl b.jsonl --map order.map.ts --json": {
+    flags: grow("MaxCents"),
+    absent: [".results[].warnings", ".results[].guessedGrow"],
   },
+  "a2a68938/commands: conform order.spec a.jsonl --map finish.map.ts --json": { flags: grow("MaxCents") },
+  // The code exceeds the literal range `0..2`, which needs a parameter.
+  "a2a68938/definitions: compare warm.mjs --workers 1 --json": { exit: 3 },
+  "a2a68938/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": { exit: 3 },
   // The invariants are evaluated, so nothing is left to list.
   "a2a68938/commands: simulate ./right --seeds 3 --workers 1 --json": { absent: ".notChecked" },
   "a2a68938/definitions: simulate lock.mjs --seeds 1 --workers 1 --json": { absent: ".notChecked" },

@@ -68,7 +68,7 @@ export interface HeaderLine {
   readonly trace: "lockstep/1" | "lockstep/2";
   readonly model: string;
   readonly constants: { readonly [name: string]: Json };
-  /** The parameters that may take larger values to fit the log. By default, they are guessed. */
+  /** The parameters that may take larger values to fit the log. */
   readonly grow?: readonly string[];
   readonly nodes: readonly string[];
   /** The Byzantine nodes, which log no events. If absent, any node that the model allows may be Byzantine. */

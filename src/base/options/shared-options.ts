@@ -32,8 +32,9 @@ export const grow: OptionSpec = {
     parse: (name, before: readonly string[] = []) => (name === "" ? before : [...before, name]),
   },
   library: { ...types.texts, expected: 'a list of parameters, such as `["MaxTerm", "MaxLog"]`' },
-  help: 'let only these parameters grow to fit a run, or with "", none (default: guess)',
-  mcpHelp: "the only parameters that may grow to fit a run; every other number is then a rule (default: guess)",
+  help: 'let these parameters grow to fit a run; every other number is then a rule, and with "", all are',
+  mcpHelp:
+    "the only parameters that may grow to fit a run; every other number is then a rule. Without it, a run that exceeds a size is undecided",
   group: "What to check",
   again: true,
 };

@@ -32,11 +32,6 @@ export const logRules = {
     explanation:
       'On a log, `conform` evaluates invariants, step invariants and `always P`. Restate the property in one of these forms, or exclude it in the mapping. The warning also names an invariant that holds only with a guessed size, or that depends on a ghost with several initial values. Such a ghost gets only one of them, so keep an entry for each value in a map instead, and quantify over them.\n\n    properties: { Name: { ignore: "checked on the model" } }',
   },
-  "widened-type": {
-    title: "A pass depends on a guessed size",
-    explanation:
-      'Without `grow`, Lockstep guesses which numbers of the model may grow to fit a run. This run passes with that guess, but not in another instance that you may have meant, or it needs a key that a map literal does not list. List the parameters that only keep the model small. Every other number is then a rule.\n\n    grow: ["MaxTerm", "MaxLog"]',
-  },
   "unchecked-log-data": {
     title: "Part of a log was not compared with the model",
     explanation:

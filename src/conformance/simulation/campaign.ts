@@ -5,7 +5,6 @@
  */
 
 import type { Pausable, Runner, Stop } from "../../base/row-search/index.ts";
-import type { GrowthGuess } from "../../traces/logs/index.ts";
 import {
   type DeclinedRequests,
   distinctWarnings,
@@ -71,7 +70,6 @@ export interface CampaignResult extends Readonly<RunTotals> {
   /** The inferred matches and the declined requests, at all sizes. */
   readonly sequences: Sequences;
   readonly declined: readonly DeclinedRequests[];
-  readonly guesses?: readonly GrowthGuess[];
   /** Why the campaign ended before all seeds had run, or before the failure was shrunk. */
   readonly stop?: Stop;
   /** The run that was in progress at `stop`. */
@@ -140,7 +138,6 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
     merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
     sequences: [...new Map(started().flatMap(({ sequences }) => [...sequences]))].sort().map(([, items]) => items),
     declined: sumOfDeclined(started().flatMap(({ declined }) => declined)),
-    guesses: started().flatMap(({ guesses }) => [...guesses.values()]),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };
   // Without a seed count, reaching the time limit is the normal end, unless a step had to be terminated: it might

@@ -1,7 +1,6 @@
 /** Takes the model-driven run of each seed at the sizes that it needs, and collects what the runs have in common. */
 import type { Pausable } from "../../base/row-search/index.ts";
 import { cached } from "../../base/support/index.ts";
-import { fixedLimitText } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
   hasSilentProgram,
@@ -12,7 +11,6 @@ import {
 } from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { codeOf, type Models } from "./config.ts";
-import { guessWarning } from "./guess-warning.ts";
 import { longTimerWarning } from "./long-timers.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 import { setUpModelWalk } from "./walk-setups.ts";
@@ -49,14 +47,7 @@ function* fitted(first: WalkSetup, seed: number): Pausable<Walked> {
     setup = next;
     outcome = yield* new ModelWalk(setup, true).walkRandomly(seed);
   }
-  if (outcome.suspectedType === undefined) return { setup, outcome };
-  // Only the types as they are written can show that the difference is a bug.
-  const asWritten = yield* new ModelWalk(first).walkRandomly(seed);
-  const isDecided = asWritten.violation || !outcome.isOutgrown;
-  return {
-    setup: first,
-    outcome: isDecided ? asWritten : { ...asWritten, matchLimit: fixedLimitText(outcome.suspectedType) },
-  };
+  return { setup, outcome };
 }
 
 /** A setup caches every state and step that its walks have met. It is replaced after this many steps, to free them. */
@@ -102,7 +93,6 @@ export class SeededWalks {
     this.#used.add(walked.setup);
     this.#cachedSteps += outcome.path.length;
     if (outcome.unexpiredTimer !== undefined) this.#warn(longTimerWarning(outcome.unexpiredTimer));
-    if (outcome.guessWarning) this.#warn(guessWarning(outcome.guessWarning));
     for (const one of outcome.unevaluated ?? []) this.#warn(one);
     for (const one of unsentWarnings(walked.setup.sides.model)) this.#warn(one);
     return walked;

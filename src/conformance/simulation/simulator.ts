@@ -1,7 +1,7 @@
 /** Runs one seed of a protocol, either standalone or alongside its model, and shrinks the run if it violates a rule. */
 
 import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
-import type { Conformance, GrowthGuess } from "../../traces/logs/index.ts";
+import type { Conformance } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
   type DeclinedRequests,
@@ -95,7 +95,6 @@ export interface Attempt
   /** The enabled requests that the code declined, and the inferred matches so far. Only model-driven runs have them. */
   readonly declined?: readonly DeclinedRequests[] | undefined;
   readonly sequences?: Sequences | undefined;
-  readonly guess?: GrowthGuess | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
   readonly summary?: () => Omit<Candidate, "seed">;
   /** Set if there is a violation. */
@@ -317,7 +316,6 @@ function* validateSeed(
   const taken = new Set<string>();
   const sequences: Sequences[number][] = [];
   let unchecked: TraceVerdict | undefined;
-  let guess: GrowthGuess | undefined;
   for (const plan of plansForSeed(config, seed).slice(Number.isFinite(maxEvents) ? -1 : 0)) {
     const one = yield* validateRun(config, models, validator, { seed, plan, maxEvents });
     const { verdict } = one;
@@ -325,13 +323,11 @@ function* validateSeed(
     if (verdict.kind === "violated" || verdict.kind === "stopped") return { ...one, work };
     if (verdict.kind === "accepted") {
       events += verdict.events;
-      // The validator keeps the sizes that it has raised, so the last guess covers the earlier ones.
-      guess = verdict.guess ?? guess;
       sequences.push(...(verdict.sequences ?? []));
       for (const key of verdict.taken) taken.add(key);
     } else if (unchecked?.kind !== "undecided") unchecked = verdict;
   }
-  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken], sequences, guess }, work };
+  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken], sequences }, work };
 }
 
 function* validateRun(
@@ -442,8 +438,6 @@ function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome, optOut
     isActive,
     taken,
     declined,
-    // A walk has ample sizes from its start, whether or not the code needs them.
-    guess: first.exceedsWritten ? play.bounds.usedGuess : undefined,
     sequences,
     operations: 0,
     matchLimit,

@@ -1,7 +1,6 @@
 /** The runs of a campaign at one cluster size: their totals, and the validation of a sample of them. */
 
 import type { Pausable } from "../../base/row-search/index.ts";
-import type { GrowthGuess } from "../../traces/logs/index.ts";
 import { type DeclinedRequests, sumOfDeclined } from "../compare/index.ts";
 import type { Attempt, Simulator, TraceWriter } from "./simulator.ts";
 import { type Candidate, type Choice, ValidationSample, validationOverhead } from "./validation-sample.ts";
@@ -76,8 +75,6 @@ export class SizeRuns {
   /** The inferred matches, by their text. */
   readonly sequences = new Map<string, readonly string[]>();
   declined: readonly DeclinedRequests[] = [];
-  /** The distinct guesses that the runs have used, by their text. */
-  readonly guesses = new Map<string, GrowthGuess>();
   /** The run in progress, for the report of a campaign that had to be terminated. */
   current: { readonly seed: number; readonly isValidation: boolean } | undefined;
   /** The limits of the model that have cut a run. */
@@ -134,7 +131,6 @@ export class SizeRuns {
       for (const key of attempt.taken) this.taken.add(key);
       for (const use of attempt.nameUses ?? []) this.nameUses.add(use);
       for (const items of attempt.sequences ?? []) this.sequences.set(items.join(), items);
-      if (attempt.guess) this.guesses.set(JSON.stringify(attempt.guess), attempt.guess);
       if (attempt.declined) this.declined = sumOfDeclined([...this.declined, ...attempt.declined]);
       if (failure) return failure;
     }
@@ -184,7 +180,6 @@ export class SizeRuns {
       this.#validationWorkLeft -= validationOverhead + work;
       if (verdict.kind === "accepted") {
         validated.seeds.push(seed);
-        if (verdict.guess) this.guesses.set(JSON.stringify(verdict.guess), verdict.guess);
         validated.events += verdict.events;
         for (const items of verdict.sequences ?? []) this.sequences.set(items.join(), items);
         for (const key of verdict.taken) this.taken.add(key);

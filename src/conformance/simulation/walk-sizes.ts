@@ -97,7 +97,7 @@ export function* alternativesTo(
     : [];
   const limiting = all.filter((one) => read.some((code) => variesWith(source, code, one))).map(({ name }) => name);
   if (limiting.length > 0) yield bounds.withValues(new Set(limiting), (value) => Math.max(hugeBounds, value));
-  if (broken || !source.grow) return;
+  if (broken || all.length === 0) return;
   const counted = countedNames(bounds);
   const asSet = (names: readonly string[]): RaisedBounds =>
     bounds.fork({ raised: all.map((one) => (names.includes(one.name) ? { ...one, to: one.from } : one)) });

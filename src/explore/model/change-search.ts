@@ -3,7 +3,7 @@
 import type { Pausable } from "../../base/row-search/index.ts";
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action, Property } from "../../language/ir/index.ts";
-import type { ExplainingPath, FittedMachine } from "../../traces/logs/index.ts";
+import type { FittedMachine } from "../../traces/logs/index.ts";
 import { historyKey, type TargetValue } from "../../traces/matching/index.ts";
 import { hasValues } from "./projections.ts";
 import type { Rule } from "./rules.ts";
@@ -174,14 +174,6 @@ export function violatedProperty(fitted: FittedMachine, state: State, old?: Stat
     fitted.checkFailure(evaluation.failure);
     return true;
   });
-}
-
-/** A shortest path to a node. */
-export function pathTo(end: PathNode): ExplainingPath {
-  const steps: Step[] = [];
-  let node = end;
-  for (; node.depth > 0; node = node.edges[0]!.from) steps.push(node.edges[0]!.step);
-  return { from: node.state, steps: steps.reverse() };
 }
 
 /** The visible actions of a shortest path to a node. */

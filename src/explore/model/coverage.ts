@@ -33,7 +33,7 @@ export class ModelCoverage {
     for (const action of actionsLeadingTo(ends)) this.#exercised.add(actionName(action));
   }
 
-  summary({ machine: { model }, lifted, widened, guessed }: FittedMachine): ExploredModel {
+  summary({ machine: { model }, lifted }: FittedMachine): ExploredModel {
     const namesOf = (actions: readonly Action[]) => [...new Set(actions.map(actionName))];
     const own = model.actions.filter(({ kind }) => !faultActionKinds.has(kind));
     const visible = namesOf(
@@ -48,8 +48,6 @@ export class ModelCoverage {
       hidden: namesOf(own).filter((name) => !visible.includes(name)),
       ...(!this.#keys.has(noKey) && { keys: this.#keys.size, seededKeys: this.#seededKeys.size }),
       lifted: lifted.map(({ name, from, to }) => ({ name, from, to })),
-      widened,
-      ...(guessed && { guessedGrow: guessed }),
     };
   }
 }

@@ -103,23 +103,18 @@ export class ModelFollower {
 
   /** Why a search without a violation may have checked less than the model says. */
   get weakening(): ModelInconclusive | undefined {
-    const { weakenings, guessed, widened } = this.#fitted;
-    const [first] = weakenings;
-    if (first) return { cause: "weakenedModel", reason: first.reason, advice: first.advice };
-    // No declaration accepts this guess, since `grow` lists only parameters.
-    if (!guessed || widened.length === 0) return undefined;
-    return {
-      cause: "weakenedModel",
-      reason: `the code's values exceed ${widened.join(", ")}`,
-      advice:
-        "if that limit only keeps the model small, make it a parameter, and list it in `grow`; if it is a rule, write `grow: []`",
-    };
+    const [first] = this.#fitted.weakenings;
+    return first && { cause: "weakenedModel", reason: first.reason, advice: first.advice };
   }
 
   /** Describes an error that a limit of the model has caused. Undefined for any other error. */
   limitBehind(problem: unknown): ModelInconclusive | undefined {
     const isTerminated = problem instanceof NodeError && problem.reason === "endless" && this.#isEvaluating;
     if (!isTerminated && !(problem instanceof ModelLimit)) return undefined;
+    if (problem instanceof ModelLimit && problem.isSize) {
+      const [reason, ...advice] = problem.message.split("; ");
+      return { cause: "exceededSize", reason: reason!, advice: advice.join("; ") };
+    }
     const { name } = this.#fitted.machine.model;
     return {
       cause: "modelBudget",

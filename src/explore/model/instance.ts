@@ -10,7 +10,7 @@ import { Interner, type Pausable } from "../../base/row-search/index.ts";
 import type { State } from "../../checker/interpreter/index.ts";
 import { type FittedMachine, ModelLimit } from "../../traces/logs/index.ts";
 import { historyKey, type TargetValue } from "../../traces/matching/index.ts";
-import { type Change, ChangeSearch, pathTo, violatedProperty } from "./change-search.ts";
+import { type Change, ChangeSearch, violatedProperty } from "./change-search.ts";
 import type { ModelCoverage } from "./coverage.ts";
 import { hasValues, type Projection } from "./projections.ts";
 import { changeText, propertyFailure, rejectionOf } from "./rejection.ts";
@@ -78,6 +78,7 @@ export class InstanceFollower {
     const { name, variables, networks } = fitted.machine.model;
     if (states.length === 0 && !isKeyed) return { kind: "model", message: `${name} has no initial state with ${text}` };
     if (states.length === 0) {
+      fitted.checkSizes(values);
       this.#coverage?.seeded.add(text);
       if (!this.#isWhole(values)) return yield* this.#reach(initial, projection);
       const byVariable = variables.map((variable) =>
@@ -91,7 +92,6 @@ export class InstanceFollower {
           Array.from(networks, () => []),
         ),
       ];
-      fitted.seed(states);
     }
     const valid = states.filter((state) => !violatedProperty(fitted, state));
     if (valid.length === 0) return propertyFailure(fitted, violatedProperty(fitted, states[0]!)!, text);
@@ -162,7 +162,6 @@ export class InstanceFollower {
     const limits = { maxStates: maxStatesPerChange, findsAll: this.#findsAll };
     const search = yield* new ChangeSearch(fitted, change, anySteps).run(limits);
     const states = search.states.filter((state) => hasValues(state, values) && !violatedProperty(fitted, state));
-    fitted.seed(states);
     if (states.length > 0) return this.#instanceOf(states, !this.#findsAll || !search.isExhausted, values, projection);
     this.#confirmRejection(undefined, change, [search], `to ${text}`);
     return { kind: "model", message: `${fitted.machine.model.name} has no valid, reachable state with ${text}` };
@@ -191,10 +190,6 @@ export class InstanceFollower {
     const preferred = searches.find(({ ends }) => ends.length > 0);
     if (!preferred) return undefined;
     this.#coverage?.addExplanation(preferred);
-    this.#fitted.testGuess(
-      searches.flatMap(({ ends }) => ends.map(pathTo)),
-      targets,
-    );
     const isExhausted = searches.length === this.#rules.length && searches.every((search) => search.isExhausted);
     const isPartial = !this.#isWhole(targets) && (before?.isPartial === true || !isExhausted);
     const states = searches.flatMap(({ ends }) => ends.map(({ state }) => state));

@@ -10,7 +10,7 @@ export interface ModelViolation {
 
 /** Why the model leaves an exploration inconclusive. */
 export interface ModelInconclusive {
-  readonly cause: "modelBudget" | "projectionNeverChanges" | "weakenedModel";
+  readonly cause: "exceededSize" | "modelBudget" | "projectionNeverChanges" | "weakenedModel";
   readonly reason: string;
   readonly advice: string;
 }
@@ -29,9 +29,6 @@ export interface ExploredModel {
   readonly keys?: number;
   /** The number of keys that were past the model's initial state before the code started. */
   readonly seededKeys?: number;
-  /** The parameters that were raised, and the types that were widened, to fit the code's values. */
+  /** The parameters that were raised to fit the code's values. */
   readonly lifted: readonly { readonly name: string; readonly from: number; readonly to: number }[];
-  readonly widened: readonly string[];
-  /** If something grew without the option `grow`: the value of that option which matches the guess. */
-  readonly guessedGrow?: readonly string[];
 }

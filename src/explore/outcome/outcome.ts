@@ -293,6 +293,8 @@ export type InconclusiveCause =
   | "projectionNeverChanges"
   /** Fitting the model to the values of the code may have hidden a violation. */
   | "weakenedModel"
+  /** The values of the code exceed a size of the model that may not grow. */
+  | "exceededSize"
   /** The model was not searched far enough to accept or reject a step. */
   | "modelBudget";
 

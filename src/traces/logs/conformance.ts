@@ -21,7 +21,7 @@ import { type FittedModel, fitterOf, growthFactor } from "./model/fitted-model.t
 import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { actionNamesOf } from "./model/mapping.ts";
-import { breaksDeclaredRule, NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
+import { breaksDeclaredRule, exceedsSize, NoInitialState, OutOfBounds, overflowText } from "./model/out-of-bounds.ts";
 import { progressOf, type RejectedSearch, tryLargerSizes } from "./other-sizes.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { type Claim, PathCheck } from "./path-check.ts";
@@ -30,8 +30,8 @@ import { type FinishedPass, type Pass, Progress } from "./progress.ts";
 import { describeOrRaise, invalidSizesText, Refitter } from "./refitter.ts";
 import { explainRejection, type Rejection } from "./rejection.ts";
 import { findRemedies } from "./remedies.ts";
+import { exceededSizeText } from "./sizes/exceeded-size.ts";
 import { withLargeKeyAdvice } from "./sizes/large-keys.ts";
-import { fixedLimitText } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
 import { ViolationFilter } from "./violation-filter.ts";
 
@@ -99,7 +99,8 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
         return { kind: "held", conformance: progress.conformance(progress.decided!) };
       progress.retract();
       if (problem instanceof TooFewMembers && refitter.isFixed(problem)) {
-        const limited = declaredSizeOf(problem.type) && progress.limitedBy(fixedLimitText(problem.type));
+        const limited =
+          declaredSizeOf(problem.type) && progress.limitedBy(exceededSizeText(fitted.bounds.source, problem.type));
         if (limited) return limited;
         return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
       }
@@ -229,9 +230,9 @@ function limitBehind(
   const repeated = withRepeatLimit(request, attempt, survey.events);
   const searchWith: RejectedSearch["searchWith"] = (other, errors) =>
     prepareSearch(repeated, survey, other, errors, {}).run().result;
-  const limit = fixedLimitOf({ ...attempt, fitted, searchWith }, rejection, false);
+  const limit = fixedLimitOf({ ...attempt, fitted, searchWith, genuineErrors }, rejection, false);
   progress.decided = finished;
-  return limit && describeOrRaise(limit, genuineErrors);
+  return limit && describeOrRaise(limit, genuineErrors, fitted.bounds.source);
 }
 
 /** Searches the model `searched` for a path that matches the log, and checks the invariants along that path. */
@@ -272,7 +273,6 @@ function searchAndCheck(
   const start = first ? (attempt.result.last ?? onlyStart) : undefined;
   if (start) path.start(start.state);
   path.finish();
-  if (conforms({ pass, attempt })) path.testGuess();
   if (!path.limit || attempt.result.verdict !== "accepted") return { pass, attempt };
   return { pass, attempt: { ...attempt, result: { ...attempt.result, verdict: "unknown", limits: [path.limit] } } };
 }
@@ -333,7 +333,7 @@ function searchWithDuplicates(round: Round): FinishedPass {
 
 function noInitialStateError(
   { header }: Survey,
-  { whole }: FittedModel,
+  { whole, lean, bounds }: FittedModel,
   { message, failure }: NoInitialState,
   first: ReadonlyMap<number, string>,
 ): Diagnostic {
@@ -343,6 +343,7 @@ function noInitialStateError(
     rule: "trace-header",
     message: `${whole.name} has no initial state${given}: ${(failure && first.get(failure.span.start)) ?? message}`,
     ...(failure ? { span: failure.span } : {}),
+    ...(failure && exceedsSize(failure, lean) && { hint: overflowText(bounds.source, failure) }),
   };
 }
 

@@ -1,27 +1,20 @@
 /** Decides whether a log failed to match only because of a limit of the model. That is not a rejection. */
 
 import type { State } from "../../checker/interpreter/index.ts";
-import {
-  allCodeIn,
-  declaredSizeOf,
-  type Expr,
-  type Model,
-  type Property,
-  placeKey,
-  type Type,
-} from "../../language/ir/index.ts";
+import { allCodeIn, type Expr, type Model, type Property, placeKey, type Type } from "../../language/ir/index.ts";
 import type { Doubt, ObservingMachine, OpenModel } from "../matching/index.ts";
 import { valuesIn } from "./model/larger-sizes.ts";
 import { withWidenedChoices } from "./model/open-choices.ts";
-import { breaksDeclaredRule, breaksRule } from "./model/out-of-bounds.ts";
+import { exceedsSize, overflowText } from "./model/out-of-bounds.ts";
 import type { RaisedBounds } from "./model/raised-bounds.ts";
-import { doubtAboutSizes, progressOf, type RejectedSearch, repeatWith } from "./other-sizes.ts";
+import { progressOf, type RejectedSearch, repeatWith, tryOtherSizes, undeclaredGrowth } from "./other-sizes.ts";
 import type { LogSearch } from "./prepare-search.ts";
 import { BetterSizes } from "./refitter.ts";
 import type { BlockedEvent, Rejection } from "./rejection.ts";
-import { typesOfVariables } from "./sizes/sized-types.ts";
+import { exceededSizeText } from "./sizes/exceeded-size.ts";
+import { constantOf, typesOfVariables } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
-import { dropsWhenFull } from "./witness/instance.ts";
+import { dropsWhenFull, type ModelSource } from "./witness/instance.ts";
 
 type Limit = Type | Expr | Doubt;
 
@@ -30,7 +23,7 @@ type Limit = Type | Expr | Doubt;
  * choice. Throws `BetterSizes` if other sizes avoid the rejection. In the search of a key, a `violation` can block an event.
  */
 export function fixedLimitOf(
-  search: RejectedSearch & Pick<LogSearch, "machine">,
+  search: RejectedSearch & Pick<LogSearch, "machine"> & { readonly genuineErrors: ReadonlySet<string> },
   { prefixes }: Rejection,
   isDetermined: boolean,
   violation?: { readonly property: Property; readonly state: State },
@@ -39,16 +32,17 @@ export function fixedLimitOf(
   const blocked = prefixes.flatMap((prefix) => prefix.blocked);
   const stuck = [...result.stuck, ...prefixes.flatMap(({ from, onward }) => [from, ...onward])];
   const limit =
-    blocked.flatMap((one) => exceededBy(one, machine.model) ?? [])[0] ??
+    blocked.flatMap((one) => exceededBy(one, machine.model, search.fitted.bounds.source) ?? [])[0] ??
     (machine as ObservingMachine).choices.reconsider([...stuck.map(({ state }) => state), ...result.sampled]) ??
     (isDetermined ? undefined : exhaustedChoice(search));
   if (limit) return limit;
+  const reason = search.genuineErrors.size > 0 ? undeclaredGrowth(search) : undefined;
+  if (reason !== undefined) return { kind: "unknown", reason };
   const states = violation ? [violation.state] : prefixes.map(({ from }) => from.state);
-  const reason = doubtAboutSizes(search, blocked, {
+  tryOtherSizes(search, blocked, {
     properties: violation ? [violation.property] : [],
     values: states.map((state) => valuesIn(machine.model, state)),
   });
-  if (reason !== undefined) return { kind: "unknown", reason };
   tryDrops(search);
   return undefined;
 }
@@ -69,7 +63,7 @@ function tryDrops(search: RejectedSearch): void {
       .withBounds(other)
       ?.whole.networks.map(({ capacity }) => capacity)
       .join();
-  for (const { name } of bounds.source.grow && !bounds.sizes.frozen ? bounds.all : [])
+  for (const { name } of bounds.sizes.frozen ? [] : bounds.all)
     while (progress < Infinity) {
       const larger = best.withValues(new Set([name]), (value) => Math.max(1, 2 * value), true);
       if (capacities(larger) === capacities(best)) break;
@@ -83,16 +77,22 @@ function tryDrops(search: RejectedSearch): void {
   if (progress > progressOf(search.result)) throw new BetterSizes(best.sizes, network.span);
 }
 
-function exceededBy({ refusals, mismatches }: BlockedEvent, model: Model): Limit | undefined {
-  for (const { failure } of refusals) {
-    if (!failure?.exceeded || breaksRule(failure) || breaksDeclaredRule(failure, model)) continue;
-    if (["int", "symmetric"].includes(failure.exceeded.kind) && declaredSizeOf(failure.exceeded))
-      return failure.exceeded;
-  }
+function exceededBy(
+  { item, refusals, mismatches }: BlockedEvent,
+  model: Model,
+  source: ModelSource,
+): Limit | undefined {
+  for (const { failure } of refusals)
+    if (failure && exceedsSize(failure, model)) return { kind: "unknown", reason: overflowText(source, failure) };
+  // An argument beyond a range such as `1..3` leaves no instance of the action, and so no failure.
+  const args = (!source.grow && item.kind === "event" && item.event.args) || {};
+  for (const { local, domain } of refusals.flatMap(({ label }) => label.action.parameters))
+    if (domain.kind === "range" && Number(args[local.name]) > (constantOf(domain.high) ?? Infinity))
+      return { kind: "unknown", reason: exceededSizeText(source, domain) };
   // An action that builds a whole map does not fail on a further key, but only lacks it.
   const { steps = [], differences = [] } = mismatches[0] ?? {};
   const failure = differences[0]?.excess;
-  if (!failure?.exceeded || breaksRule(failure) || breaksDeclaredRule(failure, model)) return undefined;
+  if (!failure || !exceedsSize(failure, model)) return undefined;
   const buildsMap = allCodeIn(steps.map(({ label }) => label.action)).some(({ kind }) => kind === "mapOf");
   return buildsMap && differences.every(({ excess }) => excess?.isKey)
     ? { kind: "retry", span: failure.span, failure }

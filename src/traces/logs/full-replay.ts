@@ -31,13 +31,8 @@ export class FullReplay {
   readonly #unchanged: ReadonlySet<Action>;
   readonly #genuineErrors: ReadonlySet<string>;
   readonly #whole: FittedModel["whole"];
-  readonly #isResized: boolean;
 
-  constructor(
-    { whole, lean, widened }: FittedModel,
-    checkpoint: (() => void) | undefined,
-    genuineErrors: ReadonlySet<string>,
-  ) {
+  constructor({ whole, lean }: FittedModel, checkpoint: (() => void) | undefined, genuineErrors: ReadonlySet<string>) {
     this.slots = whole.variables.flatMap((variable) => {
       const isSearched = variable.storage !== "ghost" && lean.variables.includes(variable);
       return (variable.process?.members ?? [undefined]).map((owner) => ({ variable, owner, isSearched }));
@@ -46,7 +41,6 @@ export class FullReplay {
     this.#unchanged = unchangedActions(whole, lean);
     this.#genuineErrors = genuineErrors;
     this.#whole = whole;
-    this.#isResized = widened.length > 0;
   }
 
   /** The initial state that corresponds to `lean`, an initial state of the search. */
@@ -54,7 +48,7 @@ export class FullReplay {
     const searched = this.slots.filter(({ isSearched }) => isSearched);
     const targets = searched.map((slot) => ({ ...slot, value: lean.get(slot.variable, slot.owner) }));
     const initialStates = () => this.machine.choices.initialStates(targets);
-    return initialStatesInBounds({ initialStates }, this.#genuineErrors, this.#isResized).find((state) =>
+    return initialStatesInBounds({ initialStates }, this.#genuineErrors).find((state) =>
       targets.every(({ variable, owner, value }) => equal(value, state.get(variable, owner))),
     );
   }

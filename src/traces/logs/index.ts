@@ -7,10 +7,7 @@ export { byzantineNodes } from "./byzantine.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
 export { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
-export { type ExplainingPath, FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
-export { GuessTest, type GuessWarning, type Trial } from "./guessed-sizes/guess-test.ts";
-export { boundingParameters, isOnlyInProperties } from "./guessed-sizes/guessed-parameters.ts";
-export { dependedOnLimit } from "./guessed-sizes/readings.ts";
+export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export type { Item } from "./log/items.ts";
 export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
 export { declarationHint } from "./logged-requests.ts";
@@ -21,8 +18,8 @@ export { isObservation, withoutGhosts, withoutStatements } from "./model/lean-mo
 export { logProperties, splitTemporalProperty, type UnevaluatedProperty } from "./model/log-properties.ts";
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { withWidenedChoices } from "./model/open-choices.ts";
-export { brokenRuleText, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
-export { type GrowthGuess, RaisedBounds } from "./model/raised-bounds.ts";
+export { brokenRuleText, exceedsSize, isBoundsError, OutOfBounds, overflowText } from "./model/out-of-bounds.ts";
+export { RaisedBounds } from "./model/raised-bounds.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export {
   ConversionError,
@@ -41,8 +38,9 @@ export { mismatchedParameters, type RequestedAction } from "./requested-action.t
 export { missingActions } from "./required-actions.ts";
 export type { SearchNode } from "./search-node.ts";
 export { choiceDomainsOf, countedNames, iteratedDomainsOf, namesOf, variesWith } from "./sizes/dimensions.ts";
+export { exceededSizeText } from "./sizes/exceeded-size.ts";
 export { growProblem } from "./sizes/grow.ts";
+export { boundingParameters, growthCandidates } from "./sizes/growth-candidates.ts";
 export { largeKeyAdvice } from "./sizes/large-keys.ts";
-export { fixedLimitText, typesIn, typesOfVariables } from "./sizes/sized-types.ts";
+export { typesIn, typesOfVariables } from "./sizes/sized-types.ts";
 export { type ModelSource, withoutBounds } from "./witness/instance.ts";
-export { factsAfter, witnessStart, witnessStep } from "./witness/witness.ts";

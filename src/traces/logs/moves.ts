@@ -13,7 +13,7 @@ import {
   type State,
   type Step,
 } from "../../checker/interpreter/index.ts";
-import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
+import type { Action } from "../../language/ir/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
 import { type Explanation, isSameEnvelope } from "./implementation-steps.ts";
@@ -22,14 +22,14 @@ import { eventCountOf, firstNumberOf, type Item, isWrittenBefore, type LogItems 
 import type { Matcher, Matches } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import type { Guessing } from "./model/guesses.ts";
-import { breaksDeclaredRule, breaksRule, checkBounds } from "./model/out-of-bounds.ts";
+import { breaksDeclaredRule, checkBounds, exceedsSize, overflowText } from "./model/out-of-bounds.ts";
 import { ObservedResets } from "./observed-resets.ts";
 import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
 import type { Move, SearchNode } from "./search-node.ts";
 import { messagesOf, type SendLookahead } from "./send-lookahead.ts";
-import { limitText } from "./sizes/sized-types.ts";
 import { stateKeys } from "./state-keys.ts";
 import { unhandledWarning, unsentProblem } from "./unhandled-messages.ts";
+import type { ModelSource } from "./witness/instance.ts";
 
 /** Extra assumptions about a log. All but `guessing` serve the search for changes that would make a rejected log pass. */
 export interface Assumptions {
@@ -66,6 +66,7 @@ interface SearchContext {
   readonly maxGapEvents: number;
   /** The messages of model errors that are not caused by a bound. */
   readonly genuineErrors: ReadonlySet<string>;
+  readonly source: ModelSource;
 }
 
 /**
@@ -498,8 +499,8 @@ export class Moves {
     const refusals = this.#withoutRules(attempt.refusals);
     checkBounds(refusals, this.context.genuineErrors, false);
     for (const { failure } of refusals)
-      if (failure?.exceeded && declaredSizeOf(failure.exceeded) && !breaksRule(failure))
-        this.limits.add(`steps that the log omits were tried only within ${limitText(failure.exceeded)}`);
+      if (failure && exceedsSize(failure, this.machine.model))
+        this.limits.add(`in a step that the log omits, ${overflowText(this.context.source, failure)}`);
     this.#recordEvaluatorLimits(attempt.refusals);
     return attempt.steps;
   }

@@ -9,14 +9,19 @@ import { actionName } from "./action-text.ts";
 import { type AssumedFault, AssumedFaults } from "./assumed-faults.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { FullReplay } from "./full-replay.ts";
-import type { GuessWarning } from "./guessed-sizes/guess-test.ts";
-import { GuessedRun } from "./guessed-sizes/guessed-run.ts";
 import { GuessedValues } from "./guessed-values.ts";
 import type { Item } from "./log/items.ts";
-import { guessTestOf, replayerOf, witnessMove } from "./log-witness.ts";
+import { replayerOf, witnessMove } from "./log-witness.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { type Blockage, valuesIn } from "./model/larger-sizes.ts";
-import { brokenRuleText, checkBoundsOfProperty, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
+import {
+  brokenRuleText,
+  checkBoundsOfProperty,
+  exceedsSize,
+  isBoundsError,
+  OutOfBounds,
+  overflowText,
+} from "./model/out-of-bounds.ts";
 import type { Moves } from "./moves.ts";
 import { OmittedArguments } from "./omitted-arguments.ts";
 import type { ConformanceRequest, Limits } from "./prepare-search.ts";
@@ -53,7 +58,6 @@ export interface InvariantReport {
 
 /** What the replays of a log's accepted paths have found. */
 export interface ReplayFindings {
-  readonly guessWarnings: readonly GuessWarning[];
   readonly omittedArguments: readonly string[];
 }
 
@@ -121,8 +125,6 @@ export class PathCheck {
   readonly #full: FullReplay;
   readonly #replayer: Replayer;
   readonly #omitted = new OmittedArguments();
-  #guessedRun: GuessedRun | undefined;
-  #guessWarning: GuessWarning | undefined;
   readonly #guessed: GuessedValues;
   readonly #confirmed: readonly Claim[];
   readonly #evaluator: IncrementalEvaluator;
@@ -193,7 +195,6 @@ export class PathCheck {
     const state = this.#replayer.start(chosen);
     if (isStop(state)) this.limit = replayFailureText(state);
     else this.#enter(state, undefined);
-    this.#guessedRun = new GuessedRun(guessTestOf(this.#fitted, this.#limits.work !== 0), chosen);
   }
 
   follow(searchNode: SearchNode, moves: Moves): void {
@@ -201,11 +202,6 @@ export class PathCheck {
     this.#faults.follow(searchNode, searchNode.via?.item);
     if (searchNode.via?.kind === "gap" && searchNode.via.steps.length === 0) this.#gaps += 1;
     if (searchNode.via) this.#take(searchNode.via, searchNode, moves);
-  }
-
-  /** Tests guessed sizes, once the log is known to conform. */
-  testGuess(): void {
-    this.#guessWarning = this.#state && this.#guessedRun?.finish(this.#state);
   }
 
   /** Ends the replay. The last state is checked even if the work budget is exhausted. */
@@ -227,7 +223,6 @@ export class PathCheck {
       states,
       isComplete,
       gaps,
-      guessWarnings: this.#guessWarning ? [this.#guessWarning] : [],
       omittedArguments: this.#omitted.all,
       faults: [...this.#faults.all, ...this.#faults.unnoticedResets],
       invariants: this.#tracked.map(({ property, states, work, suspicion, ending }) => ({
@@ -265,7 +260,6 @@ export class PathCheck {
       return undefined;
     });
     if (isStop(end)) this.#stop(end, searchNode);
-    else this.#guessedRun?.follow(move);
   }
 
   #stop(stop: ReplayStop, searchNode: SearchNode): void {
@@ -282,11 +276,16 @@ export class PathCheck {
       for (const one of this.#tracked) one.ending ??= { kind: "given up", place: searchNode, failure };
       return;
     }
+    const { bounds, lean } = this.#fitted;
+    if (!bounds.source.grow && exceedsSize(failure, lean)) {
+      this.limit = overflowText(bounds.source, failure);
+      return;
+    }
     if (this.#guessed.hasGap && !this.#confirmed.includes("assertions")) {
       this.#suspectedFailure = { place: searchNode, failure };
       return;
     }
-    const message = brokenRuleText(failure, this.#fitted.lean) ?? failure.message;
+    const message = brokenRuleText(failure, lean) ?? failure.message;
     this.#failed = { place: searchNode, failure: { ...failure, message } };
     this.violatedIn ??= this.states + 1;
     const labels = searchNode.via!.steps.map(({ label }) => label);

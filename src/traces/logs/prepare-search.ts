@@ -2,7 +2,7 @@
 
 import { assert, type Cancellable } from "../../base/support/index.ts";
 import { ImmutableMap, type List, type Machine } from "../../checker/interpreter/index.ts";
-import type { Model, Program } from "../../language/ir/index.ts";
+import type { Model, Program, SymmetricType } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/index.ts";
 import type { ByteSource } from "../input/index.ts";
 import { initialStatesWithByzantine } from "./byzantine.ts";
@@ -25,7 +25,7 @@ import type { SearchNode } from "./search-node.ts";
 import { SendLookahead } from "./send-lookahead.ts";
 import { silentSteps } from "./silent-steps.ts";
 import { unknownNames } from "./unknown-names.ts";
-import { ValueReader } from "./values.ts";
+import { TooFewMembers, ValueReader } from "./values.ts";
 
 export interface ConformanceRequest {
   readonly program: Program;
@@ -35,6 +35,8 @@ export interface ConformanceRequest {
   readonly path: string;
   readonly open: ByteSource;
   readonly mapping: Mapping;
+  /** See `ModelSource`. */
+  readonly usesFlags?: boolean | undefined;
   /** Removes assertions or updates of ghosts from the model, at every size. */
   readonly reduce?: ((model: Model) => Model) | undefined;
   readonly limits: Limits;
@@ -116,9 +118,13 @@ export function prepareSearch(
   const matcher =
     from?.moves.context.matcher ??
     new Matcher(machine, header, mapping, values, assumptions.guessing, request.requests, survey);
+  // These read ahead. If the log has too many ids, only a search that has begun can report that.
+  const outgrown: SymmetricType[] = [];
+  values.deferred = outgrown;
   const faults = new MessageFaults(matcher, survey);
   const messages = new MessageTracker(machine, faults, assumptions.guessing);
   const unknown = unknownNames(survey, fitted, mapping, matcher.views);
+  values.deferred = undefined;
   const uncompared = new UncheckedData();
   const restartSends = new RestartSends(header, machine, messages);
   const items = from ? from.moves.context.items : new LogItems(request.open, survey);
@@ -139,6 +145,7 @@ export function prepareSearch(
     assumptions,
     maxGapEvents: limits.gap,
     genuineErrors,
+    source: fitted.bounds.source,
   };
   const moves = new Moves(around);
   const committed: SearchNode[] = [];
@@ -166,11 +173,7 @@ export function prepareSearch(
   const byzantine = header.byzantine?.map((node) => matcher.member(node));
   const starts =
     from?.starts ??
-    initialStatesWithByzantine(
-      machine.model,
-      initialStatesInBounds(machine, genuineErrors, fitted.widened.length > 0),
-      byzantine,
-    ).map(
+    initialStatesWithByzantine(machine.model, initialStatesInBounds(machine, genuineErrors), byzantine).map(
       (state): SearchNode => ({
         state,
         positions: none,
@@ -194,7 +197,10 @@ export function prepareSearch(
   });
   return {
     starts,
-    run: () => searchWith(engine.run(starts)),
+    run() {
+      if (outgrown[0]) throw new TooFewMembers(outgrown[0]);
+      return searchWith(engine.run(starts));
+    },
     partial: () => searchWith(engine.partialResult()),
   };
 }

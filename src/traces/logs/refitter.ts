@@ -3,10 +3,11 @@
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import { type Expr, recordSize, showType, type Type } from "../../language/ir/index.ts";
 import type { Doubt } from "../matching/index.ts";
-import { errorKey, NewHints, OutOfBounds } from "./model/out-of-bounds.ts";
+import { errorKey, NewHints, OutOfBounds, overflowText } from "./model/out-of-bounds.ts";
 import type { FittedSizes, RaisedBounds } from "./model/raised-bounds.ts";
-import { fixedLimitText } from "./sizes/sized-types.ts";
+import { exceededSizeText } from "./sizes/exceeded-size.ts";
 import { TooFewMembers } from "./values.ts";
+import type { ModelSource } from "./witness/instance.ts";
 
 /** Thrown if the search is to be repeated with sizes that are known to suit the run better. */
 export class BetterSizes extends NewHints {
@@ -57,16 +58,10 @@ export class Refitter {
       this.#errors.set(key, grown ? count + 1 : 2);
       return;
     }
-    const { type, end, isLogged } = problem;
-    const { isStorageOnly } = bounds.sizes;
-    const mayResize = type !== undefined && (isStorageOnly || (isLogged && type.kind !== "symmetric"));
-    const resize = (): boolean =>
-      mayResize && bounds.resize(problem, factor && factor > 2 ? (factor - 1) * (problem.limit || 1) : undefined);
-    if (type && (isStorageOnly || bounds.sizing(type, end).length === 0) && resize()) return;
+    if (bounds.resize(problem)) return;
     const { start } = problem.failure.span;
     if (!this.firstErrors.has(start)) this.firstErrors.set(start, problem.message);
     const grown = count < 2 && bounds.grow(count === 0 || problem.needed ? problem : { type: problem.type }, factor);
-    if (!grown && resize()) return;
     this.#errors.set(key, grown ? count + 1 : 3);
   }
 }
@@ -78,13 +73,17 @@ export function invalidSizesText(subject: string, { lifted }: RaisedBounds, [fir
 }
 
 /** Describes a limit that `fixedLimitOf` found. Throws `OutOfBounds` if a parameter may still raise it. */
-export function describeOrRaise(limit: Type | Expr | Doubt, genuineErrors: ReadonlySet<string>): string {
+export function describeOrRaise(
+  limit: Type | Expr | Doubt,
+  genuineErrors: ReadonlySet<string>,
+  source: ModelSource,
+): string {
   if (limit.kind === "unknown") return limit.reason;
   if (limit.kind === "retry") {
     const { failure } = limit;
     if (!failure) throw new NewHints(limit.span);
     if (!genuineErrors.has(errorKey(failure))) throw new OutOfBounds(failure);
-    return fixedLimitText(failure.exceeded!);
+    return overflowText(source, failure);
   }
   if ((limit.kind === "domain" || limit.kind === "range") && limit.type.kind === "set") {
     const { span } = limit;
@@ -94,5 +93,5 @@ export function describeOrRaise(limit: Type | Expr | Doubt, genuineErrors: Reado
     if (!genuineErrors.has(errorKey({ message, exceeded })))
       throw new OutOfBounds({ kind: "error", rule: "range", message, span, values: [], exceeded }, false);
   }
-  return fixedLimitText(limit);
+  return exceededSizeText(source, limit);
 }

@@ -174,8 +174,7 @@ function restartSearch(
       if (
         problem instanceof TooFewMembers
           ? fitter.bounds.grow({ type: problem.type, limit: problem.members })
-          : problem instanceof OutOfBounds &&
-            (fitter.bounds.grow(problem) || (problem.isLogged && fitter.bounds.resize(problem)))
+          : problem instanceof OutOfBounds && fitter.bounds.grow(problem)
       )
         continue;
       if (problem instanceof TooFewMembers || problem instanceof OutOfBounds || problem instanceof NoInitialState)

@@ -42,6 +42,8 @@ export class ValueReader {
   readonly #resolver: NameResolver;
 
   readonly #source: "log" | "model" | "code";
+  /** If set, it collects the types that have too few members, and their further ids are read as invalid. */
+  deferred: SymmetricType[] | undefined;
   readonly #isRule: OpenModel["isRule"];
 
   /**
@@ -95,7 +97,10 @@ export class ValueReader {
 
   /** For an id beyond a type that is a rule, code gets a value outside the type, which its caller reports. */
   #excess(type: SymmetricType, id: string): string {
-    if (!this.#isRule?.(type, "high")) throw new TooFewMembers(type);
+    if (!this.#isRule?.(type, "high")) {
+      if (!this.deferred) throw new TooFewMembers(type);
+      this.deferred.push(type);
+    }
     if (this.#source === "code") return id;
     const excess = `the run has more than ${type.members.length} values of ${type.name}`;
     throw new ConversionError(declaredSizeOf(type) ? `${excess}; ${ruleText(type)}` : excess);

@@ -44,7 +44,6 @@ export function lockstepEngineTests(sample: Sample): void {
         maxStates: pairs,
         partial: true,
         partialDesign: true,
-        accept: ["widened-type"],
       };
       const tables = await outcomeOf(protocol, {});
       const plain = await outcomeOf(protocol, { engine: "interpreter" });

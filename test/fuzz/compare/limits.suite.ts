@@ -6,7 +6,7 @@ import { lockstep, simulate } from "lockstep";
 import { expect, it, onTestFinished } from "vitest";
 import type { Sample } from "../../sample.ts";
 import { slowIf } from "../../tiers.ts";
-import { logOf, runWithGuess } from "../../unit/traces/logs/command-run.ts";
+import { logOf, runWithOfferedGrow } from "../../unit/traces/logs/command-run.ts";
 import { rolled } from "../soundness/dice.ts";
 import { growths, limitedProtocol } from "./limited-protocol.ts";
 
@@ -28,14 +28,23 @@ export function limitTests(sample: Sample): void {
           const { text, code, events, nodes } = rolled((dice) => limitedProtocol(dice, growth, bug), at, seed);
           const model = path.join(folder, `${seed} ${bug}.spec`);
           writeFileSync(model, text);
-          const protocol = { model, processes: { Node: { ...code, matching: "inferred" } }, accept: ["widened-type"] };
+          const isNamed = text.includes("param Most");
+          const protocol = {
+            model,
+            processes: { Node: { ...code, matching: "inferred" } },
+            ...(isNamed && { grow: ["Most"] }),
+          };
           const context = `seed ${seed}, ${bug ?? "correct"}\n${text}`;
-          const expected = bug ? /^✗/ : growth.isEnumerated ? /^✓|^\?.*cannot be widened/ : /^✓/;
+          // A limit that is no parameter cannot grow, so a run beyond it is undecided, whatever else is wrong there.
+          const [right, wrong] = isNamed
+            ? [/^✓/, /^✗/]
+            : [/^✓|^\?.*make it a parameter/, /^✗|^\?.*make it a parameter/];
+          const expected = bug ? wrong : growth.isEnumerated ? /^✓|^\?.*the run exceeds/ : right;
           const compared = lockstep(protocol).then(({ cut }) => expect(cut).toBeGreaterThan(0));
-          expect(await reportOf(compared), `compare, ${context}`).toMatch(bug ? /^✗/ : /^✓/);
+          expect(await reportOf(compared), `compare, ${context}`).toMatch(bug ? wrong : right);
           expect(await reportOf(simulate(protocol, { seeds: 2 })), `simulate, ${context}`).toMatch(expected);
           const log = logOf("Limited", nodes, events, { variables: ["x", "c", "mark"], args: false, msg: true });
-          const checked = await runWithGuess(text, log);
+          const checked = await runWithOfferedGrow(text, log);
           expect(checked.code === 0 ? "✓" : checked.text, `conform, ${context}`).toMatch(expected);
         }
     });

@@ -26,12 +26,12 @@ const sideEffects: Case = {
   exit: 15,
   says: "is not fully checked against Counter for Max=2: 2 warnings",
 };
-const guess: Case = {
-  title: "a guessed `grow`",
+const exceededSize: Case = {
+  title: "an exceeded size without `grow`",
   model: unbounded,
   definition: processes({ condition: "true" }),
-  exit: 15,
-  says: "on the guess that Max may grow",
+  exit: 3,
+  says: "the run exceeds",
 };
 
 const idleSetting: Case = {
@@ -65,7 +65,7 @@ const cases: readonly Case[] = [
   { title: "a broken design in the first search", model: broken, definition: `${processes()}, ${searches}`, exit: 12 },
   { title: "a property in `unchecked`", model: broken, definition: `${processes()}, unchecked: ["Small"]`, exit: 0 },
   sideEffects,
-  guess,
+  exceededSize,
   idleSetting,
   {
     ...idleSetting,
@@ -114,7 +114,6 @@ test.each(cases)("$title", (one) => expectAgreement("compare", one));
 
 test.each([
   [sideEffects, 'accept: ["side-effect Date.now", "side-effect Math.random"],'],
-  [guess, 'grow: ["Max"],'],
   [idleSetting, 'accept: ["no-effect"],'],
   [{ title: "a name", definition: `${processes()}, values: { Id: String }`, exit: 15 }, 'accept: ["ignored-name Id"],'],
 ] as const)("the line that accepts warning %# works", async (one, line) => {

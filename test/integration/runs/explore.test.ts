@@ -75,7 +75,6 @@ const buy = `async () => (await fetch("http://shop/")).status`;
 /** Each of these has one warning. */
 const warned = {
   "a store with a bug": `stores: { db: { save() { return this.rows.length; } } }, nodes: { a: ({ db }) => db.save().catch(() => {}) }`,
-  "a guessed size": "...following(sized, 50)",
   "a guessed cache": `stores: { cache: new Map() }, nodes: {}, case: ["one", "two"], operations: {
     async one({ cache }) { await cache.delete("two"); await cache.set("one", 1); await cache.delete("two"); },
     async two({ cache }) { await cache.delete("one"); await cache.set("two", 1); await cache.delete("one"); } }`,
@@ -96,6 +95,8 @@ const table: readonly (readonly [name: string, exit: number, options: string])[]
   ["advice in a strict check", 15, "faults: { outage: 1 }, strict: true"],
   ["a note in a strict check", 0, `stores: { db: new Map([["n", Date.now()]]) }, strict: true`],
   ["a model", 0, "...following(sized, 2), strict: true"],
+  ["an exceeded size", 3, "...following(sized, 50)"],
+  ["a size that grows", 0, '...following(sized, 50), grow: ["Max"]'],
   ["a size that is a rule", 12, "...following(sized, 50), grow: []"],
   ["an exceeded literal range", 3, `...following("state n: 0..3 = 0\\naction add { n += 5 }", 5)`],
   ["two steps in one change", 12, `...following("state n: 0..3 = 0\\naction add when n < 3 { n += 1 }", 2)`],

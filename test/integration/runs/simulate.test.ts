@@ -26,11 +26,11 @@ const sideEffect: Case = {
   definition: processes({ statement: "Date.now()" }),
   ...{ ...twice(), exit: 15, says: "is not fully tested by 2 simulated runs: 1 warning" },
 };
-const guess: Case = {
-  title: "a guessed `grow`",
+const exceededSize: Case = {
+  title: "an exceeded size without `grow`",
   model: counter.replace("add when n < Max", "add").replace("invariant Small: box.n <= Max", ""),
   definition: processes({ condition: "true" }),
-  ...{ ...twice(), exit: 15, says: "on the guess that Max may grow" },
+  ...{ ...twice(), exit: 3, says: "the run exceeds" },
 };
 const wrongWhenLarge = system("box.n < Math.min(box.Max, 2)");
 
@@ -51,7 +51,7 @@ const cases: readonly Case[] = [
     ...{ ...twice(["--set", "Max=2"], { set: { Max: 2 } }), exit: 0 },
   },
   sideEffect,
-  guess,
+  exceededSize,
   {
     title: "one run",
     definition: `${wrongWhenLarge}, sizes: [{ Max: 3 }]`,
@@ -72,12 +72,12 @@ const cases: readonly Case[] = [
 
 test.each(cases)("$title", (one) => expectAgreement("simulate", one));
 
-test.each([
-  [sideEffect, 'accept: ["side-effect Date.now"],'],
-  [guess, 'grow: ["Max"],'],
-] as const)("the line that accepts warning %# works", async (one, line) => {
-  expect(await expectAcceptance("simulate", one)).toBe(line);
-});
+test.each([[sideEffect, 'accept: ["side-effect Date.now"],']] as const)(
+  "the line that accepts warning %# works",
+  async (one, line) => {
+    expect(await expectAcceptance("simulate", one)).toBe(line);
+  },
+);
 
 test("a time limit without `seeds` is the only end of the runs", { tags: ["slow"] }, async () => {
   const definition = await definitionOf({ definition: system("box.n < box.Max") });

@@ -4,6 +4,7 @@ import type { Pausable } from "../../../base/row-search/index.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
 import type { Simulator } from "../../../conformance/simulation/index.ts";
 import { codeSupervisor } from "../../../runs/code-supervisor.ts";
+import { usesFlags } from "../../../runs/inherited-settings.ts";
 import { type PreparedCampaign, prepareCampaign } from "../../../runs/simulation.ts";
 import { encodeGraph } from "./object-graph.ts";
 import {
@@ -46,7 +47,11 @@ export class SeedJobRunner {
 
   #prepare(): PreparedCampaign {
     const { definition, files } = this.#protocol;
-    const campaign = prepareCampaign(definition, this.#batch.options, files);
+    const campaign = prepareCampaign(
+      definition,
+      { ...this.#batch.options, usesFlags: usesFlags(definition.file) },
+      files,
+    );
     if ("diagnostics" in campaign) throw new Error(campaign.diagnostics[0]?.message);
     return campaign;
   }

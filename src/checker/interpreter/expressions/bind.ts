@@ -15,10 +15,9 @@ import {
   includes,
   isUniformMap,
   mentions,
-  placeKey,
   showType,
 } from "../../../language/ir/index.ts";
-import { fail, failToEnumerate, ModelFailure } from "../states/failure.ts";
+import { fail, failToEnumerate } from "../states/failure.ts";
 import { mayBeForged, networkOf, sentLike } from "../states/network.ts";
 import { findTypeMismatch, maxEnumeratedValues } from "../values/domains.ts";
 import { equal, mapValue, setValue, type Value } from "../values/values.ts";
@@ -225,21 +224,6 @@ function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Valu
   const keys = expr.type.kind === "map" ? expr.type.key : expr.key.type;
   if (model.allowsLargeMaps && isUniformMap(expr) && cardinality(keys) > maxEnumeratedValues)
     return mapValue(ImmutableMap(), { keys, value: evaluate(expr.value, scope) });
-  if (keys.kind === "int" && model.computedMaps?.has(placeKey(expr.span))) {
-    const valueAt = (key: Value): Value => {
-      bind(expr.binders, [key], scope);
-      return evaluate(expr.value, scope);
-    };
-    const at = (key: Value): Value | Error => {
-      try {
-        return valueAt(key);
-      } catch (problem) {
-        if (problem instanceof ModelFailure) return problem;
-        throw problem;
-      }
-    };
-    return mapValue(ImmutableMap(), { keys, value: valueAt(keys.low), formula: { text: spanText(expr.span), at } });
-  }
   const checksKeys = !scope.evaluator.symbolic && !includes(keys, expr.key.type);
   const entries: ImmutableMap<Value, Value> = ImmutableMap<Value, Value>().asMutable();
   someAssignment(expr.binders, expr.where, scope, () => {

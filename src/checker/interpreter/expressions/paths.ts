@@ -54,11 +54,7 @@ function item(
     const value = collection.entries.get(index) ?? scope.evaluator.symbolic?.entry(collection, index);
     if (value !== undefined) return value;
     const { rest } = collection;
-    if (rest && !findTypeMismatch(rest.keys, index, scope.universe.order)) {
-      const implied = rest.formula ? rest.formula.at(index) : rest.value;
-      if (implied instanceof Error) throw implied;
-      return implied;
-    }
+    if (rest && !findTypeMismatch(rest.keys, index, scope.universe.order)) return rest.value;
     const message = `${spanText(span)} does not exist: ${text(index)} is not a key of the map`;
     const exceeded = type.kind === "map" ? findTypeMismatch(type.key, index, scope.universe.order)?.type : undefined;
     const excessiveValue = numberOfKey(index);

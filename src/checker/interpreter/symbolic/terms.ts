@@ -94,7 +94,6 @@ const sparseMaps = new WeakMap<MapOrBag, SparseMap>();
 
 export const sparseOf = (map: MapOrBag): SparseMap =>
   cached(sparseMaps, map, () => {
-    if (map.rest?.formula) throw new Unsupported();
     if (map.rest) return { usual: map.rest.value, keys: [...map.entries.keys()] };
     const groups = map.entries.groupBy((item) => item);
     const largest = groups.maxBy(({ size }) => size)!;

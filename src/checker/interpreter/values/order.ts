@@ -126,7 +126,7 @@ export class Order {
     if (value instanceof MapOrBag) {
       const keys = value.kind === "map" ? this.items(value) : [...new Set(this.items(value))];
       const entries = keys.map((key) => `${this.text(key)}: ${this.text(value.entries.get(key)!)}`);
-      if (value.rest) entries.push(`…: ${value.rest.formula?.text ?? this.text(value.rest.value)}`);
+      if (value.rest) entries.push(`…: ${this.text(value.rest.value)}`);
       return `{${entries.join(", ")}}`;
     }
     if (List.isList(value)) return `[${list(value.toArray())}]`;

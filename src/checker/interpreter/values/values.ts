@@ -33,13 +33,6 @@ export interface MapValue {
 interface OtherKeys {
   readonly keys: Type;
   readonly value: Value;
-  /** Set if the value depends on the key, so that `value` is only an example. `at` returns the error of a key without one. */
-  readonly formula?: { readonly text: string; at(key: Value): Value | Error } | undefined;
-}
-
-function isImplied({ value, formula }: OtherKeys, key: Value, item: Value): boolean {
-  const implied = formula ? formula.at(key) : value;
-  return !(implied instanceof Error) && equal(implied, item);
 }
 
 /** A case with its arguments. Options are the variants `None` and `Some(x)`. */
@@ -95,11 +88,7 @@ export class MapOrBag implements MapValue {
   /** Returns a copy with another value at `key`. */
   with(key: Value, value: Value): MapOrBag {
     const { kind, entries, rest } = this;
-    return new MapOrBag(
-      kind,
-      rest && isImplied(rest, key, value) ? entries.delete(key) : entries.set(key, value),
-      rest,
-    );
+    return new MapOrBag(kind, rest && equal(rest.value, value) ? entries.delete(key) : entries.set(key, value), rest);
   }
 
   equals(other: unknown): boolean {
@@ -117,7 +106,7 @@ export class MapOrBag implements MapValue {
 }
 
 const areAlike = (one: OtherKeys, other: OtherKeys): boolean =>
-  one.formula?.text === other.formula?.text && equal(one.value, other.value) && haveSameValues(one.keys, other.keys);
+  equal(one.value, other.value) && haveSameValues(one.keys, other.keys);
 
 /** Creates a set. Immutable's constructors go through a lazy sequence, which costs more than a few items do. */
 export function setValue(items: readonly Value[]): ImmutableSet<Value> {
@@ -155,7 +144,7 @@ export const none = variant("None", 0);
 export const some = (value: Value): CaseValue => variant("Some", 1, [value]);
 
 export const mapValue = (entries: ImmutableMap<Value, Value>, rest?: OtherKeys): MapOrBag =>
-  new MapOrBag("map", rest ? entries.filter((value, key) => !isImplied(rest, key, value)) : entries, rest);
+  new MapOrBag("map", rest ? entries.filter((value) => !equal(rest.value, value)) : entries, rest);
 export const bagValue = (entries: ImmutableMap<Value, Value>): MapOrBag => new MapOrBag("bag", entries);
 
 /** Whether two values of the same type are equal. */

@@ -40,9 +40,11 @@ export function cutOrWrong({ model, unbounded }: Pick<Sides, "model" | "unbounde
   if (cause || excesses.length === 0) return cause ?? "divergence";
 
   // The step may enumerate up to the limit that it exceeds, as when it appends to a full log and sends `log[1..Most]`.
-  const wide = own.fork({ isStorageOnly: false, isWide: true });
-  wide.makeRoom(excesses.filter(({ isKey }) => isKey));
-  if (!causeOf(larger.find(ask, wide))) return "divergence";
+  const wide = own.fork({ isStorageOnly: false });
+  const keys = excesses.filter(({ isKey }) => isKey);
+  // No parameter moves a literal limit, so nothing shows that a step beyond it is wrong.
+  const isUnknown = !wide.makeRoom(keys) && keys.length > 0 && !own.source.grow;
+  if (!isUnknown && !causeOf(larger.find(ask, wide))) return "divergence";
   larger.excuse(excesses);
   return cutCauses.ofEnumeratedType(excesses[0]!.exceeded!);
 }

@@ -4,12 +4,14 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import { createMachine, type Failure, type Machine } from "../../../checker/interpreter/index.ts";
-import { type Model, showType, type Type } from "../../../language/ir/index.ts";
+import { cuttingBoundsOf, type Model, type Type } from "../../../language/ir/index.ts";
 import {
   allowOmittingAddedKeys,
-  type GrowthGuess,
+  exceedsSize,
+  growthCandidates,
   OutOfBounds,
-  type RaisedBounds,
+  overflowText,
+  RaisedBounds,
   typesOfVariables,
   withoutBounds,
   withoutGhosts,
@@ -35,12 +37,20 @@ export class LargerModels<Side> {
   /** The values that have not fitted their types during the current question. */
   #failures: Failure[] | undefined;
 
-  /** `model` has the sizes `own`. */
-  constructor(model: Model, own: RaisedBounds, enlarged: RaisedBounds, create: (machine: Machine) => Side) {
+  /** `model` has the sizes `bounds`. Without `grow`, any size may be the one that is too small. */
+  constructor(
+    model: Model,
+    bounds: RaisedBounds,
+    create: (machine: Machine) => Side,
+    enlarge: (own: RaisedBounds) => RaisedBounds = (own) => own.enlarged(),
+  ) {
     this.#model = model;
     this.#create = create;
-    this.own = own.fork({ isStorageOnly: true });
-    const larger = enlarged.fork({ isStorageOnly: true });
+    const { source } = bounds;
+    this.own = (source.grow ? bounds : new RaisedBounds(source, growthCandidates(source))).fork({
+      isStorageOnly: true,
+    });
+    const larger = enlarge(this.own);
     // A model may assume something about its parameters.
     this.enlarged = this.#sideOf(larger) ? larger : this.own;
   }
@@ -50,14 +60,18 @@ export class LargerModels<Side> {
     return this.#sideOf(this.enlarged) as Side;
   }
 
-  /** The guess of what may grow, if it has excused a step. */
-  get guess(): GrowthGuess | undefined {
-    const { guessed: grow } = this.own;
-    if (!grow || this.#excused.size === 0) return undefined;
-    const unsized = [...this.#excused].filter(
-      ([type, one]) => this.own.sizing(type, new OutOfBounds(one).end).length === 0,
-    );
-    return { grow, widened: unsized.map(([type]) => showType(type)) };
+  /**
+   * Without `grow`, says why the search is undecided if a cut step has exceeded a size. The model itself declares that
+   * `Max` only limits the search, if it has `bound version < Max`.
+   */
+  get exceededSize(): string | undefined {
+    const { source } = this.own;
+    if (source.grow || this.#excused.size === 0) return undefined;
+    const ofBounds = cuttingBoundsOf(this.#model).bounds.flatMap(({ settings }) => settings.map(({ name }) => name));
+    const isDeclared = (failure: Failure): boolean =>
+      this.own.sizing(failure.exceeded!, new OutOfBounds(failure).end).some(({ name }) => ofBounds.includes(name));
+    const excess = [...this.#excused.values()].find((one) => exceedsSize(one, this.#model) && !isDeclared(one));
+    return excess && overflowText(source, excess);
   }
 
   /** Records the values beyond their types in a step that counts as cut. */
@@ -94,7 +108,7 @@ export class LargerModels<Side> {
       const { value } = bounds.lower();
       if (!value) return false;
       allowOmittingAddedKeys(value, this.#model);
-      const first = bounds.sizes.isWide
+      const first = !bounds.sizes.isStorageOnly
         ? this.#model
         : cached(this.#firstModels, `${bounds.all.map(({ to }) => to)}`, () => value);
       const model: OpenModel = {

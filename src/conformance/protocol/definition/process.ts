@@ -143,7 +143,7 @@ export interface Options {
   readonly set?: { readonly [parameter: string]: number | boolean | string };
   /**
    * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
-   * in the model is then a rule. By default, they are guessed.
+   * in the model is then a rule. Without it, a run that exceeds a size is undecided.
    */
   readonly grow?: readonly string[];
   /**

@@ -34,7 +34,6 @@ export function continuedMap(
   values: readonly Expr[],
   span: Span,
 ): Expr {
-  context.resizing?.onListedKeys?.(span, type.key);
   const binder = binderOver(context, "key", type.key, span);
   const none: Expr = { kind: "construct", caseIndex: 0, arguments: [], type: type.value, span };
   const value = type.value.kind === "option" ? none : values.at(-1)!;

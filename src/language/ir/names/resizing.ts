@@ -16,8 +16,6 @@ export interface Resizing {
   rewrite?(expr: Expr): Expr;
   /** Called for two types that must be compatible. */
   onUnified?(one: Type, other: Type): void;
-  /** Called for a map literal whose key type has gained values. Those continue its last entry. */
-  onListedKeys?(literal: Span, keys: Type): void;
 }
 
 /** The limit to use in the place of `written`. A type never loses values. */

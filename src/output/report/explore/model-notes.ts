@@ -4,7 +4,7 @@ import type { ExploredModel } from "../../../explore/index.ts";
 import { plural } from "../text/numbers.ts";
 
 export function modelNotes(model: ExploredModel): readonly string[] {
-  const { name, exercised, neverExercised, hidden, keys, lifted, widened } = model;
+  const { name, exercised, neverExercised, hidden, keys, lifted } = model;
   const actions = plural(exercised.length + neverExercised.length, "action");
   const instances = keys === undefined ? "" : ` for ${plural(keys, "key")}`;
   const listed = (label: string, items: readonly string[]) =>
@@ -19,6 +19,5 @@ export function modelNotes(model: ExploredModel): readonly string[] {
       "bounds raised to fit the code",
       lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`),
     ),
-    ...listed("types widened to fit the code", widened),
   ];
 }

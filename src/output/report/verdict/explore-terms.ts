@@ -140,6 +140,8 @@ export const exploreTerms: Readonly<Record<string, Term>> = {
       "The nodes write and read a variable that they all share, or leave a function in a shared collection. Use `load`, or keep the state in the node or in a store. If the variable is a global, later searches in the same process report it too, so start with the first test that reports it.",
     timerData:
       "Some data was not compared, because both an operation and a timer that never stops change it. Set the `until` that the verdict prints.",
+    exceededSize:
+      "A value of the code exceeds a size of the model. List the parameters that only keep the model small in `grow`. With `grow: []`, every size is a rule.",
     weakenedModel:
       "The model was enlarged to fit your values, and an invariant or an action may now allow too much. Change the limit or the type that the verdict names.",
     staleReplay:

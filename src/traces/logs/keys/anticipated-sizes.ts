@@ -4,12 +4,11 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import { type Action, allCodeIn, type Code, type Expr, recordSize, type Type } from "../../../language/ir/index.ts";
-import { codeOfRuns } from "../guessed-sizes/resized-types.ts";
 import { rolesOf } from "../model/larger-sizes.ts";
 import { actionNamesOf } from "../model/mapping.ts";
 import type { Excess, RaisedBounds } from "../model/raised-bounds.ts";
 import { isConstrained } from "../sizes/assumptions.ts";
-import { variesWith } from "../sizes/dimensions.ts";
+import { codeOfRuns, variesWith } from "../sizes/dimensions.ts";
 import { constantOf, limitOf } from "../sizes/sized-types.ts";
 import type { ModelSource } from "../witness/instance.ts";
 import type { EventContent } from "./event-reader.ts";
@@ -154,12 +153,11 @@ export class SizeAnticipator {
     );
   }
 
-  /** Whether a logged integer, which may be wrong, can size this type without slowing the search or changing a guess. */
+  /** Whether a logged integer, which may be wrong, can size this type without slowing the search. */
   #isHarmless(type: Type): boolean {
     const { bounds } = this.#model.fitted;
     const sizing = type.kind === "int" ? bounds.sizing(type) : [];
-    const mayGrow = ({ name }: { name: string }): boolean =>
-      bounds.source.grow ? !rolesOf(bounds).costly.includes(name) : unreadParameters(bounds).includes(name);
+    const mayGrow = ({ name }: { name: string }): boolean => !rolesOf(bounds).costly.includes(name);
     return sizing.length > 0 && sizing.every(mayGrow);
   }
 }

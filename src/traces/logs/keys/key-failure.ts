@@ -181,6 +181,11 @@ export function limitBehind({ search, from, blocked, violation }: KeyFailure): s
       ...allowance,
       isTrial: true,
     }).result;
-  const limit = fixedLimitOf({ fitted, machine, result, searchWith }, { prefixes }, Boolean(isDetermined), violation);
-  return limit ? describeOrRaise(limit, genuineErrors) : search.doubt;
+  const limit = fixedLimitOf(
+    { fitted, machine, result, searchWith, genuineErrors },
+    { prefixes },
+    Boolean(isDetermined),
+    violation,
+  );
+  return limit ? describeOrRaise(limit, genuineErrors, fitted.bounds.source) : search.doubt;
 }

@@ -5,8 +5,7 @@
 import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
 import { type Action, allCodeIn, type Code, type Expr, type Model, type Property } from "../../../language/ir/index.ts";
-import { codeOfRuns } from "../guessed-sizes/resized-types.ts";
-import { choiceDomainsOf, countedNames, iteratedDomainsOf, variesWith } from "../sizes/dimensions.ts";
+import { choiceDomainsOf, codeOfRuns, countedNames, iteratedDomainsOf, variesWith } from "../sizes/dimensions.ts";
 import { sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
 import type { ModelSource } from "../witness/instance.ts";
 import { doubled, largestBound, type RaisedBounds } from "./raised-bounds.ts";
@@ -107,7 +106,7 @@ function argumentsSizedBy(bounds: RaisedBounds, name: string, { actions, args = 
  * be a quorum, and then together, as `n < A and n < B` needs.
  */
 export function* largerSizes(bounds: RaisedBounds, blockage: Blockage): Generator<RaisedBounds> {
-  if (!bounds.source.grow || bounds.sizes.frozen || bounds.all.length === 0) return;
+  if (bounds.sizes.frozen || bounds.all.length === 0) return;
   const { exact, costly, ofIds, ignored } = rolesOf(bounds);
   const code = codeOf(bounds.source.written, blockage).filter((one) => !ignored.has(one));
   // An amount of 4999 is no reason for as many users, unless the refusing code compares something with their number.

@@ -23,18 +23,16 @@ import { type ChoiceHints, integerTypesIn, type OpenModel, variablesOf } from ".
 import { constantOf, isSizedBy, sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
 import { extendedMembers, extensionOf } from "./further-members.ts";
 
-/** Whether one of `names` sets the end of a range. A guessed parameter does so only if it is the whole end. */
-function isSetBy({ isRule }: OpenModel, end: Expr, names: ReadonlySet<string>): boolean {
-  const text = spanText(end.span);
-  return (isRule ? wordsOfText(text) : [text.replace(/^-/, "")]).some((name) => names.has(name));
-}
+/** Whether one of `names` sets the end of a range. */
+const isSetBy = (end: Expr, names: ReadonlySet<string>): boolean =>
+  wordsOfText(spanText(end.span)).some((name) => names.has(name));
 
 /** Marks the choices that `withWidenedChoices` would extend as open, so that a value beyond one raises a bound. */
 export function withOpenChoices(model: OpenModel, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {
   const { open } = withWidenedChoices(model, model, undefined, bounding).choices!;
   const isBounded = (domain: Expr): boolean =>
     domain.kind === "range"
-      ? isSetBy(model, domain.high, bounding)
+      ? isSetBy(domain.high, bounding)
       : domain.kind === "domain" && isSizedBy(domain.of, bounding);
   return { ...model, bounding, choices: { open, isBounded, hints } };
 }
@@ -60,9 +58,9 @@ export function withWidenedChoices(
     binders.map((binder) => {
       const { local, domain } = binder;
       const isBounded = (type: Type, end: End): boolean =>
-        domain.kind === "range" ? isSetBy(model, domain[end], limits) : isSizedBy(type, limits, end);
+        domain.kind === "range" ? isSetBy(domain[end], limits) : isSizedBy(type, limits, end);
       const types = domain.kind === "domain" ? integerTypesIn(domain.of) : domain.kind === "range" ? [local.type] : [];
-      const hasBound = types.some((type) => isBounded(type, "high") || (model.isRule && isBounded(type, "low")));
+      const hasBound = types.some((type) => isBounded(type, "high") || isBounded(type, "low"));
       const mayGrow = (end: End): boolean =>
         !model.isRule || isBounded(domain.kind === "domain" ? domain.of : local.type, end);
       const wider = widerDomain(binder, [guard, requirements(body)], body, stored, raised, hasBound, mayGrow);

@@ -10,8 +10,9 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import { declaredSizeOf, placeKey, type Type } from "../../../language/ir/index.ts";
 import type { OpenModel } from "../../matching/index.ts";
-import { isRule } from "../guessed-sizes/range-rules.ts";
-import { ruleText } from "../sizes/sized-types.ts";
+import { exceededSizeText } from "../sizes/exceeded-size.ts";
+import { endText, ruleText } from "../sizes/sized-types.ts";
+import type { ModelSource } from "../witness/instance.ts";
 
 const exceededEnd = ({ exceeded, excessiveValue }: Failure): "low" | "high" =>
   exceeded?.kind === "int" && excessiveValue !== undefined && excessiveValue < exceeded.low ? "low" : "high";
@@ -25,10 +26,7 @@ export function errorKey({ message, exceeded }: Pick<Failure, "message" | "excee
 export class OutOfBounds extends Error {
   override readonly name = "OutOfBounds";
   readonly failure: Failure;
-  /**
-   * Whether a logged event needs the value. Only then is a type resized: an initial value that does not fit is an error,
-   * and unlogged steps could go on forever.
-   */
+  /** Whether a logged event needs the value. Unlogged steps could go on forever. */
   readonly isLogged: boolean;
 
   constructor(failure: Failure, isLogged = true) {
@@ -78,9 +76,31 @@ export function checkBoundsOfProperty(failure: Failure, genuineErrors: ReadonlyS
     throw new OutOfBounds(failure);
 }
 
-/** Whether a value has passed an end of its range that is a rule, as a balance of type `0..Max` does at -1. */
-export const breaksRule = (failure: Failure): boolean =>
-  failure.exceeded?.kind === "int" && isRule(failure.exceeded, exceededEnd(failure));
+const isNumber = (text: string): boolean => /^-?[\d_]+$/.test(text);
+
+/**
+ * Whether a value has passed an end of its range that is no size, as a balance of type `0..Max` does at -1. That holds
+ * for the number in `-100..Max` and `-Max..0` too. Of two numbers, it holds only for a lower one that is not negative.
+ */
+function breaksRule(failure: Failure): boolean {
+  const type = failure.exceeded;
+  if (type?.kind !== "int") return false;
+  const [isLowNumber, isHighNumber] = [isNumber(endText(type, "low")), isNumber(endText(type))];
+  return exceededEnd(failure) === "low"
+    ? isLowNumber && (!isHighNumber || type.low >= 0)
+    : isHighNumber && !isLowNumber && type.high <= 0;
+}
+
+/** Whether a value exceeds a declared type at an end that is not known to be a rule. */
+export const exceedsSize = (failure: Failure, model: OpenModel): boolean =>
+  failure.exceeded !== undefined &&
+  declaredSizeOf(failure.exceeded) !== undefined &&
+  !breaksRule(failure) &&
+  !breaksDeclaredRule(failure, model);
+
+/** The reason why a run with a failure that `exceedsSize` is undecided. */
+export const overflowText = (source: ModelSource, failure: Failure): string =>
+  exceededSizeText(source, failure.exceeded!, exceededEnd(failure));
 
 /** Whether a value exceeds a type that the user's `grow` does not enlarge. */
 export const breaksDeclaredRule = (failure: Failure, model: OpenModel): boolean =>
@@ -123,18 +143,14 @@ export class NoInitialState extends Error {
   }
 }
 
-/**
- * Returns the model's initial states. Throws if there are none, or if a bound is too small for them. Once one type
- * `isResized`, an initial value may need another to follow.
- */
+/** Returns the model's initial states. Throws if there are none, or if a bound is too small for them. */
 export function initialStatesInBounds(
   machine: Pick<Machine, "initialStates">,
   genuineErrors: ReadonlySet<string>,
-  isResized: boolean,
 ): readonly State[] {
   const { states, failures } = machine.initialStates();
   const outgrown = failures.find((failure) => isBoundsError(failure, genuineErrors));
-  if (outgrown) throw new OutOfBounds(outgrown, isResized);
+  if (outgrown) throw new OutOfBounds(outgrown, false);
   if (states.length === 0) throw new NoInitialState(failures[0]);
   return states;
 }

@@ -1,31 +1,20 @@
-/** Treats each number that has grown as a dimension, along which other instances of a model can be tried. */
+/** Finds the parts of a model that depend on the value of a parameter. */
 import { spanText } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
-import {
-  type Action,
-  allCodeIn,
-  type Code,
-  declaredSizeOf,
-  type Expr,
-  isUniformMap,
-  placeKey,
-  type Type,
-} from "../../../language/ir/index.ts";
-import { limitKey, type ModelSource, type RaisedBound, type ResizedLimit, type Sizes } from "../witness/instance.ts";
+import { type Action, allCodeIn, type Code, type Expr, isUniformMap, type Model } from "../../../language/ir/index.ts";
+import type { ModelSource, RaisedBound, Sizes } from "../witness/instance.ts";
 import { namesDerivedFrom } from "./grow.ts";
-import { isSizedBy, quoted, sizedTypesIn } from "./sized-types.ts";
+import { isSizedBy, sizedTypesIn } from "./sized-types.ts";
 
-export type Dimension = RaisedBound | ResizedLimit;
-
-export const dimensionKey = (one: Dimension): string => ("name" in one ? one.name : limitKey(one));
-
-export const dimensionText = (one: Dimension, value: number): string =>
-  "name" in one ? `${one.name} = ${value}` : `${quoted(one.declaration)} ending at ${value}`;
-
-export const isDeclaredAt = (type: Type, { declaration }: ResizedLimit): boolean => {
-  const own = declaredSizeOf(type)?.declaration;
-  return own !== undefined && placeKey(own) === placeKey(declaration);
-};
+/** All code of a model that a run may evaluate. */
+export const codeOfRuns = ({ actions, properties, variables, initially, terminal }: Model): readonly Code[] =>
+  allCodeIn([
+    actions.map(({ parameters, guard, body, rounds }) => [parameters, guard, body, rounds]),
+    properties.map(({ formula }) => formula),
+    variables.map(({ initial }) => initial.value),
+    initially,
+    terminal,
+  ]);
 
 const derivedNames = new WeakMap<ModelSource, Map<string, ReadonlySet<string>>>();
 
@@ -34,15 +23,14 @@ export const namesOf = (source: ModelSource, parameter: string): ReadonlySet<str
   cached(
     cached(derivedNames, source, () => new Map()),
     parameter,
-    () => (source.grow ? namesDerivedFrom(source, parameter) : new Set([parameter])),
+    () => namesDerivedFrom(source, parameter),
   );
 
-/** Whether a number or a type that is used as a value changes along a dimension. */
-export function variesWith(source: ModelSource, code: Code, dimension: Dimension): boolean {
-  const types = code.kind === "domain" ? sizedTypesIn(code.of) : [];
-  if (!("name" in dimension)) return types.some((type) => isDeclaredAt(type, dimension));
-  const names = namesOf(source, dimension.name);
-  return code.kind === "literal" ? names.has(spanText(code.span)) : types.some((type) => isSizedBy(type, names));
+/** Whether a number or a type that is used as a value changes with a parameter. */
+export function variesWith(source: ModelSource, code: Code, { name }: Pick<RaisedBound, "name">): boolean {
+  const names = namesOf(source, name);
+  if (code.kind === "literal") return names.has(spanText(code.span));
+  return code.kind === "domain" && sizedTypesIn(code.of).some((type) => isSizedBy(type, names));
 }
 
 /** The domains of the parameters and picks of some actions. */
@@ -51,6 +39,12 @@ export const choiceDomainsOf = (actions: readonly Action[]): readonly Expr[] =>
     ...actions.flatMap(({ parameters }) => parameters),
     ...allCodeIn(actions).flatMap((code) => (code.kind === "pick" ? code.binders : [])),
   ].map(({ domain }) => domain);
+
+/** The same for a whole model, with the domains of its initial values. */
+export const allChoiceDomainsOf = ({ actions, variables }: Model): readonly Expr[] => [
+  ...choiceDomainsOf(actions),
+  ...variables.flatMap(({ initial }) => (initial.mode === "value" ? [] : initial.value)),
+];
 
 /** The domains that some code goes through in full, as in a quantifier, a comprehension or a loop. */
 export const iteratedDomainsOf = (code: Code): readonly Expr[] => {
@@ -77,23 +71,20 @@ const constantsOf = (action: Action): readonly Code[] =>
     return [...code, ...wholeSets].filter((one) => ["domain", "literal"].includes(one.kind) && !omitted.has(one));
   });
 
-/** The dimensions that have grown upwards, and on whose exact size one of the actions depends. */
+/** Whether one of the actions depends on the exact value of a parameter. */
+export const isCounted = (source: ModelSource, name: string, actions = source.written.actions): boolean =>
+  actions.some((action) => constantsOf(action).some((code) => variesWith(source, code, { name })));
+
+/** The parameters that have grown, and on whose exact value one of the actions depends. */
 export const countedDimensions = (
   source: ModelSource,
-  sizes: Sizes,
+  { raised }: Sizes,
   actions: readonly Action[],
-): readonly Dimension[] =>
-  [...sizes.raised, ...sizes.resized].filter(
-    (one) =>
-      one.to > one.from && actions.some((action) => constantsOf(action).some((code) => variesWith(source, code, one))),
-  );
+): readonly RaisedBound[] => raised.filter(({ name, from, to }) => to > from && isCounted(source, name, actions));
 
 /** The parameters on whose exact value an action depends, whether or not they have grown. */
-export function countedNames({ source, sizes }: { source: ModelSource; sizes: Sizes }): readonly string[] {
-  const raised = sizes.raised.map((one) => ({ ...one, to: one.from + 1 }));
-  const counted = countedDimensions(source, { raised, resized: [] }, source.written.actions);
-  return counted.flatMap((one) => ("name" in one ? one.name : []));
-}
+export const countedNames = ({ source, sizes }: { source: ModelSource; sizes: Sizes }): readonly string[] =>
+  sizes.raised.map(({ name }) => name).filter((name) => isCounted(source, name));
 
 /** Bisects for the least value from `low` that is enough, given that `high` is. */
 export function leastValue(low: number, high: number, isEnough: (value: number) => boolean): number {

@@ -64,10 +64,6 @@ export const quoted = (span: Span): string =>
 export const limitText = (limit: Type | Expr): string =>
   quoted("span" in limit ? limit.span : declaredSizeOf(limit)!.declaration);
 
-/** The reason for an inconclusive verdict. */
-export const fixedLimitText = (limit: Type | Expr | string): string =>
-  `the run exceeds ${typeof limit === "string" ? limit : limitText(limit)}, which cannot be widened because the model's actions depend on it; raise that limit`;
-
 /** The reason for a violation. */
 export const ruleText = (limit: Type | Expr): string =>
   `${limitText(limit)} is a rule, because \`grow\` lists no parameter that moves this limit`;

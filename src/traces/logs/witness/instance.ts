@@ -1,4 +1,4 @@
-/** Says which instance of a model a run is checked against, and lowers that instance for a replay. */
+/** Says which instance of a model a run is checked against. */
 import type { Phase, Span } from "../../../base/source/index.ts";
 import {
   type Action,
@@ -18,8 +18,10 @@ export interface ModelSource {
   readonly settings?: readonly Setting[] | undefined;
   /** The model before anything has grown. */
   readonly written: Model;
-  /** The parameters that may grow. If undefined, they are guessed. */
+  /** The parameters that may grow. If undefined, none does, and a run that exceeds a size is undecided. */
   readonly grow: readonly string[] | undefined;
+  /** Whether the user has no file in which to write `grow`, and has to pass `--grow`. */
+  readonly usesFlags?: boolean | undefined;
   lower(raised: readonly RaisedBound[], resizing?: Resizing): Phase<Model>;
 }
 
@@ -39,31 +41,12 @@ export interface ResizedLimit {
 
 export interface Sizes {
   readonly raised: readonly RaisedBound[];
-  /** Empty if the user has said what may grow. */
-  readonly resized: readonly ResizedLimit[];
   /** Whether the networks with `overflow drop` keep their capacity, because the run has lost a message there. */
   readonly hasDrops?: boolean;
 }
 
 export const limitKey = ({ declaration, end }: Pick<ResizedLimit, "declaration" | "end">): string =>
   `${end} ${placeKey(declaration)}`;
-
-export function resizingOf(resized: readonly ResizedLimit[]): Resizing {
-  const limits = new Map(resized.map((one) => [limitKey(one), one.to]));
-  return limits.size === 0 ? {} : { limitOf: (declaration, end) => limits.get(limitKey({ declaration, end })) };
-}
-
-/** Lowers the model afresh, without its search limits. Undefined if it is invalid, or if `grow` forbids these sizes. */
-export function instanceOf(
-  source: ModelSource,
-  { raised, resized, hasDrops }: Sizes,
-  more?: Resizing,
-): Model | undefined {
-  const { grow } = source;
-  if (grow && (resized.length > 0 || raised.some(({ name }) => !grow.includes(name)))) return undefined;
-  const { value } = source.lower(raised, { ...resizingOf(resized), ...more });
-  return value && withoutBounds(value, hasDrops);
-}
 
 export const dropsWhenFull = ({ capacity, overflow }: Network): boolean =>
   capacity !== undefined && overflow === "drop";

@@ -22,10 +22,7 @@ import type { Fact, WitnessMove, WitnessStart, WitnessStep } from "./witness.ts"
 export interface ReplayStop {
   readonly reason: string;
   readonly span: Span;
-  /** Whether a value does not fit its type. Otherwise a condition is false, or a value differs. */
-  readonly lacksRoom?: boolean;
   readonly failure?: Failure;
-  readonly property?: Property;
 }
 
 export const isStop = (result: State | ReplayStop): result is ReplayStop => "reason" in result;
@@ -33,7 +30,6 @@ export const isStop = (result: State | ReplayStop): result is ReplayStop => "rea
 const stopAt = (failure: Failure): ReplayStop => ({
   reason: failure.message,
   span: failure.span,
-  lacksRoom: failure.exceeded !== undefined,
   failure,
 });
 
@@ -42,14 +38,11 @@ const pairwise = <Item>(one: readonly Item[], other: readonly Item[], test: (a: 
 
 export class Replayer {
   readonly machine: Machine;
-  readonly #isSame: typeof equal;
   /** The parameters and picks of all actions. */
   readonly #choices: ReadonlySet<Binder>;
 
-  /** `isSame` compares a value of this model with one of the witness. */
-  constructor(model: Model, isSame = equal) {
+  constructor(model: Model) {
     this.machine = createMachine(model);
-    this.#isSame = isSame;
     const picks = allCodeIn(model.actions).flatMap((code) => (code.kind === "pick" ? code.binders : []));
     this.#choices = new Set([...model.actions.flatMap(({ parameters }) => parameters), ...picks]);
   }
@@ -68,12 +61,12 @@ export class Replayer {
             ? machine.value(initial.value, current(), undefined, undefined, owner)
             : chosen.find((one) => one.variable.id === id && one.owner === owner)?.value;
         if (value === undefined || !machine.isOfType(type, value))
-          return { reason: `${name} has no such initial value`, span, lacksRoom: true };
+          return { reason: `${name} has no such initial value`, span };
         if (initial.mode !== "value") {
           const left: Expr = { kind: "local", local: { id: -1, name, type }, type, span };
           const isIn: Expr = { kind: "setOperation", operator: "in", left, right: initial.value, type: bool, span };
           if (machine.value(isIn, current(), undefined, new Map([[-1, value]]), owner) !== true)
-            return { reason: `${name} cannot start as ${machine.show(value)}`, span, lacksRoom: true };
+            return { reason: `${name} cannot start as ${machine.show(value)}`, span };
         }
         values.get(variable)![at] = value;
       }
@@ -109,7 +102,7 @@ export class Replayer {
       if (property.kind === "step invariant" && !old) continue;
       const result = this.machine.property(property, state, old);
       if ("failure" in result) return stopAt(result.failure);
-      if (!result.value) return { reason: `${property.name} is violated`, span: property.span, property };
+      if (!result.value) return { reason: `${property.name} is violated`, span: property.span };
     }
     return undefined;
   }
@@ -117,11 +110,9 @@ export class Replayer {
   #contradiction({ variable, owner, when, valueFrom }: Fact, before: State, after: State): ReplayStop | undefined {
     // A delta is applied to this model's own value, so that a long sequence is compared only where it has changed.
     const shown = valueFrom(before.get(variable, owner));
-    if (shown !== undefined && this.#isSame((when === "before" ? before : after).get(variable, owner), shown))
+    if (shown !== undefined && equal((when === "before" ? before : after).get(variable, owner), shown))
       return undefined;
-    const { type, name, span } = this.machine.model.variables.find(({ id }) => id === variable.id)!;
-    const lacksRoom = shown !== undefined && type.kind !== "map" && !this.machine.isOfType(type, shown);
-    return { reason: `${name} has another value`, span, lacksRoom };
+    return { reason: `${variable.name} has another value`, span: variable.span };
   }
 
   #take(state: State, { label, sent, queue }: WitnessStep): State | ReplayStop {
@@ -130,28 +121,25 @@ export class Replayer {
     let outside: ReplayStop | undefined;
     const candidates: StepFilter["candidates"] = (binder, domain) => {
       if (!this.#choices.has(binder)) return undefined;
-      const { kind, span } = binder.domain;
+      const { span } = binder.domain;
       const values: Value[] = [];
       for (const { name, value } of chosen) {
         if (name !== binder.local.name || values.some((other) => equal(other, value))) continue;
         if (domain.has(value)) values.push(value);
-        else {
-          const lacksRoom = kind === "domain" || !this.machine.isOfType(binder.local.type, value);
-          outside = { reason: `${name} cannot be ${this.machine.show(value)}`, span, lacksRoom };
-        }
+        else outside = { reason: `${name} cannot be ${this.machine.show(value)}`, span };
       }
       return values;
     };
     const envelope = this.#envelopeOf(label);
-    const { steps, refusals, cut } = this.machine.take(state, {
+    const { steps, refusals } = this.machine.take(state, {
       action,
       self: label.self,
       envelope: envelope && ((other) => this.#isSameEnvelope(other, envelope)),
-      sought: this.#isSame === equal ? envelope : undefined,
+      sought: envelope,
       forgeries: label.forged ? [envelope!] : [],
       candidates: chosen.length > 0 ? candidates : undefined,
     });
-    const isSameChoice = (one: Named, other: Named): boolean => this.#isSame(one.value, other.value);
+    const isSameChoice = (one: Named, other: Named): boolean => equal(one.value, other.value);
     const matching = steps.filter(
       (step) =>
         step.label.forged === label.forged &&
@@ -168,7 +156,7 @@ export class Replayer {
     const failure = refusals.find((one) => one.failure)?.failure;
     if (failure) return stopAt(failure);
     const { reason, span } = refusals[0] ?? { reason: `\`${action.name}\` has another effect`, span: action.span };
-    return outside ?? { reason, span, lacksRoom: cut > 0 };
+    return outside ?? { reason, span };
   }
 
   #envelopeOf({ envelope }: Label): Envelope | undefined {
@@ -178,7 +166,7 @@ export class Replayer {
 
   #isSameEnvelope(one: Envelope, other: Envelope): boolean {
     const isSameChannel = one.message.id === other.message.id && one.from === other.from && one.to === other.to;
-    return isSameChannel && this.#isSame(one.fields, other.fields);
+    return isSameChannel && equal(one.fields, other.fields);
   }
 }
 

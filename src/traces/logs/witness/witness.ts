@@ -19,7 +19,6 @@ export interface Fact extends Slot {
 
 /** The steps that explain one event, and what the event shows. */
 export interface WitnessMove {
-  readonly line?: number | undefined;
   readonly steps: readonly WitnessStep[];
   readonly facts: readonly Fact[];
 }
@@ -40,6 +39,3 @@ export const witnessStep = ({ label, sent, target }: Step): WitnessStep => ({
   sent,
   queue: label.envelope && !label.action.receives ? target.envelopes(label.envelope.message.network) : undefined,
 });
-
-export const factsAfter = (values: WitnessStart): readonly Fact[] =>
-  values.map(({ variable, owner, value }) => ({ variable, owner, when: "after", valueFrom: () => value }));

@@ -35,7 +35,7 @@ const counter: Process = {
 };
 
 const run = (model: string, Node = counter, more: Partial<Protocol> = {}, options: Options = {}) =>
-  lockstep({ model, processes: { Node }, accept: ["widened-type"], ...more }, {}, options);
+  lockstep({ model, processes: { Node }, grow: ["Max", "Other"], ...more }, {}, options);
 const cutsOf = async (result: ReturnType<typeof run>) =>
   (await result).cutBy.map(({ bound, steps }) => `${steps} by ${bound}`);
 const errorOf = (result: Promise<unknown>) =>
@@ -236,9 +236,9 @@ describe("a search that its bounds stop before every claim", () => {
 
 it("uses the model's claims against an empty pass if the configuration lists none", async () => {
   const model = modelOf(`process Node as node {
-      volatile n: 0..2 = 0
+      volatile n: 0..Max = 0
       volatile done: Bool = False
-      action add bound n < 2 { n += 1 }
+      action add bound n < Max { n += 1 }
       action finish { done := True }
     }
     invariant Small: node.n ≤ 2
@@ -258,19 +258,19 @@ it.each([
   ["a guard that tests membership of the type", "action add when n + 1 ∈ Count { n += 1 }"],
 ])("does not take %s for a limit", async (_, actions) => {
   const model = modelOf(`type Count = 0..2\nprocess Node as node {\nvolatile n: Count = 0\n${actions}\n}`);
-  expect((await errorOf(run(model))).message).toMatch(/^✗/);
+  expect((await errorOf(run(model, counter, { grow: undefined }))).message).toMatch(/^✗/);
 });
 
 it.each([
-  [0, /^\d+ by `Seq/],
+  [0, /^\d+ by Max = 2/],
   [1, /^✗/],
 ])("cuts a round at a limit that its handler enumerates up to, with an error of %i", async (error, expected) => {
   const model = modelOf(`message Note from Node to Node
     network synchronous rounds 5
     process Node as node {
-      volatile log: Seq<0..1, 2> = []
+      volatile log: Seq<0..1, Max> = []
       volatile n: 0..9 = 0
-      on round { pick b in Bool { if b { append 1 to log } }; n := len(log[1..2]) }
+      on round { pick b in Bool { if b { append 1 to log } }; n := len(log[1..Max]) }
     }`);
   const code: Process = {
     matching: "inferred",

@@ -135,8 +135,9 @@ it("searches past a value that outgrows its type, as the comparison does", async
     write(
       "spec",
       `model Counter
+param Max = 1
 process Node as n[1..3] {
-  volatile total: 0..1 = 0
+  volatile total: 0..Max = 0
   action add { total += 1 }
 }
 invariant Low: count(n in Node where n.total = 1) <= ${limit}`,
@@ -145,7 +146,7 @@ invariant Low: count(n in Node where n.total = 1) <= ${limit}`,
     recover: () => ({ total: 0 }),
     step: ({ total }, { type }) => (type === "add" ? { state: { total: total + 1 } } : undefined),
   };
-  const options = { accept: ["widened-type"] };
+  const options = { grow: ["Max"] };
   expect((await lockstep(counter(3), { Node }, options)).checks.at(-1).name).toBe("invariant Low");
   await expect(lockstep(counter(2), { Node }, options)).rejects.toThrow("Low violated");
 });

@@ -60,7 +60,7 @@ const commands: Record<string, (...given: Parameters<typeof protocolOf>) => Prom
     }),
 };
 
-describe.each(Object.entries(commands))("%s", (name, run) => {
+describe.each(Object.entries(commands))("%s", (_, run) => {
   it("lets only a listed parameter grow", async () => {
     const model = modelWith("bound n < Size");
     await run(model, 3, ["Size"]);
@@ -78,7 +78,8 @@ describe.each(Object.entries(commands))("%s", (name, run) => {
   it("does not pass code that ignores a guard on the size of a type", async () => {
     const model = modelWith("when n < len(Seat)");
     await run(model, 2);
-    await expect(run(model, 3)).rejects.toThrow(name === "compare" ? "✗" : /passes\s+only\s+because\s+Size\s+grew/);
+    await expect(run(model, 3, [])).rejects.toThrow("✗");
+    await expect(run(model, 3)).rejects.toThrow(/✗|the\s+run\s+exceeds/);
   });
 });
 
@@ -97,26 +98,28 @@ it("cuts a step that only a much larger parameter allows", async () => {
   expect((await lockstep(protocolOf(modelWith("", "2 + Size div 100"), 3, ["Size"]))).cut).toBe(1);
 });
 
-it("needs no `grow` for a parameter that a bound reads, but still keeps a guard", async () => {
+const offered = /`grow:\s+\["Size"\]`.*`grow:\s+\[\]`/s;
+
+it("needs no `grow` for a step that a bound cuts, but does for a run beyond that bound", async () => {
   const bounded = protocolOf(modelWith("bound n < Size"), 3);
   expect((await lockstep(bounded)).cut).toBe(1);
-  await simulate(bounded, { seeds: 1 });
+  await expect(simulate(bounded, { seeds: 1 })).rejects.toThrow(offered);
   await expect(lockstep(protocolOf(modelWith("when n < Size bound n < Size"), 3))).rejects.toThrow("✗");
 });
 
 it("applies a bundled `grow` only to the bundled model", async () => {
   const bundled = protocolOf("models/raft.spec", 3, ["MaxTerm"]);
   const adapted = { ...bundled, model: modelWith(""), [Symbol.for("lockstep.bundledProtocol")]: bundled };
-  await expect(lockstep(adapted)).rejects.toThrow('grow: ["Size"],');
-  await expect(simulate(adapted, { seeds: 1 })).rejects.toThrow('grow: ["Size"],');
+  await expect(lockstep(adapted)).rejects.toThrow(offered);
+  await expect(simulate(adapted, { seeds: 1 })).rejects.toThrow(offered);
   const original = { ...bundled, grow: ["Size", "MaxTerm"] };
   const covered = { ...adapted, grow: original.grow, [Symbol.for("lockstep.bundledProtocol")]: original };
-  expect((await lockstep(covered)).cut).toBeGreaterThan(0);
+  await expect(lockstep(covered)).rejects.toThrow(offered);
   await expect(lockstep({ ...adapted, grow: ["MaxTerm"] })).rejects.toThrow("no such integer parameter");
 });
 
 it.each([["compare"], ["simulate", "--seeds", "2"]])(
-  "%s prints the `grow` that matches its guess",
+  "%s is undecided, and offers both declarations",
   async (...command) => {
     const file = path.join(home, `${command[0]}.mjs`);
     const clerk =
@@ -124,11 +127,11 @@ it.each([["compare"], ["simulate", "--seeds", "2"]])(
     writeFileSync(file, `export default { model: ${JSON.stringify(modelWith(""))}, processes: { Clerk: ${clerk} } };`);
     const printed = async (...flags: string[]) => {
       const host = Object.assign(createFakeHost(new Map()), disk, { packageFolder: "." });
-      expect(await main([...command, file, ...flags], host)).toBe(flags.length > 0 ? 0 : 15);
+      expect(await main([...command, file, ...flags], host)).toBe(flags.length > 0 ? 0 : 3);
       return host.written.map(({ text }) => text).join("");
     };
-    expect(await printed()).toContain('grow: ["Size"],');
-    expect(await printed("--grow", "Size")).not.toContain("guess");
+    expect(await printed()).toMatch(offered);
+    expect(await printed("--grow", "Size")).not.toContain("exceeds");
   },
 );
 

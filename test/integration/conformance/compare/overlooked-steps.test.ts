@@ -297,8 +297,9 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
   });
 
   it("applies the rule for requests beyond a limit that the action enumerates up to", async () => {
-    const model = modelOf(`process Server as server {
-      volatile balance: 0..3 = 0
+    const model = modelOf(`param Max = 3
+    process Server as server {
+      volatile balance: 0..Max = 0
       action deposit(n in 1..3) { balance += n }
     }`);
     const crediting = (largest: number): Protocol => {
@@ -306,7 +307,7 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
         type === "deposit" ? { state: { balance: balance + (n === 3 ? largest : n) } } : undefined;
       return {
         model,
-        accept: ["widened-type"],
+        grow: ["Max"],
         processes: { Server: { matching: "inferred", recover: () => ({ balance: 0 }), step } },
       };
     };

@@ -14,14 +14,14 @@ import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const model = "test/integration/conformance/compare/requests.spec";
 /** The code has no limit on the balance. */
-const accept = ["widened-type"];
+const grow = ["Max"];
 const initial = { status: "Open", paid: [] as number[], shipped: [] as number[], balance: 0, audited: false };
 type Handlers = Record<string, (state: typeof initial, input: { id: number; amount: number }) => object | false>;
 
 /** Each handler returns its changes. The timer `tick` runs once, if it has a handler. */
 const shop = (handlers: Handlers, inputs?: readonly object[], action?: string | string[]): Protocol => ({
   model,
-  accept,
+  grow,
   processes: {
     Shop: {
       matching: "inferred",
@@ -54,7 +54,7 @@ const shipsOnPayment: Protocol = {
 /** A deposit starts a timer of the same name, which credits the amount. */
 const withDepositTimer = (timer: "repeats" | "defers"): Protocol => ({
   model,
-  accept,
+  grow,
   processes: {
     Shop: {
       matching: "inferred",

@@ -2,6 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { ModelFollower } from "../../../../src/explore/model/follower.ts";
 import { explore } from "../../../../src/index.ts";
+import { offeredGrow } from "../../../offered-grow.ts";
 import { outcomeOf } from "../../../unit/explore/outcomes.ts";
 
 /** A system whose `as` returns each of `shown` in turn. */
@@ -19,16 +20,17 @@ const showing = (text: string, shown: readonly unknown[], options: object = {}) 
 
 type Given = Parameters<typeof showing>;
 
-/** If the search has guessed `grow`, that must be its only warning, and it must pass with the line that the warning prints. */
-async function passes(...given: Given) {
+/** The system, with the `grow` that its verdict offers if it exceeds a size. */
+async function withOfferedGrow(...given: Given) {
   const system = showing(...given);
-  const guess = (await outcomeOf(system)).remarks.find(({ accept }) => accept?.startsWith("grow: "));
-  const grow = guess && JSON.parse(guess.accept.slice("grow: ".length, -1));
-  return (await explore({ grow, ...system } as never)).model!;
+  const grow = offeredGrow((await outcomeOf(system)).advice ?? "");
+  return grow ? { ...system, grow } : system;
 }
 
+const passes = async (...given: Given) => (await explore((await withOfferedGrow(...given)) as never)).model!;
+
 async function fails(...given: Given) {
-  const outcome = await outcomeOf(showing(...given));
+  const outcome = await outcomeOf(await withOfferedGrow(...given));
   expect(outcome.verdict, outcome.reason ?? outcome.message).toBe("violated");
   return outcome.counterexample.violation;
 }
@@ -308,12 +310,7 @@ describe("real values", () => {
   });
 });
 
-describe("a model that is weakened to fit the code", () => {
-  const spending = (limit: string) => `model Spending param Max = 3 param Limit = 3 param Derived = Max
-    type Cents = 0..Max + 1
-    state n: Cents = 0
-    action spend(cents in Cents) { n := cents }
-    invariant Capped: n <= ${limit}`;
+describe("a model whose sizes the code exceeds", () => {
   const ids = (end: string, rest: string) => `model Ids param Max = 2
     type Id = 0..${end}
     state n: Id = 0
@@ -323,29 +320,15 @@ describe("a model that is weakened to fit the code", () => {
   const fewSeen = "count(i in Id where i in seen) <= 3";
   const [invariant, guard] = [`action add ${step} invariant Few: ${fewSeen}`, `action add when ${fewSeen} ${step}`];
 
-  it.each(["2", "Max"])("evaluates an invariant over all values of a type that grows from 0..%s", async (end) => {
-    await fails(ids(end, invariant), counts(0, 1, 2, 3));
+  it("evaluates an invariant over all values of a type that grows", async () => {
+    await fails(ids("Max", invariant), counts(0, 1, 2, 3));
   });
 
-  it("is undecided if a guard is false over a type that grew by a guess", async () => {
+  it("is undecided beyond a literal range, unless that is declared a rule", async () => {
     const shown = counts(0, 1, 2, 3, 4);
     await fails(ids("Max", guard), shown);
     await fails(ids("2", guard), shown, { grow: [] });
     expect((await outcomeOf(showing(ids("2", guard), shown))).reason).toContain("the run exceeds `0..2`");
-  });
-
-  it.each(["Max", "Derived"])("is undecided if an invariant needs a larger %s", async (limit) => {
-    const [weakened, shown] = [spending(limit), counts(0, 4999)];
-    const reason = expect.stringContaining("Max grew: with the written size, Capped is violated");
-    await fails(spending("Limit"), shown);
-    expect(await outcomeOf(showing(weakened, shown))).toMatchObject({
-      cause: "weakenedModel",
-      reason,
-    });
-    expect(await outcomeOf(showing(weakened, counts(0, 1)))).toMatchObject({
-      verdict: "holds",
-      warnings: [],
-    });
   });
 });
 

@@ -1,7 +1,7 @@
-/** Tests `grow` on logs, the guess that stands in for it, and the maps of a resized model. */
+/** Tests logs that exceed the sizes of their model, with and without `grow`. */
 import { describe, expect, it } from "vitest";
 import type { ConformOptions } from "../../../../src/index.ts";
-import { conformResult, outcomeOf } from "../../../conform-result.ts";
+import { conformResult } from "../../../conform-result.ts";
 import { logOf, runConform } from "../../../unit/traces/logs/command-run.ts";
 
 /** `go 5` stands for the action `go` with the argument `v: 5`. */
@@ -20,11 +20,6 @@ const check = (text: string, log: string | readonly object[], options: ConformOp
 const counter = "param N = 2 | state n: 0..N = 0 | action go bound n < N { n += 1 }";
 const tasks = `param N = 2 | type Task = 1..N | state done: Set<Task> = {} | action go(v in Task) { insert v into done }
   action end when forall t in Task: t in done { } | action wait when exists t in Task: t notin done { }`;
-
-it.each(["n in Id", "n in 0..3", "n > 0 => n + 1 in Id"])("a widened type does not weaken `%s`", async (formula) => {
-  const text = `type Id = 0..3 | state n: Id = 0 | action go { n += 2 } | invariant I: ${formula}`;
-  expect((await check(text, "go, go")).verdict).toBe("violated");
-});
 
 describe("with `grow`", () => {
   it.each([
@@ -140,95 +135,58 @@ describe("with `grow`", () => {
 
 describe("without `grow`", () => {
   const pool = "param N = 2 | state idle: Set<C> = C | action go(v in C) when v in idle { remove v from idle }";
+  const ofNode = (text: string, log: string, flags: readonly string[] = []) => {
+    const events = eventsOf(log).map((event) => ({ node: "app", ...event }));
+    return runConform(`model M\n${text.replaceAll(" | ", "\n")}`, logOf("M", ["app"], events), flags);
+  };
+  const sized: readonly (readonly [string, string, string, string])[] = [
+    ["a counter", counter, "go, go", "go, go, go"],
+    ["a negative counter", "param N = 2 | state n: -N..0 = 0 | action go { n -= 1 }", "go, go", "go, go, go"],
+    ["an argument", "param N = 2 | action go(v in 1..N) { }", "go 2", "go 3"],
+    ["a pool of numbers", `type C = 1..N | ${pool}`, "go 1, go 2", "go 1, go 2, go 3"],
+    ["a pool of ids", `type C = symmetric c[1..N] | ${pool}`, "go 1, go 2", "go 1, go 2, go 3"],
+    ["a sequence", "param N = 1 | state s: Seq<Bool, N> = [] | action go { append True to s }", "go", "go, go"],
+    ["a ghost", "param N = 1 | ghost g: 0..N = 0 | action go { g += 1 }", "go", "go, go"],
+    [
+      "an unlogged choice",
+      "param N = 1 | type Id = 1..N | state s: Set<Id> = {} | action go { pick i in Id where i notin s; insert i into s }",
+      "go",
+      "go, go",
+    ],
+  ];
 
-  it("is undecided, and offers both declarations", async () => {
-    expect(await check(counter, "go, go, go")).toMatchObject({
-      verdict: "unknown",
-      guessedGrow: ["N"],
-      report: expect.stringMatching(/grow: \["N"\].*grow: \[\]/s),
+  it.each(sized)("offers both declarations if a log exceeds %s", async (_, text, within, beyond) => {
+    expect((await check(text, within)).verdict).toBe("accepted");
+    const { verdict, report } = await check(text, beyond);
+    expect(report.replace(/\s+/g, " ")).toMatch(/write `grow: \["N"\]`.*write `grow: \[\]`/);
+    expect(verdict).toBe("unknown");
+    expect((await check(text, beyond, { grow: ["N"] })).verdict).toBe("accepted");
+    expect(await ofNode(text, beyond)).toMatchObject({
+      code: 3,
+      text: expect.stringMatching(/pass `--grow N`.*pass `--grow ""`/),
     });
+  });
+
+  it.each(sized)("advises a parameter if a log exceeds the literal limit of %s", async (_, text, __, beyond) => {
+    const [, value, rest] = /param N = (\d) \| (.*)/.exec(text.replace(/^(type C.*?) \| (param N = 2)/, "$2 | $1"))!;
+    const { verdict, report } = await check(rest!.replace(/\bN\b/g, value!), beyond);
+    expect(report.replace(/\s+/g, " ")).toMatch(/make it a parameter.*write `grow: \[\]`/);
+    expect(verdict).toBe("unknown");
+  });
+
+  it("lists the sizes that the log exceeds only later, but no rule and no number of processes", async () => {
+    const text = `${counter} | param Cents = 3 | param Quorum = 1 | param Nodes = 1 | process P as p[1..Nodes] { }
+      state b: 0..Cents = 0 | action pay(v in 1..Cents) when b + v <= Cents and n >= Quorum { b += v }`;
+    const log = "go, go, go, pay 4999";
+    expect((await check(text, log)).report.replace(/\s+/g, " ")).toContain('`grow: ["N", "Cents"]`');
+    expect((await check(text, log, { grow: ["N", "Cents"] })).verdict).toBe("accepted");
   });
 
   it.each([
-    ["a pool of numbers", `type C = 1..N | ${pool}`, "go 1, go 2", "go 1, go 2, go 3", {}],
-    ["a pool of ids", `type C = symmetric c[1..N] | ${pool}`, "go 1, go 2", "go 1, go 2, go 3", {}],
-    ["an invented id", tasks, "go 3, go 2, wait", "go 1, go 2, go 3, wait", {}],
-    ["a set value", counter, "go, go, go", "go, go, go, go", { N: 3 }],
-  ])("warns about %s only if the log depends on it", async (_, text, right, wrong, set) => {
-    expect(outcomeOf(await check(text, right, { set }))).toBe("accepted");
-    expect(outcomeOf(await check(text, wrong, { set }))).toBe("unknown widened-type");
-  });
-
-  it("is undecided if the log conforms with a smaller size", async () => {
-    expect((await check(tasks, "go 1, go 2, go 3, end")).undecided[0]!.reason).toContain("conforms with N = 3");
-  });
-
-  it("does not enlarge the range of a choice for a counter that ends at the same number", async () => {
-    const text = `type W = 1..2 | state n: 0..2 = 0 | state ready: Set<W> = {} | action tick { n += 1 }
-      action go(v in W) { insert v into ready } | action end when n > 0 and forall w in W: w in ready { }`;
-    expect(outcomeOf(await check(text, "tick, tick, tick, go 1, go 2, end"))).toBe("accepted");
-  });
-
-  describe.each([1, 70_000, 5_000_000_000])("a map whose keys are %i apart", (distance) => {
-    it.each([
-      ["{ k: False for k in 1..2 }", 0],
-      ["blank", 0],
-      ["{ [1]: True, [2]: False }", 1],
-    ])("starts as %s", async (initial, warned) => {
-      const text = `define blank = { k: False for k in 1..2 } | state n: 1..2 = 2
-        state a: Map<1..2, Bool> = ${initial} | state b: Map<1..2, Bool> = ${initial}
-        action next { n += ${distance} } | action mark when not a[n] { a[n] := True }
-        action undo { a[n] := False } | action same when a = b { }`;
-      expect(outcomeOf(await check(text, "next, mark, undo, same, next, mark"))).toBe(
-        warned ? "unknown widened-type" : "accepted",
-      );
-      for (const wrong of ["next, mark, mark", "next, mark, same"])
-        expect((await check(text, wrong)).verdict).toBe("rejected");
-    });
-  });
-
-  describe("a map with too many keys to list", () => {
-    const bank = (initial: string, more: string) => `type A = 1..2 | state c: A = 1 | action next { c += 7000001 }
-      state m: Map<A, -9..9> = { a: ${initial} for a in A } | action add(v in -3..3) { m[c] += v } | ${more}`;
-
-    it("may start with values that depend on the key", async () => {
-      const text = bank("a mod 4", "invariant I: m[c] >= 0 | action same when m = { a: a mod 4 for a in A } { }");
-      expect(outcomeOf(await check(text, "next, add -2, add 2, same"))).toBe("accepted");
-      expect((await check(text, "next, add -3")).verdict).toBe("violated");
-      expect((await check(text, "next, add -1, same")).verdict).not.toBe("accepted");
-    });
-
-    it("is not compared with one that has another formula", async () => {
-      const text = bank(
-        "if a = 2 then 1 else 0",
-        "action differ when m != { a: 0 for a in A } { } | action clear { m[2] := 0 }",
-      );
-      expect((await check(text, "next, clear, differ")).verdict).toBe("unknown");
-    });
-
-    it.each([
-      ["invariant I: forall a in A: m[a] >= 0 | action end { }", "unevaluated-property"],
-      ["invariant I: sum(m[a] for a in A) = m[c] | action end { }", "unevaluated-property"],
-      ["action end when forall a in A: m[a] >= 0 { }", "widened-type"],
-    ])("doubts the guess for `%s`", async (more, rule) => {
-      for (const log of ["next, add 1, end", "next, add -1, end"])
-        expect(outcomeOf(await check(bank("0", more), log))).toBe(`unknown ${rule}`);
-    });
-
-    it("fails only for certain", async () => {
-      const text = bank("0", "invariant I: forall a in A: m[a] >= 0 | action take { m[1] -= 1 }");
-      expect((await check(text, "next, take")).verdict).toBe("violated");
-      expect((await check(bank("0", "action end when exists a in A: m[a] > 0 { }"), "next, add 1, end")).verdict).toBe(
-        "unknown",
-      );
-    });
-  });
-
-  it("gives the keys that a logged map omits the initial values of its own variable", async () => {
-    const text = `type K = 1..2 | type T = Map<K, 0..9> | state n: K = 2
-      state a: T = { k: 0 for k in K } | state b: T = { k: 1 for k in K } | action go { n += 1; a[n] := 5 }`;
-    const set = { a: { 1: 0, 2: 0, 3: 5 }, b: { 1: 1, 2: 1 } };
-    expect(outcomeOf(await check(text, [{ action: "go", set }]))).toBe("accepted");
+    ["a false guard", counter.replace("bound", "when"), "go, go, go"],
+    ["a negative balance", "param N = 2 | state n: 0..N = 0 | action go { n -= 1 }", "go"],
+  ])("rejects %s", async (_, text, log) => {
+    expect((await check(text, log)).verdict).toBe("rejected");
   });
 });
 
@@ -257,16 +215,4 @@ it.each([
   "param B = A + 1 | assume B > A | state n: 0..A = 0 | state m: 0..B = 0 | action go { n += 1 }",
 ])("two parameters grow together in `%s`", async (text) => {
   expect((await check(`param A = 2 | ${text}`, "go, go, go", { grow: ["A", "B"] })).verdict).toBe("accepted");
-});
-
-it("a widened type does not weaken an invariant in the replay of a log of nodes", async () => {
-  const text =
-    "model M\ntype T = 0..2\nstate n: T = 0\nstate m: 0..9 = 0\naction up { n += 3 }\naction jump { m := 3 }\ninvariant I: m in T";
-  const logged = { variables: [], args: false, msg: false, pre: false, faults: true };
-  const lines = [
-    { trace: "lockstep/1", model: "M", constants: {}, nodes: ["a"], logged, order: ["lines"] },
-    ...["jump", "up"].map((action, at) => ({ node: "a", i: at + 1, action })),
-    { end: { a: 2 } },
-  ];
-  expect((await conformResult({ file: "m.spec", text }, { lines })).verdict).toBe("violated");
 });

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
-import { logOf, runWithGuess } from "../../../unit/traces/logs/command-run.ts";
+import { logOf, runWithOfferedGrow } from "../../../unit/traces/logs/command-run.ts";
 
 const epoch = 1_767_225_600_123;
 const modelOf = (body: string, more = "") => `model Real
@@ -27,7 +27,10 @@ const conform = (model: string, events: readonly Event[]) => {
     action: "go",
     ...(typeof one === "number" ? { set: { n: one } } : one),
   }));
-  return runWithGuess(model, logOf("Real", ["node"], lines, { variables: ["n"], steps: true }), ["--max-time", "30"]);
+  return runWithOfferedGrow(model, logOf("Real", ["node"], lines, { variables: ["n"], steps: true }), [
+    "--max-time",
+    "30",
+  ]);
 };
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 const unnamed = (n: number) => ({ action: null, set: { n } });
@@ -115,7 +118,7 @@ describe("conform", () => {
     const event = (node: string, action: string, id: number, n: number) => ({ node, action, args: { id, n } });
     const puts = upTo(40).flatMap((id) => [event("p1", "put", id, 1), event("p2", "put", id === 1 ? 1 : -id, 2)]);
     const check = (n: number) =>
-      runWithGuess(
+      runWithOfferedGrow(
         text,
         logOf("Real", ["p1", "p2"], [...puts, event("p2", "get", 1, n)], {}).replace('["lines"]', "[]"),
       );
@@ -148,7 +151,7 @@ describe("conform", () => {
       [epoch, close],
       3,
     ],
-    ["a typed fold", later, "invariant Same: node.n = fold(t: 0..6 = 0 for e in [node.n]: t + e)", [50], 0],
+    ["a typed fold", later, "invariant Same: node.n = fold(t: 0..2 * Max = 0 for e in [node.n]: t + e)", [50], 0],
     ["a quantifier over all times", later, "invariant Known: exists t in Amount: t = node.n", [epoch], 3],
     ["a map over all times", `durable m: Map<Amount, Bool> = { k: False for k in Amount } | ${later}`, "", [epoch], 0],
     [
@@ -159,7 +162,6 @@ describe("conform", () => {
       3,
     ],
     ["an overflow", later, "invariant Square: node.n * node.n >= 0", [epoch], 3],
-    ["a range that may be a die", "action go { pick t in 1..Max; n := t }", "", [epoch], 3],
     ["a negative amount", "action go(c in Amount) { n := c }", "", [{ args: { c: -5 }, set: { n: -5 } }], 12],
     [
       "an unlogged even choice",
@@ -170,7 +172,6 @@ describe("conform", () => {
     ],
     ["a small square", "action go(c in Amount) { n := c * c }", "", [49 * 49], 0],
     ["a large square", "action go(c in Amount) { n := c * c }", "", [4999 * 4999], 3],
-    ["a parameter that may be a rule", "action go(c in 1..Limit) { n := c }", "param Limit = 2", [4999], 3],
     [
       "a hundred unlogged times",
       "durable seen: Amount = 0 | action go { pick t in Amount where t > seen; seen := t; n += 1 }",
@@ -197,7 +198,7 @@ describe("compare", () => {
       inputs: () => [{ type: "work" }],
       step: ({ n }, { type }) => (type === "work" && n < 2 ? { state: { n: n === 0 ? 1 : next } } : undefined),
     };
-    return lockstep({ model, processes: { Node }, accept: ["widened-type"] });
+    return lockstep({ model, processes: { Node }, grow: ["Max"] });
   };
 
   it.each(["fresh(Id)", "Id where i notin used"])("learns the ids that the code picks from %s", async (domain) => {

@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import type { Mapping } from "../../../../src/index.ts";
 import { readHistory } from "../../../../src/traces/histories/index.ts";
 import { readOutput } from "../../../../src/traces/input/index.ts";
-import { conformResult } from "../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../conform-result.ts";
 import { orderModel } from "../logs/keys/order-logs.ts";
 import { read, sourceOf } from "./read.ts";
 
@@ -41,7 +41,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 function conform(lines: readonly string[], read: Mapping["read"], more: Partial<Mapping> = {}) {
   writeFileSync(path, fileOf(lines));
-  return conformResult(orderModel, path, { mapping: { required: false, read, ...more } });
+  return conformWithOfferedGrow(orderModel, path, { mapping: { required: false, read, ...more } });
 }
 
 describe.each(Object.entries({ kubernetes, docker }))("a line that %s has split", (_name, layout) => {

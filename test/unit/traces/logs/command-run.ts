@@ -72,8 +72,9 @@ export async function runConform(
   return { code, text: output.replace(/\s+/g, " "), checks, doubts: doubtsOf(document), result: result! };
 }
 
-/** For tests of how a model is fitted without `grow`. The code is 0 if only the guess keeps the log from passing. */
-export const runWithGuess: typeof runConform = async (...given) => {
-  const run = await runConform(...given);
-  return run.doubts.length === 0 ? { ...run, code: 0 } : run;
+/** If a log exceeds a size, checks it once more with the flags that the verdict offers. */
+export const runWithOfferedGrow: typeof runConform = async (model, log, options = [], hostOf) => {
+  const run = await runConform(model, log, options, hostOf);
+  const flags = /pass `(--grow \w[^`]*)`/.exec(run.text)?.[1];
+  return run.code === 3 && flags ? runConform(model, log, [...options, ...flags.split(" ")], hostOf) : run;
 };

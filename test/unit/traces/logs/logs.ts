@@ -19,6 +19,7 @@ import {
   type Mapping,
   verdictOf as verdictOfLog,
 } from "../../../../src/traces/logs/index.ts";
+import { offeredGrow } from "../../../offered-grow.ts";
 import { simulationConfigOf } from "../../conformance/simulation/simulators.ts";
 
 export const faultFree: Partial<RunPlan> = { faults: [], loss: 0, duplication: 0, reordering: true };
@@ -150,10 +151,12 @@ export function requestOf(model: string, log: string | Uint8Array, options: Chec
 /** Without a time limit, a check is never stopped. */
 export type Finished = Exclude<ConformanceOutcome, { kind: "stopped" }>;
 
+/** If the log exceeds a size, it is checked once more with the `grow` that the verdict offers. */
 export function checkLog(model: string, log: string | Uint8Array, options: CheckOptions = {}): Finished {
   const outcome = conform(requestOf(model, log, options));
   if (outcome.kind === "stopped") throw new Error("the check was stopped");
-  return outcome;
+  const grow = outcome.kind === "held" && offeredGrow(outcome.conformance.result.limits.join());
+  return grow ? checkLog(model, log, { ...options, mapping: { ...options.mapping, grow } }) : outcome;
 }
 
 /** The verdict as a short string. A log that contradicts itself is also `rejected`. */

@@ -183,7 +183,7 @@ terminal when True
     "durable y: Seq<0..9, Most> = [1, 2, 3, 4, 5]",
     "durable y: Set<0..Most> = {0, Start}",
   ])("%s", (fields) => {
-    expect(verdictOf(checkLog(model(fields), lines(5)))).toBe("accepted");
+    expect(verdictOf(checkLog(model(fields), lines(5), { mapping: { grow: ["Most"] } }))).toBe("accepted");
   });
 
   it("is an error if the model has no initial state", () => {

@@ -60,7 +60,7 @@ const repeatedFields = ({ conformance: { log } }: KeysReport): readonly LogRemar
   }));
 
 const modelRemarks = ({ conformance, mapping }: KeysReport): readonly LogRemark[] =>
-  conformance.results.conforming === 0 ? [] : unevaluatedRemarks(conformance.fitted, conformance, mapping);
+  conformance.results.conforming === 0 ? [] : unevaluatedRemarks(conformance.fitted, mapping);
 
 function delayAssumption(report: KeysReport): LogRemark | undefined {
   const { delayed, longestDelay } = report.conformance.results;

@@ -9,29 +9,12 @@ import {
 } from "../../../../traces/logs/index.ts";
 import { type Checked, omissions, type Suite } from "../../checks/checked.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
-import type { LogRemark } from "./remarks.ts";
 
 type FittedModel = Conformance["fitted"];
 
-const guessOf = ({ bounds, lifted, widened }: FittedModel): readonly string[] | undefined =>
-  lifted.length + widened.length > 0 ? bounds.guessed : undefined;
-
-/** Only the user knows whether a size that the log exceeds is a rule of the system, so there is no line to accept. */
-export function guessRemarks(fitted: FittedModel): readonly LogRemark[] {
-  const guessed = guessOf(fitted);
-  if (!guessed) return [];
-  const list = guessed.map((name) => JSON.stringify(name)).join(", ");
-  const more = fitted.widened.length > 0 ? ", and add a parameter for each widened type" : "";
-  const lines = [
-    `if they only keep the model small, write \`grow: [${list}]\`${more}`,
-    "if they are rules of your system, write `grow: []`",
-  ];
-  return [{ rule: "widened-type", name: "no guessed size", text: "the log exceeds the model's sizes", lines }];
-}
-
 /** Notes on how the model was enlarged. */
 export function fittingNotes(fitted: FittedModel): readonly string[] {
-  const { lifted, widened } = fitted;
+  const { lifted } = fitted;
   const notes: string[] = [];
   const { triedInVain } = fitted.bounds;
   if (triedInVain.size > 0) notes.push(triedInVainText(triedInVain));
@@ -39,7 +22,6 @@ export function fittingNotes(fitted: FittedModel): readonly string[] {
     notes.push(
       `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
-  if (widened.length > 0) notes.push(`types widened to fit this log: ${widened.join(", ")}`);
   return [...notes, ...fitted.largeKeys.map(largeKeyAdvice)];
 }
 
@@ -77,13 +59,11 @@ export function fittedOmissions(fitted: FittedModel, suite: Suite): readonly Che
 }
 
 export function sizesJson(fitted: FittedModel, { omittedArguments }: ReplayFindings) {
-  const { lifted, widened, bounds } = fitted;
-  const [{ grow }, guessedGrow] = [bounds.source, guessOf(fitted)];
+  const { lifted, bounds } = fitted;
+  const { grow } = bounds.source;
   return {
     lifted,
-    ...(widened.length > 0 && { widened }),
     ...(grow && { grow }),
-    ...(guessedGrow && { guessedGrow }),
     ...(omittedArguments.length > 0 && { omittedArguments }),
   };
 }

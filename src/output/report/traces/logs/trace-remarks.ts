@@ -27,8 +27,8 @@ export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedF
 export const logRemarks = (report: ConformanceReport): readonly LogRemark[] =>
   [faultAssumptions, uncheckedData, modelRemarks].flatMap((remarksOf) => remarksOf(report));
 
-const modelRemarks = ({ conformance: { fitted, result, path }, mapping }: ConformanceReport): readonly LogRemark[] =>
-  result.verdict === "accepted" ? unevaluatedRemarks(fitted, path, mapping) : [];
+const modelRemarks = ({ conformance: { fitted, result }, mapping }: ConformanceReport): readonly LogRemark[] =>
+  result.verdict === "accepted" ? unevaluatedRemarks(fitted, mapping) : [];
 
 const uncheckedData = ({ path: file, conformance }: ConformanceReport): readonly LogRemark[] =>
   conformance.attempt.unchecked.map(({ text, lines }) => ({

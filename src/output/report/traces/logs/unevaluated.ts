@@ -1,16 +1,9 @@
 /** Reports what was not evaluated as written on a log of either format: as checks, notes and warnings. */
 
-import type {
-  Conformance,
-  GuessWarning,
-  Mapping,
-  ReplayFindings,
-  UnevaluatedProperty,
-} from "../../../../traces/logs/index.ts";
+import type { Conformance, Mapping, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
 import { type Checked, notRequested, type Suite } from "../../checks/checked.ts";
 import { isOmitted, omissionNotes } from "../../checks/conclusion.ts";
 import type { LogRemark } from "./remarks.ts";
-import { guessRemarks } from "./sizes.ts";
 
 type FittedModel = Conformance["fitted"];
 
@@ -43,25 +36,11 @@ export function logOmissionNotes(checks: readonly Checked[], isPass: boolean): r
   return omissionNotes(checks.filter((check) => isOmitted(check) && !unprinted.includes(check.reason)));
 }
 
-export const unevaluatedRemarks = (
-  fitted: FittedModel,
-  { guessWarnings }: ReplayFindings,
-  mapping: Mapping,
-): readonly LogRemark[] => [
-  ...propertyRemarks(fitted, mapping),
-  ...guessRemarks(fitted),
-  ...guessWarnings.map(refutedGuess),
-];
-
-const refutedGuess = ({ reason, advice, span, line }: GuessWarning): LogRemark => ({
-  rule: "widened-type",
-  name: "the model does not depend on a widened type",
-  text: `${reason}${line ? ` at line ${line} of the log` : ""}; ${advice}`,
-  place: span,
-});
-
 /** A mapping has one `properties`, so the line that accepts any of these remarks accepts all, and keeps its entries. */
-function propertyRemarks({ unevaluated, weakened }: FittedModel, { properties }: Mapping): readonly LogRemark[] {
+export function unevaluatedRemarks(
+  { unevaluated, weakened }: FittedModel,
+  { properties }: Mapping,
+): readonly LogRemark[] {
   const unsupported = unevaluated.flatMap(({ property, cause }) => (cause === "unsupported" ? property.name : []));
   const entries = [
     ...new Set([...Object.keys(properties ?? {}), ...unsupported, ...weakened.map(({ name }) => name)]),

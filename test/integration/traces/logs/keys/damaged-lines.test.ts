@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { Mapping } from "../../../../../src/index.ts";
 import { Ledger } from "../../../../../src/traces/input/index.ts";
 import { readLogLines } from "../../../../../src/traces/logs/keys/log-lines.ts";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 import { sourceOf } from "../../../../unit/traces/input/read.ts";
 import { orderModel } from "../../../../unit/traces/logs/keys/order-logs.ts";
 
@@ -76,7 +76,7 @@ it.each(['{"a":\n', '{"a": [1,\n', '{"a": [1,\nup\n'])("takes linear time for th
 describe("a declared loss", () => {
   const read: Mapping["read"] = (line) => /^\w+$/.test(line) && { action: line };
   const check = (text: string, lost: number) =>
-    conformResult(orderModel, { text }, { mapping: { required: false, read, lost } });
+    conformWithOfferedGrow(orderModel, { text }, { mapping: { required: false, read, lost } });
 
   it("does not hide a violation after an unclosed brace", async () => {
     const { failures, events } = await check('create\n{"items": [1, 2\npay\nship\nship\n', 1);
@@ -93,7 +93,7 @@ describe("a declared loss", () => {
 describe("a record without its beginning", () => {
   const read: Mapping["read"] = (line) => line.msg !== undefined && { action: line.msg, time: line.time };
   const check = (lines: readonly string[], more: Partial<Mapping> = {}) =>
-    conformResult(
+    conformWithOfferedGrow(
       orderModel,
       { text: `${lines.join("\n")}\n` },
       { mapping: { required: false, read, lag: 0, ...more } },

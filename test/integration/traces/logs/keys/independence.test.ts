@@ -1,6 +1,6 @@
 /** Tests on random logs that reordering or removing other keys never changes the verdict of a key. */
 import { expect, it } from "vitest";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 import { slowIf } from "../../../../tiers.ts";
 
@@ -51,7 +51,7 @@ for (const [name, { text, event }] of Object.entries(systems))
       const verdictsOf = async (some: typeof keys) => {
         const model = { file: "m.spec", text: `model M\n${text}` };
         const mapping = { read: (line) => line, repeats: false };
-        const { failures, undecided } = await conformResult(model, { lines: some.flat() }, { mapping });
+        const { failures, undecided } = await conformWithOfferedGrow(model, { lines: some.flat() }, { mapping });
         const groups = [...failures.map(({ cause, keys }) => ({ reason: cause, keys })), ...undecided];
         return some.map(([first]) => groups.find(({ keys }) => keys.includes(`${first!.key}`))?.reason ?? "conforms");
       };

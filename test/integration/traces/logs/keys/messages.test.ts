@@ -1,7 +1,7 @@
 /** Tests events that name the message which their handler received. */
 import { describe, expect, it } from "vitest";
 import type { LogEvent, Mapping } from "../../../../../src/index.ts";
-import { conformResult, outcomeOf } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow, outcomeOf } from "../../../../conform-result.ts";
 
 const election = (network: string, more = "") => `model Election
 param MaxTerm = 2
@@ -20,7 +20,7 @@ terminal when True
 `;
 
 const check = (text: string, events: readonly object[], mapping: Mapping = {}) =>
-  conformResult(
+  conformWithOfferedGrow(
     { file: "election.spec", text },
     { lines: events },
     { mapping: { read: (line) => line, grow: text.includes("MaxTerm") ? ["MaxTerm"] : undefined, ...mapping } },

@@ -1,12 +1,12 @@
 /** Tests the order that a mapping declares, and the reorderings that a verdict names. */
 import { expect, it } from "vitest";
 import type { Mapping } from "../../../../../src/index.ts";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 import { bucketOf, runSeed } from "../../../../sample.ts";
 import { checkOrders, eventsOf, orderModel, outcomes, read } from "../../../../unit/traces/logs/keys/order-logs.ts";
 
 const checkFiles = (texts: string[], mapping: Mapping) =>
-  conformResult(
+  conformWithOfferedGrow(
     orderModel,
     texts.map((text) => ({ lines: eventsOf("a", text) })),
     { mapping: { read, grow: ["MaxCents"], ...mapping } },
@@ -68,7 +68,7 @@ it("does not take the same line of two nodes for a copy", async () => {
   };
   const logs = ["n1", "n2"].map((file) => ({ file, text: "elected\n" }));
   const mapping: Mapping = { lag: 0, read: (_, { file }) => ({ action: "lead", node: file, time: 1 }) };
-  expect((await conformResult(model, logs, { mapping })).verdict).toBe("rejected");
+  expect((await conformWithOfferedGrow(model, logs, { mapping })).verdict).toBe("rejected");
 });
 
 it.each([undefined, "node"] as const)("agrees with trying all permutations, with `ordered: %s`", async (ordered) => {
@@ -106,7 +106,7 @@ it.each([undefined, "node"] as const)("agrees with trying all permutations, with
     return isAllowed ? "reordered" : "fails";
   });
   const mapping = { read, lag: 1, repeats: false, ordered };
-  const result = await conformResult({ file: "m.spec", text }, { lines: runs.flat() }, { mapping });
+  const result = await conformWithOfferedGrow({ file: "m.spec", text }, { lines: runs.flat() }, { mapping });
   const failed = outcomes(result);
   const verdictOf = (key: string) =>
     failed[key] ? "fails" : result.reorderedKeys.includes(key) ? "reordered" : "in order";
@@ -125,7 +125,7 @@ it("has no warning for a lost or copied line that the mapping declares", async (
   expect(await accepts({ a: "create:3#1 pay:3#3" }, { lost: 1 })).toEqual([]);
   expect(await accepts({ a: "create:3@0 cancel@1 cancel@1" }, { lag: 0, repeats: true })).toEqual([]);
   const lines = [...eventsOf("a", "create:3"), '{"key":"b",'];
-  const { report, notChecked } = await conformResult(orderModel, { lines }, { mapping: { read, lost: 1 } });
+  const { report, notChecked } = await conformWithOfferedGrow(orderModel, { lines }, { mapping: { read, lost: 1 } });
   expect([report, notChecked?.map(({ name }) => name)]).toEqual(["", expect.arrayContaining(["1 damaged line"])]);
 });
 

@@ -2,14 +2,14 @@
 import { describe, expect, it } from "vitest";
 import type { LogEvent, Mapping } from "../../../../../src/index.ts";
 import { inMilliseconds } from "../../../../../src/traces/logs/keys/time-units.ts";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 import { orderModel } from "../../../../unit/traces/logs/keys/order-logs.ts";
 
 const start = 1_772_359_200_101;
 
 /** Checks an order whose `create`, `pay` and `ship` have these times, each in a file of its own. */
 const check = (times: readonly unknown[], mapping: Mapping) =>
-  conformResult(
+  conformWithOfferedGrow(
     orderModel,
     ["create", "pay", "ship"].map((action, at) => ({ lines: [{ action, at }] })),
     { mapping: { ...mapping, read: ({ action, at }) => ({ action, time: times[at] }) as LogEvent } },

@@ -1,6 +1,6 @@
 /** The verdict of each key: order, repeated and missing lines, limits, and the features of a model. */
 import { describe, expect, it } from "vitest";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 import { bucketOf, runSeed } from "../../../../sample.ts";
 import {
   checkModel,
@@ -40,7 +40,7 @@ describe("the order of events", () => {
 
   it("is fixed within a line", async () => {
     const lines = [eventsOf("a", "create:5@0 pay:5@0"), eventsOf("b", "pay:5@0 create:5@0")].map((all) => ({ all }));
-    const result = await conformResult(orderModel, { lines }, { mapping: { read: ({ all }) => all, lag: 9 } });
+    const result = await conformWithOfferedGrow(orderModel, { lines }, { mapping: { read: ({ all }) => all, lag: 9 } });
     expect(outcomes(result)).toEqual({ b: "rejected" });
   });
 
@@ -279,7 +279,7 @@ describe("a lost line", () => {
   it.each(['{"key":"a","action":"pa', '{"key":"a",', '{"key":"a","args":'])("may be the torn line %s", async (torn) => {
     const lines = [...eventsOf("a", "create:5"), torn, "restarted", ...linesOf({ a: "ship", b: "create:1" })];
     const check = (lost: number) =>
-      conformResult(orderModel, { lines }, { mapping: { read, lost, required: false, grow: ["MaxCents"] } });
+      conformWithOfferedGrow(orderModel, { lines }, { mapping: { read, lost, required: false, grow: ["MaxCents"] } });
     expect(await check(0)).toMatchObject({ verdict: "unknown", events: 3, undecided: [{ keys: ["a"] }] });
     expect(await check(1)).toMatchObject({ verdict: "accepted", unchecked: [{ keys: ["a"] }] });
   });
@@ -312,30 +312,16 @@ describe("the model of a key", () => {
       step invariant Rises: n >= old(n)`;
     const result = await checkModel(
       model,
-      linesOf({ a: "call call", b: "up reset", c: "up audit", d: "reset up up up up up" }),
+      linesOf({ a: "call call", b: "up reset", c: "up audit", d: "reset up up up" }),
     );
     expect(outcomes(result)).toEqual({ a: "invariant", b: "invariant", c: "assertion" });
     expect(result.verdict).toBe("violated");
     expect(result.report).toContain("calls = 2 (was 1)");
   });
 
-  it("keeps the lower end of `0..Max`, unless a `bound` makes it a size", async () => {
+  it("keeps the lower end of `0..Max`", async () => {
     const lines = linesOf({ a: "deposit:500 withdraw:500", b: "deposit:500 withdraw:501" });
     expect(outcomes(await checkModel(`${account} ${withdraw}`, lines))).toEqual({ b: "rejected" });
-    expect(
-      outcomes(await checkModel(`${account} ${withdraw.replace("{", "bound cents <= balance {")}`, lines)),
-    ).toEqual({});
-  });
-
-  it.each([
-    ["balance[2] + cents <= Max", { a: "rejected" }],
-    ["not (cents > Max - balance[2])", { a: "rejected" }],
-    ["balance[2] < Max and balance[1] - cents >= 0", {}],
-  ])("lifts only the end that `bound %s` protects", async (bound, expected) => {
-    const model = `param Max = 3
-      state balance: Map<1..2, 0..Max> = { one: 0 for one in 1..2 }
-      action move(cents in 1..Max) bound ${bound} { balance[1] -= cents; balance[2] += cents }`;
-    expect(outcomes(await checkModel(model, linesOf({ a: "move:2" })))).toEqual(expected);
   });
 
   it("is compared with logged variables", async () => {
@@ -345,7 +331,9 @@ describe("the model of a key", () => {
       args: { cents: 4999 },
       set: { total },
     }));
-    expect(outcomes(await conformResult(orderModel, { lines }, { mapping: { read } }))).toEqual({ 5000: "rejected" });
+    expect(outcomes(await conformWithOfferedGrow(orderModel, { lines }, { mapping: { read } }))).toEqual({
+      5000: "rejected",
+    });
   });
 
   it("takes an omitted amount from a later event", async () => {

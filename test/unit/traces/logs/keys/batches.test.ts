@@ -1,11 +1,11 @@
 /** Tests lines that hold several events with their own times. */
 import { expect, it } from "vitest";
 import type { Mapping } from "../../../../../src/index.ts";
-import { conformResult, outcomeOf } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow, outcomeOf } from "../../../../conform-result.ts";
 import { eventsOf, orderModel, outcomes } from "./order-logs.ts";
 
 const checkLines = (lines: readonly string[], mapping: Mapping) =>
-  conformResult(
+  conformWithOfferedGrow(
     orderModel,
     { lines: lines.map((batch) => ({ batch })) },
     { mapping: { read: ({ batch }) => eventsOf("a", batch) as never, ...mapping } },

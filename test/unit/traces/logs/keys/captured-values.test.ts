@@ -1,7 +1,7 @@
 /** Tests values that a mapping has captured as text. */
 import { expect, it } from "vitest";
 import type { LogEvent } from "../../../../../src/index.ts";
-import { conformResult, outcomeOf } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow, outcomeOf } from "../../../../conform-result.ts";
 
 const text = `model Upload
 param Max = 2
@@ -31,7 +31,7 @@ action claim(id in Id) when owner = None or owner = Some(id) { owner := Some(id)
 `;
 
 const check = (...events: LogEvent[]) =>
-  conformResult(
+  conformWithOfferedGrow(
     { file: "upload.spec", text },
     { lines: ["a line"] },
     { mapping: { read: () => events, variables: { bytes: "last" } } },

@@ -1,6 +1,6 @@
 /** Tests the mappings that require keys to finish. */
 import { expect, it } from "vitest";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 import { checkModel, checkOrders, linesOf, orderModel, outcomes, read } from "./order-logs.ts";
 
 const keys = {
@@ -74,6 +74,7 @@ it.each(["", "terminal when True"])("refuses a model that does not say when a ke
 it("does not skip a last line that is cut off, if the log is complete", async () => {
   const text = '{"action":"create","args":{"cents":1}}\n{"action":"cancel"}\n{"action":"canc';
   const verdictOf = async (complete: boolean) =>
-    (await conformResult(orderModel, { text }, { mapping: { read, window: 0, complete, required: false } })).verdict;
+    (await conformWithOfferedGrow(orderModel, { text }, { mapping: { read, window: 0, complete, required: false } }))
+      .verdict;
   expect([await verdictOf(false), await verdictOf(true)]).toEqual(["accepted", "unknown"]);
 });

@@ -1,6 +1,6 @@
 /** Writes short logs of orders, and checks them with the library. */
 import type { ConformOptions, ConformResult, Mapping } from "../../../../../src/index.ts";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 
 export const orderModel = "test/fixtures/order-service/order.spec";
 
@@ -23,10 +23,14 @@ export const linesOf = (keys: Record<string, string>): object[] =>
 export const read: Mapping["read"] = (line) => line.action && line;
 
 export const checkOrders = (keys: Record<string, string>, mapping: Mapping = {}, options: ConformOptions = {}) =>
-  conformResult(orderModel, { lines: linesOf(keys) }, { ...options, mapping: { read, ...mapping } });
+  conformWithOfferedGrow(orderModel, { lines: linesOf(keys) }, { ...options, mapping: { read, ...mapping } });
 
 export const checkModel = (text: string, lines: object[], mapping: Mapping = {}, options: ConformOptions = {}) =>
-  conformResult({ file: "m.spec", text: `model M\n${text}` }, { lines }, { ...options, mapping: { read, ...mapping } });
+  conformWithOfferedGrow(
+    { file: "m.spec", text: `model M\n${text}` },
+    { lines },
+    { ...options, mapping: { read, ...mapping } },
+  );
 
 /** What became of each key that does not conform. */
 export const outcomes = ({ failures, undecided, unchecked }: ConformResult): Record<string, string> =>

@@ -1,7 +1,7 @@
 /** How lines reach a mapping's `read`, and how mistakes in a mapping are reported. */
 import { expect, it } from "vitest";
 import type { Mapping } from "../../../../../src/index.ts";
-import { conformResult } from "../../../../conform-result.ts";
+import { conformWithOfferedGrow } from "../../../../conform-result.ts";
 import { eventsOf, orderModel, read } from "./order-logs.ts";
 
 const records = eventsOf("a", "create:5 ship");
@@ -17,7 +17,7 @@ it.each(
     "Docker's files": each((json) => JSON.stringify({ log: `${json}\n`, stream: "stdout" })),
   }),
 )("reads records from %s", async (_name, text) => {
-  const { failures } = await conformResult(orderModel, { text }, { mapping: { read } });
+  const { failures } = await conformWithOfferedGrow(orderModel, { text }, { mapping: { read } });
   expect(failures[0]?.example.steps.map(({ action }) => action.replace(/\(.*/, ""))).toEqual(["create", "ship"]);
 });
 
@@ -28,7 +28,7 @@ it("passes a text line whole, with its time and any JSON in it", async () => {
     return { time, action: action!, key, args: JSON.parse(args!) };
   };
   expect(
-    await conformResult(orderModel, { text }, { mapping: { read: fromText, lag: 0, grow: ["MaxCents"] } }),
+    await conformWithOfferedGrow(orderModel, { text }, { mapping: { read: fromText, lag: 0, grow: ["MaxCents"] } }),
   ).toMatchObject({
     report: "",
     events: 2,
@@ -40,7 +40,11 @@ it("reads the Maps and Sets of an event", async () => {
     action add(n in 0..3) { insert n into seen; counts[1] := n }`;
   const set = { seen: new Set([2]), counts: new Map([0, 2].entries()) };
   const mapping = { read: ({ n }) => ({ key: n, action: "add", args: new Map([["n", n]]), set }) };
-  const { failures } = await conformResult({ file: "m.spec", text }, { lines: [{ n: 1 }, { n: 2 }] }, { mapping });
+  const { failures } = await conformWithOfferedGrow(
+    { file: "m.spec", text },
+    { lines: [{ n: 1 }, { n: 2 }] },
+    { mapping },
+  );
   expect(failures.flatMap(({ keys }) => keys)).toEqual(["1"]);
 });
 
@@ -53,7 +57,7 @@ it.each(
   const mapping: Mapping = { read: ({ key, msg }) => (msg.includes(" ") ? undefined : { key, action: msg }) };
   const check = (fields: string) => {
     const lines = ['{"key":"a","msg":"create"}', `{"key":"a",${fields}}`].map(format);
-    return conformResult(orderModel, { lines }, { mapping });
+    return conformWithOfferedGrow(orderModel, { lines }, { mapping });
   };
   expect((await check('"msg":"ship","msg":"by carrier"')).report).toContain("`msg` has several values in");
   expect((await check('"msg":"pay","msg":"pay","level":1,"level":2')).report).toBe("");
@@ -61,16 +65,20 @@ it.each(
 
 it("keeps 64-bit keys apart", async () => {
   const lines = [2, 3].map((last) => `{"key":900719925474099${last},"action":"ship"}`);
-  const { failures } = await conformResult(orderModel, { lines }, { mapping: { read } });
+  const { failures } = await conformWithOfferedGrow(orderModel, { lines }, { mapping: { read } });
   expect(failures[0]?.keys).toEqual(["9007199254740992", "9007199254740993"]);
 });
 
 it("counts skipped lines by message, and leaves a log without events undecided", async () => {
   const lines = [{ msg: "paid 7f3a-11" }, { msg: "paid 9c-2" }, "10:00:01 listening on 8080"];
-  const { verdict, report } = await conformResult(orderModel, { lines }, { mapping: { read: ({ msg }) => void msg } });
+  const { verdict, report } = await conformWithOfferedGrow(
+    orderModel,
+    { lines },
+    { mapping: { read: ({ msg }) => void msg } },
+  );
   expect(verdict).toBe("unknown");
   expect(report).toContain("not checked: 3 lines: `read` returned no event\n    2  paid *\n    1  (plain text)");
-  const unread = await conformResult(orderModel, { lines }, { mapping: { read } });
+  const unread = await conformWithOfferedGrow(orderModel, { lines }, { mapping: { read } });
   expect(unread.report).toContain("    2  (JSON record)\n");
 });
 
@@ -91,7 +99,9 @@ it.each<[string, unknown]>([
   ["returned a promise", async () => undefined],
   ["`read` failed on this line", (line) => line.request.id],
 ])("refuses a mapping at the line where it goes wrong: %s", async (message, read) => {
-  await expect(conformResult(orderModel, { lines: records }, { mapping: { read } as Mapping })).rejects.toMatchObject({
+  await expect(
+    conformWithOfferedGrow(orderModel, { lines: records }, { mapping: { read } as Mapping }),
+  ).rejects.toMatchObject({
     message: expect.stringContaining(message),
     diagnostics: [{ rule: "mapping", file: "log", line: 1 }],
   });
@@ -99,8 +109,8 @@ it.each<[string, unknown]>([
 
 it("refuses several logs that nothing orders", async () => {
   const logs = records.map((record) => ({ lines: [record] }));
-  await expect(conformResult(orderModel, logs, { mapping: { read } })).rejects.toThrow("nothing orders");
-  await expect(conformResult(orderModel, logs)).rejects.toThrow("only with a mapping that has `read`");
+  await expect(conformWithOfferedGrow(orderModel, logs, { mapping: { read } })).rejects.toThrow("nothing orders");
+  await expect(conformWithOfferedGrow(orderModel, logs)).rejects.toThrow("only with a mapping that has `read`");
 });
 
 const [create, pay, ship] = [
@@ -131,7 +141,7 @@ it.each([
   ],
 ])("does not accept %s", async (_name, verdict, lines) => {
   const mapping = { read: (line) => (line.action ? line : undefined), lag: 10 };
-  expect(await conformResult(orderModel, { lines }, { mapping })).toMatchObject({ verdict });
+  expect(await conformWithOfferedGrow(orderModel, { lines }, { mapping })).toMatchObject({ verdict });
 });
 
 it.each([
@@ -143,7 +153,7 @@ it.each([
   ["a record after a torn one", '{"msg":"hea{"a":{"b":1}}', [{ a: { b: 1 } }, ""]],
 ])("passes a line with %s to `read`", async (_name, line, expected) => {
   const calls: unknown[] = [];
-  await conformResult(
+  await conformWithOfferedGrow(
     orderModel,
     { lines: [line] },
     { mapping: { read: (one, { prefix }) => void calls.push([one, prefix]) } },

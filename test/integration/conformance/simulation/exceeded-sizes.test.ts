@@ -1,13 +1,12 @@
-/** Tests that a simulation does not pass code which ignores a guard over a type that its runs exceed. */
+/** Tests the simulations whose runs exceed a type of the model. */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { simulate } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
-import { resultOf } from "../../../outcome.ts";
 
-const home = mkdtempSync(path.join(tmpdir(), "lockstep-widened-"));
+const home = mkdtempSync(path.join(tmpdir(), "lockstep-exceeded-"));
 afterAll(() => rmSync(home, { recursive: true }));
 
 let models = 0;
@@ -44,19 +43,21 @@ describe.each([
   ["the model", {}],
   ["a workload", { workload, contract: { any: () => undefined } }],
 ])("runs that %s drives", (_, driver) => {
-  const run = (end: string, condition: string) => simulate({ ...counter(end, condition), ...driver }, { seeds: 2 });
+  const run = (end: string, condition: string, more = {}) =>
+    simulate({ ...counter(end, condition), ...driver, ...more }, { seeds: 2 });
 
-  it("get a warning if a condition misses the larger values", async () => {
-    const fewIds = "count(i in Id where i <= n) <= 3";
-    await expect(run("Max", fewIds)).rejects.toThrow("does not allow");
-    const literal = fewIds.replace("Id", "0..2");
-    await expect(run("2", literal)).rejects.toThrow("the run exceeds `0..2`");
-    await expect(run("2", fewIds)).rejects.toThrow("workload" in driver ? "does not allow" : "the run exceeds `0..2`");
+  it("are undecided without `grow`", async () => {
+    await expect(run("Max", "n != -1")).rejects.toThrow(/^\?.*`grow:\s+\["Max"\]`.*`grow:\s+\[\]`/s);
+    await expect(run("2", "n != -1")).rejects.toThrow(/^\?.*make\s+it\s+a\s+parameter/s);
   });
 
-  it("get only the warning about the guess if the type only limits what is stored", async () => {
-    expect((await resultOf(run("2", "n != -1"))).warnings).toMatchObject([
-      { rule: "widened-type", accept: 'accept: ["widened-type"],' },
-    ]);
+  it("are decided by either declaration", async () => {
+    await run("Max", "n != -1", { grow: ["Max"] });
+    await expect(run("Max", "n != -1", { grow: [] })).rejects.toThrow(/^✗/);
+    await expect(run("Max", "count(i in Id where i <= n) <= 3", { grow: ["Max"] })).rejects.toThrow("does not allow");
+  });
+
+  it("need no declaration within the sizes that are set", async () => {
+    await run("Max", "n != -1", { set: { Max: 1000 } });
   });
 });

@@ -1,64 +1,39 @@
-/**
- * Guesses which parameters may grow, if `grow` does not say. Such a parameter occurs in types, bounds, capacities,
- * budgets and properties, but never in process behaviour. All other parameters belong to the system and appear in a
- * log's header. The guess gains no further cases: the answer to an ambiguous model is `grow`.
- */
-import { importedParameters, usedImports } from "../../../language/ir/index.ts";
-import {
-  type Binder,
-  type Declaration,
-  type Name,
-  namesIn,
-  nodesIn,
-  type Unit,
-} from "../../../language/syntax/index.ts";
+/** Finds the parameters that may only keep a model small. They are offered for `grow`, and never make a run pass. */
+import { cached } from "../../../base/support/index.ts";
+import { allCodeIn, importedParameters, usedImports } from "../../../language/ir/index.ts";
+import { type Declaration, type Name, namesIn, nodesIn, type Unit } from "../../../language/syntax/index.ts";
+import type { ModelSource } from "../witness/instance.ts";
+import { allChoiceDomainsOf, namesOf, variesWith } from "./dimensions.ts";
+import { growProblem } from "./grow.ts";
+import { isSizedBy, sizedTypesIn, storedTypesOf } from "./sized-types.ts";
 
-export interface FittedParameters {
-  /** The parameters that are raised to fit observed values. */
-  readonly raised: ReadonlySet<string>;
-  /** Those, and the parameters that may be either a bound or a rule. A value beyond one of the latter is inconclusive. */
-  readonly limiting: ReadonlySet<string>;
-}
+const knownCandidates = new WeakMap<ModelSource, readonly string[]>();
 
-/**
- * Extends `boundingParameters` by those that end the range of a choice. `MaxId` in `pick id in 1..MaxId where id notin
- * used` is raised if it also sizes a type. `Limit` in `withdraw(cents in 1..Limit)` may be a rule if it does not, and
- * `Sides` in `pick face in 1..Sides`, which has no condition, even if it does.
- */
-export function fittedParameters(unit: Unit): FittedParameters {
-  const nodes = unit.declarations.flatMap(nodesIn);
-  const endsOf = (choices: typeof nodes) =>
-    choices
-      .flatMap(({ binders = [], initial }) => [
-        ...(binders as readonly Binder[]).map(({ domain }) => domain),
-        (initial as { readonly value?: Binder["domain"] } | undefined)?.value,
-      ])
-      .flatMap((one) =>
-        one?.kind === "binary" && one.operator === ".." && one.right.kind === "name" ? one.right : [],
-      );
-  const isChoice = ({ kind, where, initial }: (typeof nodes)[number]): boolean =>
-    kind === "action" ||
-    (kind === "pick" && where !== undefined) ||
-    (kind === "field" && Object(initial).mode === "in");
-  const sizes = nodes.filter(({ kind }) => kind === "rangeType").flatMap(namesIn);
-  const isSize = ({ name }: { readonly name: string }): boolean => sizes.includes(name);
-  const [ends, pickEnds] = [endsOf(nodes.filter(isChoice)), endsOf(nodes.filter(({ kind }) => kind === "pick"))];
-  return {
-    raised: boundingParameters(unit, new Set(ends.filter(isSize))),
-    limiting: boundingParameters(unit, new Set([...ends, ...pickEnds.filter(isSize)])),
-  };
-}
+/** The parameters that a run may outgrow: `grow` can list them, and they size a type, a choice or a search limit. */
+export const growthCandidates = (source: ModelSource): readonly string[] =>
+  cached(knownCandidates, source, () => {
+    const { unit, written } = source;
+    const bounding = boundingParameters(unit);
+    const types = storedTypesOf(written).flatMap(sizedTypesIn);
+    const choices = allCodeIn(allChoiceDomainsOf(written));
+    const isSize = (name: string): boolean =>
+      types.some((type) => isSizedBy(type, namesOf(source, name)) || isSizedBy(type, namesOf(source, name), "low")) ||
+      choices.some((code) => variesWith(source, code, { name }));
+    return written.parameters
+      .map(({ name }) => name)
+      .filter((name) => growProblem([name], written, source) === undefined)
+      .filter((name) => isSize(name) || (bounding.has(name) && !isOnlyInProperties(unit, name)));
+  });
 
-/** `ignored` has syntax nodes that do not count as behaviour. */
-export function boundingParameters(unit: Unit, ignored: ReadonlySet<unknown> = new Set()): ReadonlySet<string> {
+/** The parameters that occur in types, bounds, capacities, budgets and properties, but never in process behaviour. */
+export function boundingParameters(unit: Unit): ReadonlySet<string> {
   const own = unit.declarations.filter((node) => node.kind === "param").map((node) => ({ name: node.name.text, node }));
   const imported = importedParameters(unit);
   const parameters = [...own, ...imported];
   // A parameter that only its qualified name can set always belongs to the system.
   const bounding = new Set(parameters.flatMap(({ name, node }) => (name === node.name.text ? name : [])));
   const uses = (part: unknown, name: string) =>
-    mentions(part, name, ignored) ||
-    imported.some((one) => one.name === name && mentions(part, one.qualifiedName, ignored));
+    mentions(part, name) || imported.some((one) => one.name === name && mentions(part, one.qualifiedName));
   const lengths = lengthsOfTimers(unit.declarations);
   for (const name of bounding)
     if (
@@ -78,7 +53,7 @@ export function boundingParameters(unit: Unit, ignored: ReadonlySet<unknown> = n
 }
 
 /** Whether the model declares a parameter, and only its properties read it. No run can outgrow such a parameter. */
-export const isOnlyInProperties = ({ declarations }: Unit, name: string): boolean =>
+const isOnlyInProperties = ({ declarations }: Unit, name: string): boolean =>
   declarations.some((node) => node.kind === "param" && node.name.text === name) &&
   declarations.every((node) => node.kind === "property" || !namesIn(node).includes(name));
 
@@ -118,14 +93,14 @@ function lengthsOfTimers(declarations: readonly Declaration[]): readonly unknown
 }
 
 /** Whether an expression mentions the name, which may be qualified. Occurrences in types do not count. */
-function mentions(part: unknown, name: string, ignored: ReadonlySet<unknown>): boolean {
-  if (Array.isArray(part)) return part.some((item) => mentions(item, name, ignored));
-  if (typeof part !== "object" || part === null || "text" in part || ignored.has(part)) return false;
+function mentions(part: unknown, name: string): boolean {
+  if (Array.isArray(part)) return part.some((item) => mentions(item, name));
+  if (typeof part !== "object" || part === null || "text" in part) return false;
   if ("kind" in part && typeof part.kind === "string") {
     if (part.kind === "name" && "name" in part) return part.name === name;
     if (part.kind === "field" && "field" in part && `${namesIn(part)[0]}.${(part.field as Name).text}` === name)
       return true;
     if (part.kind.endsWith("Type")) return false;
   }
-  return Object.values(part).some((inner) => mentions(inner, name, ignored));
+  return Object.values(part).some((inner) => mentions(inner, name));
 }

@@ -1,0 +1,38 @@
+/** Says why a run that exceeds a size of its model is undecided, and which declaration would decide it. */
+import { shellQuote } from "../../../base/options/index.ts";
+import { spanText, wordsOfText } from "../../../base/source/index.ts";
+import { declaredSizeOf, type End, type Expr, type Type } from "../../../language/ir/index.ts";
+import type { ModelSource } from "../witness/instance.ts";
+import { namesOf } from "./dimensions.ts";
+import { growthCandidates } from "./growth-candidates.ts";
+import { endText, limitText } from "./sized-types.ts";
+
+/** A declared type, the domain of a choice, or the source text of a limit. */
+export type ExceededSize = Type | Expr | string;
+
+function sizeText(limit: ExceededSize, end: End): string {
+  if (typeof limit === "string") return limit;
+  if (!("span" in limit)) return endText(limit, end);
+  return limit.kind === "domain" && declaredSizeOf(limit.of) ? endText(limit.of, end) : spanText(limit.span);
+}
+
+function declarationText({ usesFlags }: ModelSource, names: readonly string[]): string {
+  if (!usesFlags) return `write \`grow: [${names.map((name) => JSON.stringify(name)).join(", ")}]\``;
+  return `pass \`${names.map((name) => `--grow ${shellQuote(name)}`).join(" ") || '--grow ""'}\``;
+}
+
+/** Without `grow`, the text lists every parameter that a run may outgrow, so that the next run does not stop at another. */
+export function exceededSizeText(source: ModelSource, limit: ExceededSize, end: End = "high"): string {
+  const exceeds = `the run exceeds ${typeof limit === "string" ? limit : limitText(limit)}`;
+  if (source.grow) return `${exceeds}, which \`grow\` cannot enlarge far enough; raise that limit`;
+  const names = growthCandidates(source);
+  const words = wordsOfText(sizeText(limit, end));
+  const ifRule = `if it is a rule of your system, ${declarationText(source, [])}`;
+  if (!names.some((name) => words.some((word) => namesOf(source, name).has(word)))) {
+    const others = names.length > 0 ? `, with those of ${names.join(", ")} that do the same` : "";
+    return `${exceeds}; if that limit only keeps the model small, make it a parameter and list it in \`grow\`${others}; ${ifRule}`;
+  }
+  if (names.length === 1)
+    return `${exceeds}; if ${names[0]} only keeps the model small, ${declarationText(source, names)}; ${ifRule}`;
+  return `${exceeds}; if the sizes only keep the model small, ${declarationText(source, names)}, without any that is a rule of your system; if all are rules, ${declarationText(source, [])}`;
+}
