@@ -337,7 +337,10 @@ export class PathCheck {
     if (!result) return;
     const failure = "failure" in result ? result.failure : undefined;
     if (failure) checkBoundsOfProperty(failure, this.#genuineErrors);
-    if (failure && isEvaluatorLimit(failure)) {
+    const { bounds, lean } = this.#fitted;
+    const isSize = failure && failure.rule !== "missing" && !bounds.source.grow && exceedsSize(failure, lean);
+    if (isSize) this.limit ??= overflowText(bounds.source, failure);
+    if (failure && (isSize || isEvaluatorLimit(failure))) {
       one.ending = { kind: "given up", place: searchNode, failure };
       return;
     }

@@ -38,7 +38,8 @@ import { ConversionError } from "../model-value.ts";
 import type { Moves } from "../moves.ts";
 import { loggedParameters, outOfRangeParameters } from "../requested-action.ts";
 import { variesWith } from "../sizes/dimensions.ts";
-import { fixedLimitText, sizedTypesIn } from "../sizes/sized-types.ts";
+import { exceededSizeText } from "../sizes/exceeded-size.ts";
+import { sizedTypesIn } from "../sizes/sized-types.ts";
 import { isChange, type ValueReader } from "../values.ts";
 import {
   coarsePartOf,
@@ -338,7 +339,7 @@ export class PartialStates {
     const tried = model.isRule || steps.length === 0 ? undefined : parts.find((part) => part.tried)?.tried;
     if (!failure && !tried) return { steps, refusals };
     const limit = failure ? failure.exceeded && declaredSizeOf(failure.exceeded) && failure.exceeded : tried;
-    const reason = limit ? fixedLimitText(limit) : failure!.message;
+    const reason = limit ? exceededSizeText(this.#bounds.source, limit) : failure!.message;
     const again = (from: State) => this.#take(from, whole, { ...request, isRepeated: Boolean(failure) || isRepeated });
     if (failure && !isRepeated && (self === undefined || doubt)) steps.push(...again(state).steps);
     else if (!doubt) steps.push(...again(this.#stateOf(state, { unknown, doubt: reason })).steps);

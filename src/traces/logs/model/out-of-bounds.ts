@@ -82,7 +82,7 @@ const isNumber = (text: string): boolean => /^-?[\d_]+$/.test(text);
  * Whether a value has passed an end of its range that is no size, as a balance of type `0..Max` does at -1. That holds
  * for the number in `-100..Max` and `-Max..0` too. Of two numbers, it holds only for a lower one that is not negative.
  */
-function breaksRule(failure: Failure): boolean {
+export function breaksRule(failure: Failure): boolean {
   const type = failure.exceeded;
   if (type?.kind !== "int") return false;
   const [isLowNumber, isHighNumber] = [isNumber(endText(type, "low")), isNumber(endText(type))];
