@@ -17,8 +17,11 @@ export interface Callee {
   readonly declaration?: FunctionNode;
 }
 
-export function calleeOf(call: CallExpression): Callee | undefined {
-  const target = unwrap(call.getExpression());
+export const calleeOf = (call: CallExpression): Callee | undefined => calleeNamedBy(call.getExpression());
+
+/** Resolves the name of a function, which need not be called there. */
+export function calleeNamedBy(name: Node): Callee | undefined {
+  const target = unwrap(name);
   if (Node.isIdentifier(target)) return { name: target.getText(), receivers: [], declaration: declarationOf(target) };
   if (!Node.isPropertyAccessExpression(target)) return undefined;
   const receiver = target.getExpression();
@@ -30,6 +33,12 @@ export function calleeOf(call: CallExpression): Callee | undefined {
   const text = receiver.getText();
   const receivers = [text, text.slice(text.lastIndexOf(".") + 1), ...(type === undefined ? [] : [type])];
   return { name: target.getName(), receivers, receiver, declaration };
+}
+
+/** Returns the function that an argument is or names. */
+export function functionOf(argument: Node): FunctionNode | undefined {
+  const given = unwrap(argument);
+  return isFunction(given) ? given : Node.isIdentifier(given) ? declarationOf(given) : undefined;
 }
 
 /** Strips parentheses, `!`, `as` and `satisfies`. */

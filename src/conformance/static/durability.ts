@@ -10,7 +10,8 @@
 import { type CallExpression, Node, SyntaxKind } from "ts-morph";
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { Model, Type } from "../../language/ir/index.ts";
-import { calleeOf, declarationOf, type FunctionNode, isFunction, nameOf } from "./calls.ts";
+import { isCallbackStyle } from "./callback-style.ts";
+import { calleeNamedBy, calleeOf, declarationOf, type FunctionNode, isFunction, nameOf } from "./calls.ts";
 import type { Codebase } from "./code.ts";
 import { type CodeNames, isNamed } from "./names.ts";
 import {
@@ -21,6 +22,7 @@ import {
   pathStatesOf,
   type Waypoint,
 } from "./path-state.ts";
+import { isChained, isMap, resultKindOf } from "./promises.ts";
 import { SideEffects } from "./side-effects.ts";
 import { unfollowedAt } from "./unfollowed.ts";
 import { StatementWalker } from "./walk-statements.ts";
@@ -37,7 +39,12 @@ export interface Durability {
   /** Changes annotated with `// not durable`. */
   readonly excuses: readonly { readonly span: Span; readonly reason: string }[];
   /** The writes that would have to be awaited if they returned a promise, which their types do not tell. */
-  readonly unknownWrites: readonly { readonly name: string; readonly span: Span }[];
+  readonly unknownWrites: readonly {
+    readonly name: string;
+    readonly span: Span;
+    /** Set if the doubt is not about its type, but about whether anything waits for its callback or its promise. */
+    readonly isAsynchronous: boolean;
+  }[];
   /** The places at which the analysis loses track of a durable variable of the model, or has to guess. */
   readonly unfollowed: readonly { readonly variable: string; readonly span: Span; readonly reason: string }[];
 }
@@ -53,6 +60,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
   const left = new Map<Node, Causes>();
   const unawaited = new Set<Node>();
   const unknownWrites = new Set<CallExpression>();
+  const assumed: { readonly call: Node; readonly name: string }[] = [];
   const excuses = new Map<Node, string>();
   const seen = { sends: new Set<Node>(), persists: new Set<Node>(), changed: new Set<string>() };
   const unfollowed: Durability["unfollowed"][number][] = [];
@@ -78,6 +86,10 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     send: (call: CallExpression, paths: PathStates) => keep(sent, call, paths),
     reportUnawaited: (call) => void unawaited.add(call),
     reportUnknown: (call) => void unknownWrites.add(call),
+    reportAssumedItem(call, written) {
+      const isNew = (name: string) => !assumed.some((one) => one.call === call && one.name === name);
+      for (const name of written) if (isNew(name)) assumed.push({ call, name });
+    },
     isTracePoint(call) {
       const callee = calleeOf(call);
       return callee !== undefined && isNamed(names.trace, callee.name, callee.receivers);
@@ -112,6 +124,7 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     if (isEntry(fn)) keep(left, fn, mapPaths(reached, unwritten));
   }
   for (const [fn, pending] of walker.skipped) addUnfollowed(fn, pending, "unpersisted at a recursive or too deep call");
+  for (const { call, name } of assumed) addUnfollowed(call, [name], "not written if this list is empty");
   /** A change that is reported at a send is not reported again at the function's end. */
   const reported = new Set([...sent.values()].flatMap((causes) => [...causes.keys()]));
   const hasCheckedChange = (path: PathState) => [...path.changed.values()].some(({ node }) => code.isChecked(node));
@@ -138,6 +151,10 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     unknownWrites: [...unknownWrites].map((call) => ({
       name: calleeOf(call)?.name ?? call.getExpression().getText(),
       span: code.spanOf(call),
+      isAsynchronous:
+        isCallbackStyle(call) ||
+        isChained(call) ||
+        (calleeOf(call)?.declaration !== undefined && resultKindOf(call) === "promise"),
     })),
     unfollowed,
   };
@@ -190,7 +207,8 @@ export function checkDurability(code: Codebase, model: Model, names: CodeNames):
     for (const node of file.getDescendants()) {
       for (const name of effects.changedBy(node)) seen.changed.add(name);
       if (!Node.isCallExpression(node)) continue;
-      const callee = calleeOf(node);
+      const mapped = isMap(node) ? calleeNamedBy(node.getArguments()[0]!) : undefined;
+      const callee = mapped && effects.kindOf(mapped) === "persist" ? mapped : calleeOf(node);
       const kind = callee && effects.kindOf(callee);
       if (kind === "send") seen.sends.add(node);
       if (kind === "persist") seen.persists.add(node);

@@ -37,7 +37,7 @@ export interface PathState {
   /** Local variables that were set to `true` or `false`, keyed by the location of their declaration. */
   readonly flags: ReadonlyMap<string, boolean>;
   readonly steps: readonly Waypoint[];
-  /** The writes of unknown type that nothing has waited for, each with the variables and fields that hold its result. */
+  /** The writes of unknown type or with a stored promise that nothing has waited for, each with the holders of its result. */
   readonly unknownWrites: ReadonlyMap<CallExpression, Holders>;
 }
 
@@ -135,6 +135,11 @@ export function withFinishedWrites(paths: PathStates, stored: Node): PathStates 
     changed: new Map([...path.changed].filter(([, one]) => !isFinished(one))),
   }));
 }
+
+export const withWrite = (path: PathState, write: CallExpression, holders: Holders): PathState => ({
+  ...path,
+  unknownWrites: new Map(path.unknownWrites).set(write, holders),
+});
 
 export const withHolder = (holders: Holders, holder: string | undefined): Holders =>
   holder === undefined || holders.includes(holder) ? holders : [...holders, holder].sort();

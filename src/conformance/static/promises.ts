@@ -1,6 +1,6 @@
 /** Determines which calls return a promise, and whether their callers wait for it. */
 import { type CallExpression, Node, type Project, SyntaxKind, type Type, ts } from "ts-morph";
-import { calleeOf, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
+import { calleeOf, type FunctionNode, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
 
 /** What a call or another expression gives. The types of packages are unknown, like `any`. */
 type ResultKind = "promise" | "value" | "unknown";
@@ -28,15 +28,21 @@ function declaredKindOf(call: CallExpression, active: readonly Node[]): ResultKi
   const declared = signature?.compilerNode;
   const type = declared && ts.isFunctionLike(declared) ? (declared.type ?? ts.getJSDocReturnType(declared)) : undefined;
   if (type && /(?:^|\|)\s*Promise(Like)?\b/.test(type.getText())) return "promise";
-  const body = fn?.getBody();
-  if (type || !fn || !body) {
+  if (type || !fn?.getBody()) {
     const kind = kindOfType(call.getType());
     if (kind !== "unknown") return kind;
     if (synchronousWrite.test(callee?.name ?? "")) return "value";
     const isAwaitedElsewhere = awaitedCallees(call.getProject()).has(target.getText());
     return isAwaitedElsewhere && !call.getArguments().some(isClosure) ? "promise" : "unknown";
   }
+  return returnedKindOf(fn, active);
+}
+
+/** What the body of a function returns. */
+export function returnedKindOf(fn: FunctionNode, active: readonly Node[] = []): ResultKind {
+  if (Node.isAsyncable(fn) && fn.isAsync()) return "promise";
   if (active.includes(fn)) return "value";
+  const body = fn.getBody()!;
   const results = Node.isBlock(body)
     ? body
         .getDescendantsOfKind(SyntaxKind.ReturnStatement)
@@ -111,9 +117,23 @@ export const isChained = (call: CallExpression): boolean =>
 
 /** Whether the call runs a callback for each item, and nothing waits for the promises that the callback returns. */
 export function dropsPromises(call: CallExpression): boolean {
-  const name = calleeOf(call)?.name;
   const user = isPromiseArgument(call) ? call.getParentOrThrow() : call;
-  return name === "forEach" || (name === "map" && isDiscarded(user));
+  // `await` does not wait for the items of an array.
+  const isLost = isDiscarded(user) || Node.isAwaitExpression(userOf(call));
+  return calleeOf(call)?.name === "forEach" || (isMap(call) && isLost);
+}
+
+/** Whether the call has the form of an array's `map`, unlike a library's `map(items, callback)`. */
+export function isMap(call: CallExpression): boolean {
+  const [callback, owner] = call.getArguments();
+  const callee = calleeOf(call);
+  const hasCallbackFirst = callback !== undefined && (!owner || isClosure(callback) || owner.getText() === "this");
+  return (
+    (callee?.name === "map" || callee?.name === "flatMap") &&
+    callee.receiver !== undefined &&
+    !callee.declaration &&
+    hasCallbackFirst
+  );
 }
 
 export const isPromiseArgument = (node: Node): boolean =>

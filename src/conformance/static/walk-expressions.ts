@@ -4,7 +4,18 @@
  * passed to a persist call run after it.
  */
 import { type BinaryExpression, type CallExpression, Node, SyntaxKind } from "ts-morph";
-import { calleeOf, declarationOf, type FunctionNode, isClosure, isDiscarded, isFunction, unwrap } from "./calls.ts";
+import { isCallbackStyle } from "./callback-style.ts";
+import {
+  calleeNamedBy,
+  calleeOf,
+  type FunctionNode,
+  functionOf,
+  isClosure,
+  isDiscarded,
+  isFunction,
+  unwrap,
+} from "./calls.ts";
+import { awaitedHolderOf, isAwaitedInLoop, itemsOf, promiseAllOf } from "./collections.ts";
 import { droppedCallsOf } from "./dropped-calls.ts";
 import {
   currentValue,
@@ -19,12 +30,14 @@ import {
   withHolder,
   withoutChanges,
   withUnfinishedWrites,
+  withWrite,
 } from "./path-state.ts";
 import {
   dropsPromises,
   isAwaited,
   isChained,
   isInNewPromise,
+  isMap,
   isPassedOn,
   isPromiseArgument,
   isReturned,
@@ -44,6 +57,8 @@ export interface WalkContext {
   reportUnawaited(call: CallExpression): void;
   /** Called at a persist call that would have to be awaited if it returned a promise, which is unknown. */
   reportUnknown(call: CallExpression): void;
+  /** Called if these variables count as written only because a list is assumed to have an item. */
+  reportAssumedItem(call: CallExpression, names: readonly string[]): void;
   isTracePoint(call: CallExpression): boolean;
   /** Whether this change or dropped call is exempt from the durability check, for example by an annotation. */
   isExcused(node: Node): boolean;
@@ -51,6 +66,11 @@ export interface WalkContext {
 
 export class ExpressionWalker {
   readonly #context: WalkContext;
+  /**
+   * The writes that are known to return a promise, each with a path that has its changes. Until that promise is awaited,
+   * they are followed like the writes of unknown type.
+   */
+  readonly #awaitedLater = new Map<CallExpression, PathState>();
 
   constructor(context: WalkContext) {
     this.#context = context;
@@ -94,7 +114,10 @@ export class ExpressionWalker {
     if (Node.isIdentifier(node) || Node.isPropertyAccessExpression(node)) {
       // Any use of a stored promise is assumed to wait for it. With an unknown write, that must be visible.
       const used = withFinishedWrites(after, node);
-      return mapHeldWrites(used, node.getText(), (holders) =>
+      const collected = mapHeldWrites(used, itemsOf(node.getText()), (holders) =>
+        isAwaitedInLoop(node) ? undefined : withHolder(holders, promiseAllOf(node) && currentValue),
+      );
+      return mapHeldWrites(collected, node.getText(), (holders) =>
         isPassedOn(node) ? withHolder(holders, currentValue) : holders,
       );
     }
@@ -158,16 +181,12 @@ export class ExpressionWalker {
       const inner = kind === undefined ? [argument] : isObject(argument) ? argument.forEachChildAsArray() : [argument];
       for (const part of inner) after = this.walk(part, after);
     }
-    const closures = call.getArguments().flatMap((argument): readonly FunctionNode[] => {
-      const given = unwrap(argument);
-      const fn = isFunction(given) ? given : Node.isIdentifier(given) ? declarationOf(given) : undefined;
-      return fn ? [fn] : [];
-    });
+    const closures = call.getArguments().flatMap((argument) => functionOf(argument) ?? []);
     if (isChained(call)) after = afterWaiting(after);
     switch (kind) {
       case "send":
         for (const { unknownWrites } of after.values())
-          for (const write of unknownWrites.keys()) this.#context.reportUnknown(write);
+          for (const write of unknownWrites.keys()) this.#reportUnfinished(write, call);
         this.#context.send(call, after);
         return after;
       case "update":
@@ -176,6 +195,9 @@ export class ExpressionWalker {
         return this.#persist(call, closures, after);
       default:
     }
+    const all = isMap(call) && promiseAllOf(call);
+    if (isMap(call) && (all ? isPassedOn(all) || awaitedHolderOf(all) : awaitedHolderOf(call)))
+      return this.#awaitedMap(call, closures, after);
     const mutated = effects.mutatedBy(call);
     if (mutated.length > 0) return this.#change(mutated, call, this.#runCallbacks(closures, after));
     const suspended = (dropsPromises(call) ? closures : [])
@@ -186,6 +208,8 @@ export class ExpressionWalker {
     if (!fn) return given;
     if (isAwaited(call)) return this.#context.enter(fn, given, call);
     const result = resultKindOf(call);
+    if (result === "promise" && awaitedHolderOf(call))
+      return this.#startWrite(call, fn, given, (path) => this.#context.enter(fn, path, call));
     if (result === "promise") return this.#enterUnawaited(fn, given, call);
     return mapResults(given, this.#context.enter(fn, given, call), (holders, write) => {
       // The function passes on the result of the write, so its return type can declare that.
@@ -198,13 +222,70 @@ export class ExpressionWalker {
   /** Unless `node` is passed on, the unknown writes whose result it has are now held by its variable, or by nothing. */
   #received(node: Node, before: PathStates, after: PathStates): PathStates {
     return mapResults(before, after, (holders) =>
-      isPassedOn(node) || isInNewPromise(node)
+      isPassedOn(node) || isInNewPromise(node) || promiseAllOf(node)
         ? holders
         : withHolder(
             holders.filter((one) => one !== currentValue),
-            storedAs(node),
+            (Node.isCallExpression(node) ? awaitedHolderOf(node) : undefined) ?? storedAs(node),
           ),
     );
+  }
+
+  #reportUnfinished(write: CallExpression, send: CallExpression): void {
+    const start = this.#awaitedLater.get(write);
+    if (start) {
+      this.#context.reportUnawaited(write);
+      this.#context.send(send, pathStatesOf([start]));
+    } else this.#context.reportUnknown(write);
+  }
+
+  /** Analyses a call whose promise is awaited later. If it writes, nothing may be sent until then. */
+  #startWrite(
+    call: CallExpression,
+    fn: FunctionNode | undefined,
+    paths: PathStates,
+    run: (path: PathStates) => PathStates,
+  ): PathStates {
+    return pathStatesOf(
+      [...paths.values()].flatMap((path) => {
+        const start = fn ? this.#untilSuspended(fn, path) : path;
+        const causes = [...start.changed.keys()];
+        if (causes.length > 0) this.#awaitedLater.set(call, start);
+        return [...run(pathStatesOf([path])).values()].map((end) =>
+          causes.every((cause) => end.changed.has(cause)) ? end : withWrite(end, call, [currentValue]),
+        );
+      }),
+    );
+  }
+
+  /** Analyses the `map` of `await Promise.all(items.map(persist))`. If it writes, the list is assumed to have an item. */
+  #awaitedMap(call: CallExpression, closures: readonly FunctionNode[], paths: PathStates): PathStates {
+    const context = this.#context;
+    const callee = calleeNamedBy(call.getArguments()[0]!);
+    const [fn] = closures;
+    const once = (before: PathStates): PathStates => {
+      if (!callee || context.effects.kindOf(callee) !== "persist") return fn ? context.enter(fn, before) : before;
+      const dropped = this.#droppedCallsOf(callee.declaration);
+      for (const one of dropped.promise) context.reportUnawaited(one);
+      for (const one of dropped.unknown) context.reportUnknown(one);
+      return mapPaths(before, (path) => withoutChanges(path, "all"));
+    };
+    return this.#startWrite(call, fn, paths, (before) => {
+      const after = once(before);
+      const written = [...before.values()].flatMap(({ changed }) =>
+        [...changed].filter(([cause]) => [...after.values()].every((end) => !end.changed.has(cause))),
+      );
+      if (written.length === 0) return this.#runCallbacks(closures, before);
+      context.reportAssumedItem(
+        call,
+        written.map(([, { name }]) => name),
+      );
+      return this.#runCallbacks(closures, after);
+    });
+  }
+
+  #droppedCallsOf(fn: FunctionNode | undefined): ReturnType<typeof droppedCallsOf> {
+    return droppedCallsOf(fn, (one) => this.#context.isTracePoint(one) || this.#context.isExcused(one));
   }
 
   /**
@@ -213,14 +294,24 @@ export class ExpressionWalker {
    */
   #persist(call: CallExpression, closures: readonly FunctionNode[], paths: PathStates): PathStates {
     const context = this.#context;
-    const result = isAwaited(call) && !isReturned(call) ? "value" : resultKindOf(call);
-    const dropped = droppedCallsOf(call, (one) => context.isTracePoint(one) || context.isExcused(one));
-    const unawaited = result === "promise" && !isAwaited(call) ? [call] : closures.length > 0 ? [] : dropped.promise;
+    const takesCallback = isAwaited(call) && isCallbackStyle(call);
+    const result = takesCallback ? "unknown" : isAwaited(call) && !isReturned(call) ? "value" : resultKindOf(call);
+    const dropped = this.#droppedCallsOf(calleeOf(call)?.declaration);
+    const isAwaitedLater = result === "promise" && awaitedHolderOf(call) !== undefined;
+    const isLost = result === "promise" && !isAwaited(call) && !isAwaitedLater;
+    const unawaited = isLost ? [call] : closures.length > 0 ? [] : dropped.promise;
     for (const one of unawaited) context.reportUnawaited(one);
     if (unawaited.length > 0) return paths;
     const names = context.effects.persistedBy(call);
     const written = mapPaths(paths, (path) => withoutChanges(path, names));
     const inner = [...dropped.promise, ...dropped.unknown];
+    if (isAwaitedLater && inner.length === 0)
+      return this.#startWrite(call, undefined, paths, (before) =>
+        this.#runCallbacks(
+          closures,
+          mapPaths(before, (path) => withoutChanges(path, names)),
+        ),
+      );
     if (result !== "unknown" && inner.length === 0) {
       const finished = mapPaths(written, (path) => (names === "all" ? { ...path, unknownWrites: new Map() } : path));
       return this.#runCallbacks(closures, finished);
@@ -234,9 +325,9 @@ export class ExpressionWalker {
       return after;
     }
     // `new Promise((done) => { disk.persist(done); })` stands for the write.
-    const holders = isInNewPromise(call) || result === "unknown" ? [currentValue] : [];
+    const holders = isInNewPromise(call) || (result === "unknown" && !takesCallback) ? [currentValue] : [];
     const write = result === "unknown" ? call : inner[0]!;
-    return mapPaths(after, (path) => ({ ...path, unknownWrites: new Map(path.unknownWrites).set(write, holders) }));
+    return mapPaths(after, (path) => withWrite(path, write, holders));
   }
 
   /** Analyses a chain such as `save().then(…)` that is not awaited. The statements after it run before it has written. */

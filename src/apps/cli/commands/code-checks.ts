@@ -39,10 +39,12 @@ export function checksOfCode(
             ? { verdict: "undecided", reason: "no send calls were found; name them with `--send`" }
             : { verdict: "holds" },
         )),
-    ...unknownWrites.map(({ name, span }) => ({
+    ...unknownWrites.map(({ name, span, isAsynchronous }) => ({
       ...item(`the write at ${lineOf(span)} ends before sending`, {
         verdict: "undecided",
-        reason: `it is unknown whether \`${name}\` returns a promise; await it, or if it is synchronous, declare its return type or write \`${voidCast(name, span)}\``,
+        reason: isAsynchronous
+          ? `it is unknown whether anything waits for the end of \`${name}\`; await a promise for that, since \`await\` does not wait for a callback, or if it is safe, put \`// not durable: REASON\` above it`
+          : `it is unknown whether \`${name}\` returns a promise; await it, or if it is synchronous, declare its return type or write \`${voidCast(name, span)}\``,
       }),
       file: span.source.path,
       place: span,
