@@ -12,7 +12,7 @@ export interface Call {
   readonly handled: HandledAction;
   readonly self: string | undefined;
   readonly args: readonly Value[];
-  /** The one or two calls that overlap this one. */
+  /** The one or two calls that overlap this one, or directly follow it. */
   readonly partners?: readonly Partner[];
   /** Whether to leave out `shows` afterwards, unless only that can tell which outcome the system has chosen. */
   readonly skipsShows?: boolean;
@@ -23,6 +23,10 @@ export interface Partner {
   /** In milliseconds from the start of the previous call, but at most until its end. `after` waits for that end. */
   readonly delay: number | "after";
 }
+
+/** Whether a call has partners, each of which starts only when the previous call has returned. */
+export const isSuccession = ({ partners }: Call): boolean => partners?.every(({ delay }) => delay === "after") ?? false;
+export const isOverlap = (call: Call): boolean => call.partners !== undefined && !isSuccession(call);
 
 /** The calls of an overlap, in the order of their starts. Each is a new object, so equal calls differ by identity. */
 export const membersOf = ({ partners = [], skipsShows: _, ...first }: Call): readonly Call[] => [

@@ -14,11 +14,12 @@ import {
   Driver,
   type FailedRun,
   type Leftovers,
+  LifecycleError,
   type RunListener,
   type RunOptions,
   type Script,
 } from "./driver.ts";
-import { explainFailure, type SystemFailure } from "./explanation.ts";
+import { explainFailure, optOutLines, type SystemFailure } from "./explanation.ts";
 import { type CallGuard, defaultTimeout } from "./guarded-call.ts";
 import { Identification } from "./identification.ts";
 import { qualifiedName } from "./model-interface.ts";
@@ -26,6 +27,7 @@ import { drawDelay, Overlaps } from "./overlaps.ts";
 import type { Move, Outcome, Positions } from "./positions.ts";
 import { readSavedCalls, savedTexts } from "./saved-calls.ts";
 import { repetitions, savedRunsOf, shrink } from "./shrink.ts";
+import { withSuccessions } from "./successions.ts";
 import { Tally } from "./tally.ts";
 import { Tours } from "./tours.ts";
 import { type Candidate, pathTo, TooManyCandidates } from "./transitions.ts";
@@ -89,6 +91,8 @@ const defaultRandomCalls = 2000;
  * least `minOfRun` calls. That is low for overlaps, because some conflicts need a start each time.
  */
 const budgets = { walks: { factor: 1, minOfRun: 20 }, overlaps: { factor: 1.5, minOfRun: 5 } };
+/** Handlers that first wait later get their share of the overlaps again, and at least this much. */
+const minLateShare = 0.25;
 /** One walk in this many is a long one without overlaps. */
 const walksPerPlainWalk = 8;
 
@@ -105,7 +109,9 @@ class SystemCheck {
   readonly #jitter = createRandom(0);
   readonly #phases: { tours?: Tours; identification?: Identification } = {};
   #seed: number;
-  #hasMadeOverlaps = false;
+  /** The `waitingShare` before the latest overlaps. */
+  #overlappedShare = 0;
+  #hasSkippedShows = false;
   /** Whether a run with overlaps had too many explanations. The check then goes on without them. */
   #hasCostlyOverlap = false;
   #shownAt = 0;
@@ -125,7 +131,7 @@ class SystemCheck {
     const ending = await this.#search().catch((error: unknown): Unfinished => {
       if (error instanceof Cancelled) return { kind: "stop", stop: { limit: error.limit, isForced: false } };
       if (error instanceof TooManyCandidates) return { kind: "maxMatchStates" };
-      throw error;
+      throw error instanceof LifecycleError ? this.#withOptOut(error) : error;
     });
     const tally = this.#tally;
     const coverage = {
@@ -160,9 +166,27 @@ class SystemCheck {
     return {
       coverage,
       tally,
-      failure: explainFailure(shrunk, { positions, system, accepted, isReplay: method.kind === "replay" }),
+      failure: explainFailure(shrunk, {
+        positions,
+        system,
+        accepted,
+        isReplay: method.kind === "replay",
+        hasOverlapped: tally.overlaps.total > 0,
+      }),
       savedCalls: savedTexts(calls, { skipsFirstShows, needsKnownOutcomes: cause.kind === "unknown", runs }),
     };
+  }
+
+  /** A system that cannot be started or stopped gives no run to shrink, so any default that was used may be the cause. */
+  #withOptOut(error: LifecycleError): SetupError {
+    const { system, method } = this.#input;
+    const optOut =
+      this.#tally.overlaps.total > 0
+        ? !system.overlap && `calls have overlapped; ${optOutLines.overlap}`
+        : this.#hasSkippedShows && !system.skipShows && optOutLines.skipShows;
+    return optOut && method.kind !== "replay"
+      ? new SetupError(error.message, `${error.diagnostic.hint}; ${optOut}`)
+      : error;
   }
 
   #search(): Promise<FailedRun | Unfinished | undefined> {
@@ -177,7 +201,7 @@ class SystemCheck {
     const tours = new Tours(positions, this.#calls, this.#tally, random);
     this.#phases.tours = tours;
     while (tours.needsRun) {
-      const failed = (await this.#run(tours.script)) ?? (await this.#overlapOnce());
+      const failed = (await this.#run(tours.script)) ?? (await this.#overlapIfNew());
       if (failed) return failed;
       if (tours.coverage.positions > maxPositions) return { kind: "maxStates" };
       if (supervisor.memory?.exceeded()) return { kind: "stop", stop: { limit: "memory", isForced: false } };
@@ -185,9 +209,9 @@ class SystemCheck {
     const walks = (maxLength: number): Script => walkScript(positions, this.#calls, random, { maxLength });
     return (
       (await this.#randomCalls(walks, random, budgets.walks)) ??
-      (await this.#overlapOnce()) ??
+      (await this.#overlapIfNew()) ??
       (await this.#identify(tours, random)) ??
-      (await this.#overlapOnce())
+      (await this.#overlapIfNew())
     );
   }
 
@@ -212,13 +236,23 @@ class SystemCheck {
     return undefined;
   }
 
-  /** Makes the overlaps if a handler has waited by now. They cannot be left for last, since large tours never end. */
-  async #overlapOnce(): Promise<FailedRun | undefined> {
-    if (this.#hasMadeOverlaps || !this.#overlaps.arePossible) return undefined;
-    this.#hasMadeOverlaps = true;
-    const random = createRandom(this.#seed);
-    const scriptOf = (): Script => this.#overlaps.script(random, { mayEndEarly: true });
-    return this.#unlessCostly(this.#randomCalls(scriptOf, random, budgets.overlaps));
+  /**
+   * Makes overlaps if a further handler has waited by now. They cannot be left for last, since large tours never end.
+   * The conflicts of a new handler have had the fewest overlaps, so they come first.
+   */
+  async #overlapIfNew(): Promise<FailedRun | undefined> {
+    const overlaps = this.#overlaps;
+    while (overlaps.arePossible && !this.#hasCostlyOverlap && overlaps.waitingShare > this.#overlappedShare) {
+      const before = this.#overlappedShare;
+      this.#overlappedShare = overlaps.waitingShare;
+      const share = before === 0 ? 1 : Math.max(this.#overlappedShare - before, minLateShare);
+      const budget = { ...budgets.overlaps, factor: share * budgets.overlaps.factor };
+      const random = createRandom(this.#seed);
+      const scriptOf = (): Script => overlaps.script(random, { mayEndEarly: true });
+      const failed = await this.#unlessCostly(this.#randomCalls(scriptOf, random, budget));
+      if (failed) return failed;
+    }
+    return undefined;
   }
 
   #unlessCostly(runs: Promise<FailedRun | undefined>): Promise<FailedRun | undefined> {
@@ -270,7 +304,11 @@ class SystemCheck {
 
   /** Leaves out `shows` after half of the calls and half of the starts, because a read may repair or warm the system. */
   async #randomRun(script: Script, random: Random): Promise<FailedRun | undefined> {
-    if (!this.#maySkipShows) return this.#run(script);
+    const { system, positions } = this.#input;
+    // With `settle`, an effect may come after its call has returned.
+    const joining = (one: Script): Script =>
+      system.skipShows === false || system.settle ? one : withSuccessions(one, positions);
+    if (!this.#maySkipShows) return this.#run(joining(script));
     const skipping: Script = function* (start) {
       const moves = script(start);
       for (let next = moves.next(); !next.done; ) {
@@ -278,7 +316,7 @@ class SystemCheck {
         next = moves.next(yield random.chance(0.5) ? { ...move, call: { ...move.call, skipsShows: true } } : move);
       }
     };
-    const failed = await this.#run(skipping, { skipsFirstShows: random.chance(0.5), endsWithShows: true });
+    const failed = await this.#run(joining(skipping), { skipsFirstShows: random.chance(0.5), endsWithShows: true });
     // If nothing was shown before the failure, the system may have been wrong from its start.
     const isBlind = failed?.skipsFirstShows && failed.calls.slice(0, -1).every(({ isUnshown }) => isUnshown);
     return (isBlind && !failed.stopError && !failed.runningCall && (await this.#repeat([], () => undefined))) || failed;
@@ -327,6 +365,7 @@ class SystemCheck {
       const listener: RunListener = (outcome, last) => {
         this.#tally.add(outcome, last);
         this.#showProgress();
+        if (last?.isUnshown || last?.call.partners) this.#hasSkippedShows = true;
         if (findUnknown && last && !isSuspect) {
           suspects.push(last.call);
           isSuspect = findUnknown(outcome, last) !== undefined;
@@ -360,7 +399,7 @@ class SystemCheck {
     const replay = (calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined> => {
       supervisor.show(`shrinking a failure, run ${++runs}, length ${calls.length}`);
       const { cause } = failed;
-      const needsKnownOutcomes = cause.kind === "unknown" && cause.outlastsFault === true;
+      const needsKnownOutcomes = cause.kind === "unknown" && cause.outlastsFault !== undefined;
       const fails = cause.kind === "unknown" && !needsKnownOutcomes ? failsAtUnknown() : () => undefined;
       return this.#repeat(calls, fails, { ...options, needsKnownOutcomes });
     };

@@ -8,7 +8,7 @@ import { blameVariable, type DivergenceExplanation, lineOf } from "../compare/in
 import { isProgramSystem, type System } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { slotsOf } from "./binding.ts";
-import { type Call, callText, membersOf } from "./calls.ts";
+import { type Call, callText, isOverlap, isSuccession, membersOf } from "./calls.ts";
 import type { Cause, FailedRun, RunStep } from "./driver.ts";
 import { hasFault } from "./faults.ts";
 import { callErrorText } from "./guarded-call.ts";
@@ -16,7 +16,7 @@ import { qualifiedName, slotName } from "./model-interface.ts";
 import { agrees, eventsText, type Observation, type Observed, observedText, Unreadable } from "./observation.ts";
 import { orderReasons } from "./order-explanation.ts";
 import type { Outcome, Positions } from "./positions.ts";
-import { hasOverlap, type ShrunkRun } from "./shrink.ts";
+import { hasOverlap, isUncaught, type ShrunkRun } from "./shrink.ts";
 import { rowsOf } from "./trace-rows.ts";
 import { type Candidate, continuing, pathTo } from "./transitions.ts";
 import { unknownOutcomeRule } from "./unknown-outcomes.ts";
@@ -59,6 +59,11 @@ interface Mismatch extends Slot {
 const uncaughtNote =
   "its cause may be an earlier call or run, or other code in this process; with `settle`, each call waits for its own errors";
 
+const successionHint = {
+  label: "hint",
+  text: "b was called as soon as a had returned; look for work that a starts but does not await",
+};
+
 const pendingNote =
   "the previous run ended with a call of unknown outcome, which may have taken effect in this one; give each run its own data";
 /** The second part of each applies only to a run with a fault. */
@@ -73,12 +78,19 @@ const overlapHints = {
   ],
 };
 
+export const optOutLines = {
+  skipShows: "if `shows` must follow every call, write `skipShows: false`",
+  overlap: "if calls never overlap, write `overlap: false`",
+};
+
 interface FailureContext {
   readonly positions: Positions;
   readonly system: System;
   /** The entries of `accept`. */
   readonly accepted: readonly string[];
   readonly isReplay: boolean;
+  /** Whether calls have overlapped in any run of the check. */
+  readonly hasOverlapped: boolean;
 }
 
 export function explainFailure(shrunk: ShrunkRun, context: FailureContext): SystemFailure {
@@ -87,7 +99,7 @@ export function explainFailure(shrunk: ShrunkRun, context: FailureContext): Syst
   const { rule, span, title, notes, candidate, differences = [], details } = endingOf(run, positions, system);
   const [path, isRace] = [pathTo(candidate), hasOverlap(run)];
   // A race that does not repeat cannot be shrunk, and only the end of its long run is worth reading.
-  const skipped = isRace && repeats > 0 && failures === 0 ? run.calls.findLastIndex(({ call }) => call.partners) : 0;
+  const skipped = isRace && repeats > 0 && failures === 0 ? run.calls.findLastIndex(({ call }) => isOverlap(call)) : 0;
   const rows = run.calls.flatMap((step, at) =>
     at < skipped
       ? []
@@ -120,18 +132,24 @@ export function explainFailure(shrunk: ShrunkRun, context: FailureContext): Syst
 
 /** Shrinking has removed each overlap and each skipped `shows` that the failure does not need. No default chooses saved calls. */
 function optOutsOf(
-  { run, failures, isFinished }: ShrunkRun,
-  { system, accepted, isReplay }: FailureContext,
+  { run, repeats, failures, isFinished }: ShrunkRun,
+  { system, accepted, isReplay, hasOverlapped }: FailureContext,
 ): readonly string[] {
-  const needsOverlap = hasOverlap(run) && !system.overlap;
+  const hasSuccession = run.calls.some(({ call }) => isSuccession(call));
+  // An unhandled error that does not always repeat may come from an overlap of an earlier run.
+  const isStray = hasOverlapped && isUncaught(run) && failures < repeats;
+  // Without `skipShows`, a succession is what shrinking has left of an overlap.
+  const needsOverlap = !system.overlap && (hasOverlap(run) || isStray || (hasSuccession && system.skipShows === false));
   // Nearly every run that could not be shrunk has a skipped `shows`, so its overlap is the likelier cause.
-  const isSkipSuspect = (isFinished && failures > 0) || !needsOverlap;
+  const isSkipSuspect = (isFinished && failures > 0 && !isStray) || !needsOverlap;
   const needsSkip =
-    isSkipSuspect && !system.skipShows && (run.skipsFirstShows || run.calls.some((one) => one.isUnshown));
+    isSkipSuspect &&
+    system.skipShows === undefined &&
+    (run.skipsFirstShows || hasSuccession || run.calls.some((one) => one.isUnshown));
   const names = [...new Set([...accepted, unknownOutcomeRule])].map((name) => JSON.stringify(name));
   return [
-    !isReplay && needsSkip && "if `shows` must follow every call, write `skipShows: false`",
-    !isReplay && needsOverlap && "if calls never overlap, write `overlap: false`",
+    !isReplay && needsSkip && optOutLines.skipShows,
+    !isReplay && needsOverlap && optOutLines.overlap,
     run.cause.kind === "unknown" &&
       `if that is expected, then beside \`system\` write \`accept: [${names.join(", ")}]\``,
   ].filter((text) => text !== false);
@@ -189,7 +207,9 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
     return { rule: "safety", span, title: `${kind} ${name} violated`, notes, candidate: cause.candidate };
   }
   if (cause.kind === "unknown") {
-    const open = last!.made.flatMap(({ call, isUnknown }) => (isUnknown ? call : []));
+    const open = cause.outlastsFault
+      ? [cause.outlastsFault]
+      : last!.made.flatMap(({ call, isUnknown }) => (isUnknown ? call : []));
     return {
       rule: "rejected-code",
       span: open[0]!.handled.action.span,
@@ -244,6 +264,7 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
   } as const;
   if ("uncaught" in result) return { ...ending, notes: [{ label: "note", text: uncaughtNote }] };
   if (!last || cause.kind === "shows") return { ...ending, notes: [] };
+  if (isSuccession(last.call)) return { ...ending, notes: [successionHint] };
   if (!isAlone) {
     const hints = overlapHints["error" in result ? "error" : "hang"].slice(0, calls.some(hasFault) ? 2 : 1);
     return { ...ending, notes: [{ label: "hint", text: hints.join("; ") }] };
@@ -261,7 +282,7 @@ function namesOf(calls: readonly Call[], machine: Machine): string {
 
 function orderEnding(
   { observation, ends }: Difference,
-  { from, made }: RunStep,
+  { call, from, made }: RunStep,
   positions: Positions,
   { settle }: System,
 ): Ending {
@@ -271,11 +292,15 @@ function orderEnding(
   return {
     rule: "rejected-code",
     span: calls[0]!.handled.action.span,
-    title:
-      calls.length > 1
+    title: isSuccession(call)
+      ? `at ${names} in direct succession, the system differs from the model`
+      : calls.length > 1
         ? `no order of ${names} explains what the system did`
         : `at ${names}, the system differs from the model, whatever the unknown outcomes were`,
-    notes: orderReasons(ends!, made, observation, positions, settle).map((text) => ({ label: "order", text })),
+    notes: [
+      ...orderReasons(ends!, made, observation, positions, settle).map((text) => ({ label: "order", text })),
+      ...(isSuccession(call) ? [successionHint] : []),
+    ],
     candidate: {
       ...continuing(previous),
       state: shownState(observation, undefined, previous.state, previous.state, positions),

@@ -1,6 +1,5 @@
 /** Follows the faults of a run, to tell which unknown outcomes they explain. */
 import { handlersOfFaults, isTime } from "./binding.ts";
-import type { Call } from "./calls.ts";
 import type { MadeCall } from "./orders.ts";
 
 interface Step {
@@ -11,7 +10,7 @@ export const hasFault = ({ made }: Step): boolean =>
   made.some(({ call: { handled } }) => handled.action.kind !== "action" && !isTime(handled.action));
 
 /** Whether each crash, pause and partition has been followed by its repair. */
-function areFaultsOver(steps: readonly Step[]): boolean {
+export function areFaultsOver(steps: readonly Step[]): boolean {
   const calls = steps.flatMap(({ made }) =>
     made.flatMap(({ call }) => (call.handled.action.kind === "action" ? [] : call)),
   );
@@ -22,10 +21,4 @@ function areFaultsOver(steps: readonly Step[]): boolean {
     }, 0);
     return open === 0;
   });
-}
-
-/** Returns a call of the last step whose outcome was unknown, if faults have struck and all of them are over. */
-export function unansweredAfterFaults(steps: readonly Step[]): Call | undefined {
-  const call = steps.at(-1)?.made.find(({ isUnknown }) => isUnknown)?.call;
-  return call && steps.some(hasFault) && areFaultsOver(steps) ? call : undefined;
 }

@@ -42,16 +42,22 @@ export class Handlers {
   ): Promise<void> {
     const errors: unknown[] = [];
     const starts: number[] = [];
+    const promises: Promise<unknown>[] = [];
     /** Each call has its own time limit, so the guard counts from the oldest one that is running. */
     const isInTime = (): boolean => renew(starts.find((_, at) => made[at]!.end === undefined) ?? this.#guard.now());
     const start = async (call: Call): Promise<void> => {
       starts.push(this.#guard.now());
-      await this.#start(instance, call, made).catch((error) => errors.push(error));
+      await this.#start(instance, call, made, promises).catch((error) => errors.push(error));
       if (partners.length > 0) isInTime();
     };
     const running = [start(calls[0]!)];
     for (const [at, { delay }] of partners.entries()) {
-      if (delay !== 0) await (delay === "after" ? running[at] : this.#guard.wait(delay, running[at]!));
+      try {
+        // With `after`, no more microtasks pass than in `await first(); second()`.
+        if (delay !== 0) await (delay === "after" ? promises[at] : this.#guard.wait(delay, running[at]!));
+      } catch {
+        await running[at];
+      }
       if (errors.length === 0 && isInTime()) running.push(start(calls[at + 1]!));
       else break;
     }
@@ -59,7 +65,7 @@ export class Handlers {
     if (errors.length > 0) throw errors[0];
   }
 
-  async #start(instance: unknown, call: Call, made: MadeCall[]): Promise<void> {
+  async #start(instance: unknown, call: Call, made: MadeCall[], promises: Promise<unknown>[]): Promise<void> {
     const { handler, answer: variable } = call.handled;
     const [args, started, start] = [argumentsOf(call, this.#values), this.#guard.now(), this.#events++];
     const at = made.push({ call, start }) - 1;
@@ -71,6 +77,7 @@ export class Handlers {
       if (typeof (value as Partial<PromiseLike<unknown>> | undefined)?.then === "function") {
         // If the promise is settled already, its callback runs before the next one.
         const promise = isPromise(value) ? value : Promise.resolve(value);
+        promises[at] = promise;
         let isSettled = false;
         const settle = (): unknown => (isSettled = true);
         void promise.then(settle, settle);

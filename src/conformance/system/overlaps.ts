@@ -36,6 +36,8 @@ const maxDraws = 12;
 const [searchesPerPlan, plansAfterMiss] = [3, 8];
 /** A run ends after this many plans in a row that changed nothing. */
 const maxStalls = 6;
+/** Chance alone meets a conflict that needs fewer calls than this. */
+const minRemoteRoute = 5;
 
 /**
  * Half of the partners start at once, which suits two calls with the same code. The others start during the call, and
@@ -66,6 +68,9 @@ export class Overlaps {
   readonly #missed = new Map<Conflict, number>();
   /** The triples of actions whose overlap had too many explanations. */
   readonly #tooCostly = new Set<string>();
+  /** The remote conflicts that were visited to see whether their handlers wait there. */
+  readonly #visited = new Set<Conflict>();
+  #runs = 0;
   #planned = 0;
   /** The plans so far in runs for independent calls. */
   #independent = 0;
@@ -88,6 +93,13 @@ export class Overlaps {
   /** Whether a handler that may overlap has been seen to wait. Until then, each call ends before the next can start. */
   get arePossible(): boolean {
     return this.#actions.length > 0 && (this.#actions.some(this.#hasWaited) || this.#faults.some(this.#hasWaited));
+  }
+
+  /** The share of the handlers that may overlap which have been seen to wait. */
+  get waitingShare(): number {
+    return (
+      [...this.#actions, ...this.#faults].filter(this.#hasWaited).length / (this.#actions.length + this.#faults.length)
+    );
   }
 
   /** With `mayEndEarly`, runs are short where a new start gives more, as it does for two creations of a name. */
@@ -115,7 +127,10 @@ export class Overlaps {
     while (this.#conflicts.surveys < wanted) this.#conflicts.survey(random);
     this.#missed.clear();
     const relation = this.#nextRelation();
-    let position = yield* this.#follow(this.#firstPlan(start, relation, random), start, random);
+    const remote = this.#runs++ % 2 === 1 ? this.#remotePlan() : undefined;
+    let position = yield* remote
+      ? this.#inTurn([...remote.route, ...remote.pair], start)
+      : this.#follow(this.#firstPlan(start, relation, random), start, random);
     // Only the first overlap of a run meets a system that has not loaded or cached anything.
     if (mayEndEarly && random.chance(shortRunShare)) return;
     for (let [left, stalls] = [random.pick(lengths), 0]; left > 0 && stalls < maxStalls; left--) {
@@ -137,6 +152,18 @@ export class Overlaps {
     return [...this.#conflicts.byPair[relation].values()]
       .filter(([one]) => this.#hasWaited(one!.first) || this.#hasWaited(one!.second))
       .flatMap((pair) => pair.map((conflict) => ({ pair, conflict })));
+  }
+
+  /** Returns the farthest unvisited conflict whose handlers have never waited. `book` may wait only for the last seat. */
+  #remotePlan(): Plan | undefined {
+    const lengthOf = ({ fromStart }: Conflict): number => fromStart?.route.length ?? 0;
+    const [farthest] = [...this.#conflicts.byPair.dependent.values()]
+      .flat()
+      .filter((one) => lengthOf(one) >= minRemoteRoute && !this.#visited.has(one))
+      .filter(({ first, second }) => !this.#hasWaited(first) && !this.#hasWaited(second))
+      .sort((one, other) => lengthOf(other) - lengthOf(one));
+    if (farthest) this.#visited.add(farthest);
+    return farthest?.fromStart;
   }
 
   #nextRelation(): Relation {
@@ -205,13 +232,18 @@ export class Overlaps {
     return undefined;
   }
 
-  /** Goes to a conflict, and overlaps its calls. Without a plan, it moves on at random. */
-  *#follow(plan: Plan | undefined, start: Position, random: Random): Generator<Move, Position, Position> {
+  *#inTurn(calls: readonly Call[], start: Position): Generator<Move, Position, Position> {
     let position = start;
-    for (const call of plan?.route ?? []) {
+    for (const call of calls) {
       const move = this.#moveOf(position, call);
       if (move) position = yield move;
     }
+    return position;
+  }
+
+  /** Goes to a conflict, and overlaps its calls. Without a plan, it moves on at random. */
+  *#follow(plan: Plan | undefined, start: Position, random: Random): Generator<Move, Position, Position> {
+    const position = yield* this.#inTurn(plan?.route ?? [], start);
     const move = plan
       ? this.#overlapping(position, plan.pair, random)
       : (random.chance(0.5) && this.#alone(position, random)) || this.#anyCalls(position, random);

@@ -14,7 +14,7 @@
 import { ConversionError } from "../../traces/logs/index.ts";
 import { Values } from "../compare/index.ts";
 import type { HandledAction } from "./binding.ts";
-import { actorsOf, type Call, fieldsOf, type Partner } from "./calls.ts";
+import { actorsOf, type Call, fieldsOf, isSuccession, membersOf, type Partner } from "./calls.ts";
 
 /** How the calls are to be made and judged. */
 export interface SavedSettings {
@@ -70,8 +70,8 @@ export function readSavedCalls(texts: readonly string[], handled: readonly Handl
     const delay = after ? "after" : Number(milliseconds);
     const meanings = first.meanings.flatMap((one) =>
       meaningsOf(rest!, handled)
-        .filter((call) => one.handled.mayOverlap && call.handled.mayOverlap)
-        .map((call): Call => ({ ...one, partners: [...(one.partners ?? []), { call, delay }] })),
+        .map((call): Call => ({ ...one, partners: [...(one.partners ?? []), { call, delay }] }))
+        .filter((call) => isSuccession(call) || membersOf(call).every(({ handled }) => handled.mayOverlap)),
     );
     steps.push({ text: `${first.text} ${text}`, meanings });
   }

@@ -4,7 +4,7 @@
  */
 import { Cancelled } from "../../base/support/index.ts";
 import { SetupError } from "./binding.ts";
-import type { Call } from "./calls.ts";
+import { type Call, isOverlap } from "./calls.ts";
 import type { FailedRun, Leftovers, RunOptions } from "./driver.ts";
 import type { Positions } from "./positions.ts";
 import { removeRanges, serialForms, shortcutsOf, simplerForms, withoutCycles } from "./simpler-runs.ts";
@@ -42,11 +42,12 @@ const sample = { runs: 20, maxRuns: 300, failures: 3 };
 /** A run of at most this many calls also loses calls that belong together, such as `lock` and a later `unlock`. */
 const maxCallsForPairs = 16;
 
-export const hasOverlap = ({ calls }: FailedRun): boolean => calls.some(({ call }) => call.partners);
+export const hasOverlap = ({ calls }: FailedRun): boolean => calls.some(({ call }) => isOverlap(call));
+export const isUncaught = ({ cause }: FailedRun): boolean => "result" in cause && "uncaught" in cause.result;
 const hasUnknown = ({ calls }: FailedRun): boolean => calls.some(({ made }) => made.some((one) => one.isUnknown));
 const dependsOnTiming = (run: FailedRun): boolean => hasOverlap(run) || hasUnknown(run);
 const hangs = ({ cause }: FailedRun): boolean =>
-  cause.kind === "unknown" ? cause.outlastsFault === true : "result" in cause && "ended" in cause.result;
+  cause.kind === "unknown" ? cause.outlastsFault !== undefined : "result" in cause && "ended" in cause.result;
 const callsOf = (calls: FailedRun["calls"]): readonly Call[] => calls.map(({ call }) => call);
 /** An overlap is harder to read than its calls in a row, and a skipped `shows` suggests that it matters. */
 const sizeOf = (calls: readonly Call[]): number =>
@@ -184,7 +185,10 @@ class Shrinker {
     { skipsFirstShows }: RunOptions = this.#best.run,
   ): Promise<FailedRun | undefined> {
     if (this.#runsLeft <= 0) throw new OutOfRuns();
-    const again = await this.#input.replay(calls, { skipsFirstShows: skipsFirstShows === true });
+    const replay = () => this.#input.replay(calls, { skipsFirstShows: skipsFirstShows === true });
+    const first = await replay();
+    // An unhandled error may come from a timer of the previous run. A pause follows each failure, so the next run is alone.
+    const again = first && isUncaught(first) && !first.stopError ? await replay() : first;
     if (again?.stopError) this.#stopErrors.add(again.stopError);
     this.#runsLeft -= again && hangs(again) ? Math.ceil(this.#input.timeout / millisecondsPerRun) : 1;
     const { cause, calls: steps } = this.#best.run;
