@@ -22,7 +22,7 @@ import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { actionNamesOf } from "./model/mapping.ts";
 import { breaksDeclaredRule, exceedsSize, NoInitialState, OutOfBounds, overflowText } from "./model/out-of-bounds.ts";
-import { progressOf, type RejectedSearch, tryLargerSizes } from "./other-sizes.ts";
+import { progressOf, type RejectedSearch, tryLargerSizes, tryLeastSizes } from "./other-sizes.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { type Claim, PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
@@ -215,7 +215,9 @@ function avoidViolation(round: Round, finished: FinishedPass): void {
     one && progressOf(one.attempt.result) >= progressOf(finished.attempt.result)
       ? (one.pass.path.violatedIn ?? Infinity)
       : 0;
-  tryLargerSizes({ fitted, result: finished, searchWith }, blockage, reached);
+  const search = { fitted, result: finished, searchWith };
+  tryLargerSizes(search, blockage, reached);
+  tryLeastSizes(search, blockage, reached);
 }
 
 /** Describes the limit that caused a rejection, if any. Throws `OutOfBounds` if a parameter may still raise it. */

@@ -72,7 +72,7 @@ export interface SearchResult {
 }
 
 const maxStuck = 5;
-/** The number of histories that are kept for `SearchResult.sampled`. The oldest are dropped. */
+/** The number of histories that are kept for `SearchResult.sampled`. With more, no rejection is certain. */
 const maxSampled = 1000;
 /** The number of dead ends to keep per log position, from which the best explanation is chosen. */
 const maxPerPosition = 16;
@@ -290,8 +290,10 @@ export class Search {
   /** Records a dead end, unless another is further along in every node's log. */
   #recordDeadEnd(searchNode: SearchNode): void {
     const history = (this.#moves.machine as ObservingMachine).choices.historyOf(searchNode.state);
-    if (history && this.#sampled.set(history, searchNode.state).size > maxSampled)
-      this.#sampled.delete(this.#sampled.keys().next().value!);
+    if (history && this.#sampled.set(history, searchNode.state).size > maxSampled) {
+      this.#sampled.delete(history);
+      this.#moves.limits.add(`values that the log omits were guessed in over ${maxSampled} ways; log them`);
+    }
     const covers = (one: SearchNode, other: SearchNode) =>
       one.positions.every((position, node) => position >= (other.positions[node] ?? 0));
     const alike = (one: SearchNode, other: SearchNode) => covers(one, other) && covers(other, one);

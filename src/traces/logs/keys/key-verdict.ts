@@ -152,7 +152,8 @@ function mayHaveBegunEarlier(search: KeySearch, log: KeyedLog): boolean {
   if (!appearsEarly(search, log) || showsBeginning(search)) return false;
   const hasLowestVersion = search.order.by === "version" && search.order.events[0]!.version === log.lowestVersion;
   return !(
-    hasLowestVersion && [...log.lowestContents].some((content) => occurrenceOf(search.model, content) === "first")
+    hasLowestVersion &&
+    [...log.lowestContents.values()].some((content) => occurrenceOf(search.model, content) === "first")
   );
 }
 

@@ -80,14 +80,21 @@ export const rolesOf = (bounds: RaisedBounds): Roles =>
     };
   });
 
+const isIn = (some: readonly { name: string }[], { name }: { name: string }) => some.some((one) => one.name === name);
+
+/** The written formulas of the violated properties. If nothing is violated or refused, the run has failed to finish. */
+export const formulasOf = ({ properties, terminal }: Model, blockage: Blockage): readonly Expr[] =>
+  blockage.actions.length + blockage.properties.length === 0
+    ? terminal
+    : properties.filter((one) => isIn(blockage.properties, one)).map(({ formula }) => formula);
+
 /** The parts of the written model that a blockage names. `bound` clauses are off. */
-function codeOf({ actions, properties }: Model, blockage: Blockage): readonly Code[] {
-  const isIn = (some: readonly { name: string }[], { name }: { name: string }) => some.some((one) => one.name === name);
+function codeOf(model: Model, blockage: Blockage): readonly Code[] {
   return allCodeIn([
-    actions
+    model.actions
       .filter((one) => isIn(blockage.actions, one))
       .map((one) => [one.parameters, one.guard, one.body, one.rounds]),
-    properties.filter((one) => isIn(blockage.properties, one)).map(({ formula }) => formula),
+    formulasOf(model, blockage),
   ]);
 }
 
