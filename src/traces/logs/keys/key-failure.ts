@@ -47,10 +47,22 @@ export interface KeyFailure {
   readonly loggedNames: ReadonlyMap<string, string>;
 }
 
-/** Of the deepest dead ends, uses the first, whose order is closest to that of the log. */
+/**
+ * Of the deepest dead ends, uses the first, whose order is closest to that of the log. A key that began earlier has many
+ * starts, so its first event is explained in the one from which it gets furthest through the action.
+ */
 export function failureOf(search: KeySearch): KeyFailure {
-  const { model, order, allowance, result } = search;
-  const from = result.stuck[0]!;
+  const { stuck } = search.result;
+  const hasManyStarts = search.allowance.partialStart === "unknown" && stuck[0]!.explained === 0;
+  const placeOf = ({ violation, blocked: { mismatches, refusals } }: KeyFailure): number =>
+    violation || mismatches.length > 0 ? Infinity : Math.max(...refusals.map(({ span }) => span.start));
+  return (hasManyStarts ? stuck : stuck.slice(0, 1))
+    .map((from) => failureAt(search, from))
+    .reduce((best, one) => (placeOf(one) > placeOf(best) ? one : best));
+}
+
+function failureAt(search: KeySearch, from: SearchNode): KeyFailure {
+  const { model, order, allowance } = search;
   const next = order.next(from.within, allowance).map((index) => order.events[index]!);
   const [first = order.events.at(-1)!] = next;
   const isOverdue = next.length === 0 || isLate(model, from, first.time);

@@ -142,6 +142,12 @@ it("fails exactly the impossible orders of three events, with `window` and `lost
   compare(subjects["an `if`"]!, 3, { window: Infinity, lost }),
 );
 
+it("names the condition of a first event that is false in every start", async () => {
+  const model = order("", "action tip(cents in 1..Max) when status = Shipped and cents > 1 { }");
+  const { failures } = await checkModel(model, linesOf({ a: "tip:1" }), { window: Infinity, grow: ["Max"] });
+  expect(failures).toMatchObject([{ cause: "`tip` is not enabled: cents > 1 is false" }]);
+});
+
 describe("a limit of the search", () => {
   const window = { window: Infinity, grow: ["Max"], required: false };
 
