@@ -2,13 +2,14 @@
 
 import { optionErrors } from "../base/options/index.ts";
 import { type Diagnostic, warningsForConformance } from "../base/source/index.ts";
-import { Cancelled, type Environment, Supervisor } from "../base/support/index.ts";
+import { Cancelled, type Environment, isStopping, Supervisor } from "../base/support/index.ts";
 import { parseSettings } from "../checker/driver/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import { freeMemory } from "../host/free-memory.ts";
 import type { Host } from "../host/host.ts";
 import { MemoryGuard } from "../host/memory-guard.ts";
 import { type InputHost, openInput } from "../host/open-input.ts";
+import { Spool } from "../host/spool.ts";
 import { link, lower } from "../language/ir/index.ts";
 import type { Setting } from "../language/syntax/index.ts";
 import {
@@ -19,9 +20,19 @@ import {
   type WarningCollector,
 } from "../output/report/index.ts";
 import { type LogReport, type LogSummary, logSummary } from "../output/report/traces/index.ts";
-import { type ConformanceRequest, conform, defaultLimits, readMapping, type Stop } from "../traces/logs/index.ts";
+import { InputError } from "../traces/input/index.ts";
+import {
+  type ConformanceRequest,
+  conform,
+  defaultLimits,
+  LineOrigins,
+  readMapping,
+  type Stop,
+} from "../traces/logs/index.ts";
 import { conformKeys, defaultStepsPerKey, type LogFile } from "../traces/logs/keys/index.ts";
+import { Unmergeable } from "../traces/logs/merge/index.ts";
 import { maskedSummary, maskOfLogs } from "./masking.ts";
+import { mergeInto } from "./merged-log.ts";
 
 type MappedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping">;
 type LogHost = Environment & Files & InputHost & Pick<Host, "withDeadline" | "tuneForConformance">;
@@ -172,6 +183,7 @@ async function checkLogs(
   const name = model.unit.name.text;
   const stopped = () => stoppedEarly({ limit: watch.poll() ?? "time", phase: "reading" }, name, options);
   const files: (LogFile & { readonly close?: () => void })[] = [];
+  const spool = new Spool();
   try {
     for (const log of logs) {
       if (typeof log !== "string") {
@@ -197,22 +209,32 @@ async function checkLogs(
       },
       cancellable: watch.cancellable,
     };
+    const origins = new LineOrigins(paths);
+    const isMerged = origins.isMerged && !mapping.read;
+    const merged = isMerged ? watch.cancellable(() => mergeInto(spool, origins, files, request.checkpoint)) : undefined;
     const { path, open } = files[0]!;
     const outcome = mapping.read
       ? conformKeys({ ...request, files })
       : conform({
           ...request,
           path,
-          open,
+          open: merged ? spool.open : open,
+          origins,
           advise,
           seekRemedies: true,
           clock: () => watch.seconds,
           movesToKeep,
         });
-    if (outcome.kind === "held") return { ...outcome, kind: "log", path, mapping, maxTime };
+    if (outcome.kind === "held") return { ...outcome, kind: "log", path, merged, mapping, maxTime };
     if (outcome.kind === "keys") return { ...outcome, paths, mapping, maxTime };
     return outcome.kind === "stopped" ? { ...outcome, model: name, paths, maxTime } : outcome;
+  } catch (problem) {
+    if (problem instanceof Unmergeable) return { kind: "refused", diagnostics: [problem.diagnostic] };
+    if (problem instanceof InputError) return { kind: "refused", diagnostics: [problem.diagnostic(paths[0]!)] };
+    if (!isStopping(problem)) throw problem;
+    return stoppedEarly({ limit: problem.limit, phase: "reading" }, name, options);
   } finally {
+    spool.close();
     for (const file of files) file.close?.();
   }
 }
@@ -224,10 +246,5 @@ function usageError(
 ): Pick<Diagnostic, "message" | "hint"> | undefined {
   if (paths.length === 0) return { message: "no log was given" };
   if (paths.indexOf("-") !== paths.lastIndexOf("-")) return { message: "the standard input can be read only once" };
-  if (!mapping.read && paths.length > 1)
-    return {
-      message: "several logs can be checked together only with a mapping that has `read`",
-      hint: "combine logs in Lockstep's own format with `check merge`",
-    };
   return mapping.read && optionErrors("conform", request, { input: "with a mapping that has `read`" })[0];
 }

@@ -70,7 +70,10 @@ export function maskedHistory(report: HistoryReport, mask: SecretMask): HistoryR
 
 export function maskOfLogs(report: LogReport): SecretMask {
   if (report.kind === "stopped") return secretMask(process.env, [report.model, ...report.paths]);
-  return maskFor(report.conformance.fitted.whole, ...(report.kind === "log" ? [report.path] : report.paths));
+  return maskFor(
+    report.conformance.fitted.whole,
+    ...(report.kind === "log" ? report.conformance.origins.paths : report.paths),
+  );
 }
 
 /** The report of a log computes its values on demand, and has no columns that could separate their pieces. */

@@ -20,6 +20,6 @@ export const clusterRules = {
   "unusable-trace": {
     title: "A trace cannot be written, resumed or merged",
     explanation:
-      "A restarted node appends to its existing trace file, so that file must be a trace of the same node. `merge` combines traces of the same cluster that have vector clocks: one for each node, and at most one with client operations.",
+      "A restarted node appends to its existing trace file, so that file must be a trace of the same node. `conform` and `merge` combine the traces of one run: one for each node, and at most one with client operations.",
   },
 } as const satisfies Record<string, Rule>;

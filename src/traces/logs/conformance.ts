@@ -12,6 +12,7 @@ import { Advisor } from "./advisor.ts";
 import { isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { fixedLimitOf } from "./fixed-limit.ts";
 import { LogTooWide } from "./log/items.ts";
+import { LineOrigins } from "./log/line-origins.ts";
 import { LogErrors } from "./log/log-errors.ts";
 import { isAlwaysLogged } from "./log/logged.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
@@ -36,7 +37,7 @@ import { TooFewMembers } from "./values.ts";
 import { ViolationFilter } from "./violation-filter.ts";
 
 export function conform(request: ConformanceRequest): ConformanceOutcome {
-  const progress = new Progress(new LogErrors(request.path));
+  const progress = new Progress(new LogErrors(request.origins ?? new LineOrigins([request.path])));
   const cancellable: Cancellable = request.cancellable ?? ((work) => work());
   // The report uses the machines in the outcome, so their checkpoints must stop throwing once the check is over.
   let isRunning = true;

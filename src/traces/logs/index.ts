@@ -9,6 +9,7 @@ export { explainEvent, type ModelEvent } from "./event.ts";
 export { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export type { Item } from "./log/items.ts";
+export { LineOrigins } from "./log/line-origins.ts";
 export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
 export { declarationHint } from "./logged-requests.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";

@@ -295,7 +295,7 @@ export class Moves {
     else if (limit !== undefined && !isPast) this.#interruptedLimits.set(node, limit);
     const earlier = this.#interruptedLimits.get(node);
     if (item.kind !== "fault" || item.fault.fault !== "restart" || item.isCut || isPast) return;
-    const text = `${earlier} (for the step that a crash interrupted before line ${item.line})`;
+    const text = `${earlier} (for the step that a crash interrupted before ${this.#nodes[node]} restarted after its event ${item.fault.i})`;
     if (isExplained && item.fault.set) {
       this.#restarts.set(node, position);
       this.#interruptedLimits.delete(node);

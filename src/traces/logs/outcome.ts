@@ -3,6 +3,7 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Sequences } from "../matching/index.ts";
 import type { Advice } from "./advisor.ts";
+import type { LineOrigins } from "./log/line-origins.ts";
 import type { Survey } from "./log/survey.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import type { PathReport } from "./path-check.ts";
@@ -24,6 +25,7 @@ export interface Stop {
 /** The full result of validating a log. */
 export interface Conformance {
   readonly survey: Survey;
+  readonly origins: LineOrigins;
   readonly damage: readonly Diagnostic[];
   readonly damageCount: number;
   /** The whole log is readable but contradicts itself. This means rejection, regardless of the search result. */

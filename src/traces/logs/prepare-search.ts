@@ -8,6 +8,7 @@ import type { ByteSource } from "../input/index.ts";
 import { initialStatesWithByzantine } from "./byzantine.ts";
 import { limitedMachine } from "./limited-machine.ts";
 import { LogItems } from "./log/items.ts";
+import type { LineOrigins } from "./log/line-origins.ts";
 import type { Survey } from "./log/survey.ts";
 import { type Unchecked, UncheckedData } from "./log/unchecked-data.ts";
 import type { LoggedRequests } from "./logged-requests.ts";
@@ -34,6 +35,8 @@ export interface ConformanceRequest {
   readonly settings: readonly Setting[];
   readonly path: string;
   readonly open: ByteSource;
+  /** Needed only for a merged log. */
+  readonly origins?: LineOrigins;
   readonly mapping: Mapping;
   /** See `ModelSource`. */
   readonly usesFlags?: boolean | undefined;

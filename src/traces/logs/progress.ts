@@ -71,6 +71,7 @@ export class Progress {
     const { requests } = attempt.moves.context.matcher;
     return {
       survey,
+      origins: damage.origins,
       sequences: [...(requests?.sequences.values() ?? [])],
       damage: damage.diagnostics,
       damageCount: damage.count,

@@ -1,14 +1,16 @@
 /** `merge`: merges the logs of several nodes and the history of their clients into one file. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { type Failure, isFailure, type Merged, mergeTraces } from "../../../conformance/cluster/index.ts";
+import { attempt, type Failure, isFailure } from "../../../conformance/cluster/index.ts";
+import { privateFileMode, replaceFile } from "../../../files/index.ts";
 import { type InputHost, openInput } from "../../../host/open-input.ts";
 import type { Snapshot } from "../../../host/spool.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { mergeNotes } from "../../../output/report/traces/logs/skipped-lines.ts";
+import { type Merged, type MergedLine, mergeTraces, Unmergeable } from "../../../traces/logs/merge/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { exitWith } from "./options.ts";
-import { TraceFile, UnreadableTrace } from "./trace-file.ts";
 
 export const merge: Subcommand = {
   declare(command, call) {
@@ -26,37 +28,33 @@ export async function mergeFiles(files: readonly string[], out: string, context:
     context.printDiagnostics([{ ...result.diagnostic, rule: "unusable-trace" }]);
     return exitCodes.usage;
   }
-  const { events, operations, unfinished, dropped } = result.merged;
+  const { events, operations } = result;
   context.printLine(`${out}: merged ${events} events and ${operations} operation lines from ${files.length} files`);
-  if (unfinished.length > 0)
-    context.printLine(
-      `${unfinished.join(", ")}: incomplete (crashed or still running); using the events logged so far`,
-    );
-  for (const sentence of [...dropped, ...result.notes]) context.printLine(sentence);
+  for (const sentence of mergeNotes(result)) context.printLine(sentence);
   return exitCodes.holds;
 }
 
-type MergeResult =
-  /** `notes` lists the lines of each file that were skipped. */
-  { readonly merged: Merged; readonly notes: readonly string[] } | { readonly diagnostic: Diagnostic } | Failure;
+type MergeResult = Merged | { readonly diagnostic: Diagnostic } | Failure;
 
 export async function mergeTraceFiles(host: InputHost, paths: readonly string[], out: string): Promise<MergeResult> {
-  const snapshots: Snapshot[] = [];
-  const files: TraceFile[] = [];
+  const files: (Snapshot & { readonly path: string })[] = [];
   try {
     for (const path of paths) {
       const opened = await openInput(host, path);
       if ("diagnostic" in opened) return opened;
       if ("stopped" in opened) return { about: "trace", failure: opened.stopped };
-      snapshots.push(opened);
-      files.push(new TraceFile(path, opened.open));
+      files.push({ path, open: opened.open, close: () => opened.close() });
     }
-    const merged = mergeTraces(files, out);
-    return isFailure(merged) ? merged : { merged, notes: files.flatMap((file) => file.notes()) };
+    const write = (lines: Iterable<MergedLine>) => replaceFile(out, textsOf(lines), "output", privateFileMode);
+    return attempt("trace", `\`${out}\``, () => mergeTraces(files, write));
   } catch (error) {
-    if (error instanceof UnreadableTrace) return { diagnostic: error.diagnostic };
+    if (error instanceof Unmergeable) return { diagnostic: error.diagnostic };
     throw error;
   } finally {
-    for (const snapshot of snapshots) snapshot.close();
+    for (const file of files) file.close();
   }
+}
+
+function* textsOf(lines: Iterable<MergedLine>): Generator<string> {
+  for (const { text } of lines) yield text;
 }

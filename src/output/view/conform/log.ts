@@ -31,10 +31,10 @@ export const maxMovesShown = 100;
 const maxInFlight = 40;
 
 export function logData(report: ConformanceReport): ResultData {
-  const { path, conformance } = report;
+  const { conformance } = report;
   const { tone, verdict, figures, notes, undecided, warnings, broken, unfinished, explained, remedies } =
     conformanceContent(report);
-  const { recent, rejection, damage, attempt } = conformance;
+  const { recent, rejection, damage, attempt, origins } = conformance;
   const checks = logChecks(report);
   /** The tone of the first check alone, which is whether the log conforms. */
   const own = verdictTone(checks.slice(0, 1));
@@ -43,7 +43,11 @@ export function logData(report: ConformanceReport): ResultData {
   const [prefix] = rejection?.prefixes ?? [];
   if (prefix) {
     const line = conformance.result.verdict === "rejected" && prefix.blocked[0]?.item.line;
-    const run = rejectedRun(prefix, conformance, line ? `no step of the model explains line ${line}` : verdict);
+    const run = rejectedRun(
+      prefix,
+      conformance,
+      line ? `no step of the model explains ${origins.lineName(line)}` : verdict,
+    );
     runs.push({
       ...run,
       tone: own,
@@ -62,7 +66,7 @@ export function logData(report: ConformanceReport): ResultData {
     runs.push({ ...runAlong(recent, conformance, verdict), kind: "witness", tone });
   return {
     ...emptyResult,
-    name: path,
+    name: origins.name,
     path: attempt.machine.model.path,
     tone,
     verdict,
@@ -76,7 +80,10 @@ export function logData(report: ConformanceReport): ResultData {
     warnings: [
       ...warnings.map((message) => ({ message })),
       ...damage.map(({ span, ...rest }) =>
-        diagnosticData({ ...rest, message: `${span ? `line ${lineRange(span).first}: ` : ""}${rest.message}` }),
+        diagnosticData({
+          ...rest,
+          message: `${span ? `${origins.isMerged ? `${span.source.path}:` : "line "}${lineRange(span).first}: ` : ""}${rest.message}`,
+        }),
       ),
     ],
     runs,
@@ -109,11 +116,14 @@ function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): R
     );
     if (at >= 0) messages[at] = { ...messages[at]!, end, fate: "received" };
   }
-  const remarks = prefix.blocked.flatMap((blocked) => reasonsAgainst(blocked, conformance.attempt));
+  const remarks = prefix.blocked.flatMap((blocked) => reasonsAgainst(blocked, conformance));
   return { ...run, place: remarks[0]?.place, steps, messages: markLate(messages), remarks };
 }
 
-function reasonsAgainst(blocked: BlockedEvent, { machine, values }: Conformance["attempt"]): readonly RemarkData[] {
+function reasonsAgainst(
+  blocked: BlockedEvent,
+  { attempt: { machine, values }, origins }: Conformance,
+): readonly RemarkData[] {
   const { item, node, source, mismatches } = blocked;
   const reasons = reasonLines({ ...blocked, mismatches: [] }, machine, Number.POSITIVE_INFINITY);
   const differ = mismatches[0]?.differences.map(
@@ -121,7 +131,10 @@ function reasonsAgainst(blocked: BlockedEvent, { machine, values }: Conformance[
       `${name}${when === "before" ? ", before" : ""}: ${logged} in the log, ${model} in the model`,
   );
   const names = loggedNameLines([...reasons, ...(differ ?? [])], values.loggedNames());
-  const lines = [`line ${item.line}: ${itemName(item, node)}`, ...[...reasons, ...names].map((line) => line.trim())];
+  const lines = [
+    `${origins.lineName(item.line)}: ${itemName(item, node)}`,
+    ...[...reasons, ...names].map((line) => line.trim()),
+  ];
   return [{ label: "fails", lines, place: source && lineRange(source) }, ...labelledLines({ differ })];
 }
 
@@ -142,7 +155,9 @@ function runAlong(
   broken?: Property,
 ): RunData {
   const { state: initial, depth, explained } = first!;
-  const taken = rest.flatMap(({ via }) => (via?.steps ?? []).map((step) => ({ step, line: via?.item?.line })));
+  const taken = rest.flatMap(({ via }) =>
+    (via?.steps ?? []).map((step) => ({ step, line: via?.item && conformance.origins.placeOf(via.item.line).line })),
+  );
   const trace = { model: machine.model, initial, steps: taken.map(({ step }) => step) };
   const plain = liveTrace(trace, machine, title).data;
   const data =
@@ -178,10 +193,10 @@ function abridged({ groups, inFlight }: StateData): StateData {
 }
 
 /** Builds the step for an event that the model rejects, using only what the log records. */
-function refusedStep({ node, item, source }: BlockedEvent, { attempt }: Conformance): StepData {
+function refusedStep({ node, item, source }: BlockedEvent, { attempt, origins }: Conformance): StepData {
   const step = {
     ...emptyStep,
-    label: String(item.line),
+    label: String(origins.placeOf(item.line).line),
     process: attempt.moves.context.matcher.member(node),
     fails: true,
     places: source ? [lineRange(source)] : [],

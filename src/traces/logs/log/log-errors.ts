@@ -5,6 +5,7 @@
  */
 import type { Diagnostic, RuleId, Span } from "../../../base/source/index.ts";
 import { lineSpan } from "../../input/index.ts";
+import type { LineOrigins } from "./line-origins.ts";
 
 /** The maximum number of diagnostics to keep: a file that is not a log has an error on every line. */
 const maxDiagnostics = 20;
@@ -13,13 +14,13 @@ const maxShown = 400;
 
 export class LogErrors {
   readonly diagnostics: Diagnostic[] = [];
-  readonly path: string;
+  readonly origins: LineOrigins;
   /** The number of errors, including those beyond `maxDiagnostics`. */
   count = 0;
   #contradictions = 0;
 
-  constructor(path: string) {
-    this.path = path;
+  constructor(origins: LineOrigins) {
+    this.origins = origins;
   }
 
   /** Whether the log is complete and readable but contradicts itself, so that no run can have produced it. */
@@ -39,7 +40,8 @@ export class LogErrors {
   report(rule: RuleId, line: number | undefined, text: string, message: string, hint?: string): void {
     this.count += 1;
     if (this.diagnostics.length >= maxDiagnostics) return;
-    const span = line === undefined ? undefined : spanOfLine(this.path, line, text);
+    const place = line === undefined ? undefined : this.origins.placeOf(line);
+    const span = place && spanOfLine(place.file, place.line, text);
     this.diagnostics.push({ rule, message, ...(span ? { span } : {}), ...(hint === undefined ? {} : { hint }) });
   }
 }

@@ -270,7 +270,7 @@ class Surveyor {
         this.#reportError(
           "trace-order",
           "the log has a second header",
-          "check each log separately, or combine them with `check merge`",
+          "check each run separately; if these are the logs of several nodes, give each its own file",
         );
         return true;
       }

@@ -45,7 +45,7 @@ export class TimeCheck {
     if (!interval) report("`ts` must be a number, an ISO 8601 time, or [from, to]");
     else if (notation !== this.#first.notation)
       report(
-        `\`ts\` is ${notation} here and ${this.#first.notation} at line ${this.#first.line}: they cannot be compared`,
+        `\`ts\` is ${notation} here and ${this.#first.notation} at ${this.#damage.origins.lineName(this.#first.line)}: they cannot be compared`,
         "give every event its own `ts`, as [from, to]",
       );
     else if (interval[0] > interval[1]) report("`ts` ends before it begins");

@@ -1,6 +1,7 @@
 /** Tests that every event, name and field of a log affects the verdict or is reported. */
 import { describe, expect, it } from "vitest";
 import { LogItems } from "../../../../src/traces/logs/log/items.ts";
+import { LineOrigins } from "../../../../src/traces/logs/log/line-origins.ts";
 import { LogErrors } from "../../../../src/traces/logs/log/log-errors.ts";
 import { survey } from "../../../../src/traces/logs/log/survey.ts";
 import { runConform } from "../../../unit/traces/logs/command-run.ts";
@@ -111,7 +112,7 @@ describe("timestamps", () => {
     function* open() {
       for (read = 0; read < lines.length; read++) yield Buffer.from(lines[read]!);
     }
-    const items = new LogItems(open, survey(open, new LogErrors("log"))!);
+    const items = new LogItems(open, survey(open, new LogErrors(new LineOrigins(["log"])))!);
     const isBefore = (time: bigint) => items.hasEventBefore(0, 0, time * 10n ** 18n);
     expect([isBefore(5n), isBefore(6n), items.at(1, 0)]).toEqual([false, true, undefined]);
     expect(read).toBeLessThan(1000);

@@ -34,7 +34,7 @@ import { unevaluatedChecks } from "./unevaluated.ts";
 const holds: CheckOutcome = { verdict: "holds" };
 
 export const warningsOfLog = (report: ConformanceReport): readonly Warning[] =>
-  warningsOf(logRemarks(report), { suite: report.path, file: report.path });
+  warningsOf(logRemarks(report), { suite: report.conformance.origins.name, file: report.path });
 
 /** The checks that the report's own verdict reflects. */
 export const logChecks = (report: ConformanceReport): readonly Checked[] => [
@@ -44,9 +44,9 @@ export const logChecks = (report: ConformanceReport): readonly Checked[] => [
 
 export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   const { path: file, conformance } = report;
-  const { fitted, path, rejection, stop, survey, result } = conformance;
-  const subject = (name: string, place?: CheckSubject["place"]) => ({ suite: file, file, name, place });
-  const lineOf = (line: number | undefined) => (line === undefined ? undefined : { file, line });
+  const { fitted, path, rejection, stop, survey, result, origins } = conformance;
+  const subject = (name: string, place?: CheckSubject["place"]) => ({ suite: origins.name, file, name, place });
+  const lineOf = (line: number | undefined) => (line === undefined ? undefined : origins.placeOf(line));
   const checks: Checked[] = [
     {
       ...subject(`conforms to ${fitted.whole.name}`, lineOf(rejection?.prefixes[0]?.blocked[0]?.item.line)),
@@ -73,10 +73,11 @@ export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
     const isFollowed = fitted.lean.actions.some((action) => action.kind === kind);
     return times > 0 && !isFollowed && [plural(times, kind), "treated only as delays"];
   });
+  const absent = (report.merged?.absent ?? []).map((node): Omission => [`the events of ${node}`, "no file has any"]);
   return [
     ...checks,
     ...(result.verdict === "accepted" ? fittedOmissions(fitted, subject("")) : []),
-    ...omissions(subject(""), [...mappingOmissions(report.mapping), ...delays, skippedLines(survey.input)]),
+    ...omissions(subject(""), [...mappingOmissions(report.mapping), ...delays, ...absent, skippedLines(survey.input)]),
   ];
 }
 
@@ -116,7 +117,8 @@ export function vacuityReason({ conformance: { survey }, mapping }: ConformanceR
 }
 
 function conformanceOutcome(report: ConformanceReport): CheckOutcome {
-  const { path, conformance } = report;
+  const { conformance } = report;
+  const path = conformance.origins.name;
   const { name } = conformance.fitted.whole;
   switch (verdictOf(conformance)) {
     case "rejected": {
@@ -149,7 +151,7 @@ function incompletePath(report: ConformanceReport): CheckOutcome | undefined {
   if (path.isComplete) return undefined;
   if (path.suspectedFailure) {
     const { failure, place } = path.suspectedFailure;
-    return suspectedOutcome(report, `${failure.message} after ${positionName(place)}`);
+    return suspectedOutcome(report, `${failure.message} after ${positionName(place, report.conformance)}`);
   }
   if (stop) return stoppedOutcome(stop, maxTime);
   return {
@@ -173,20 +175,20 @@ export function invariantOutcome(
       return {
         verdict: "violated",
         rule: "safety",
-        reason: `${property.kind} ${property.name} ${violationText(ending)}`,
+        reason: `${property.kind} ${property.name} ${violationText(ending, report.conformance)}`,
       };
     case "suspected":
-      return suspectedOutcome(report, `it ${violationText(ending)}`);
+      return suspectedOutcome(report, `it ${violationText(ending, report.conformance)}`);
     case "given up":
       return {
         verdict: "undecided",
         reason: ending.failure
-          ? `abandoned after ${positionName(ending.place)}, where ${ending.failure.message}`
-          : `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
+          ? `abandoned after ${positionName(ending.place, report.conformance)}, where ${ending.failure.message}`
+          : `abandoned after ${positionName(ending.place, report.conformance)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
     case "assumption ended":
       return notRequested(
-        `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares, so properties that rely on it may not hold from there on`,
+        `it is an assumption about faults, and after ${positionName(ending.place, report.conformance)} the log has more faults than the model declares, so properties that rely on it may not hold from there on`,
       );
     case undefined: {
       const reason = `--work skipped ${count(path.states - states)} of ${plural(path.states, "state")}`;
@@ -201,6 +203,6 @@ function assertionsOutcome(report: ConformanceReport): CheckOutcome {
   return {
     verdict: "violated",
     rule: "assertion",
-    reason: `${failed.failure.message} after ${positionName(failed.place)}`,
+    reason: `${failed.failure.message} after ${positionName(failed.place, report.conformance)}`,
   };
 }

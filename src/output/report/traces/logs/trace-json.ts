@@ -8,7 +8,15 @@ import { warningsJson } from "./remarks.ts";
 import { sizesJson } from "./sizes.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
-import { type ConformanceReport, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
+import {
+  type ConformanceReport,
+  inputNotes,
+  itemName,
+  lineFields,
+  neverTaken,
+  takenByName,
+  unmapped,
+} from "./trace-lines.ts";
 import { assumedFaultsOfLog, logRemarks } from "./trace-remarks.ts";
 
 export function conformanceJson(report: ConformanceReport): JsonResult {
@@ -16,22 +24,24 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
   const { survey, fitted, result, damageCount, notLocal, advice, rejection, remedies, stop } = conformance;
   const limits = searchLimits(report);
   const { header } = survey;
+  const { origins } = conformance;
+  const { broken } = conformance.path;
+  const brokenAt = broken?.place?.via?.item?.line;
   return {
     file: path,
+    ...(origins.isMerged && { files: origins.paths }),
     model: fitted.whole.name,
     ...quorumFields(fitted.whole),
     config: "log",
     params: parametersJson(fitted),
     verdict: logVerdict(report),
     search: verdictOf(conformance),
-    ...(conformance.path.broken
-      ? { property: conformance.path.broken.property.name, line: conformance.path.broken.place?.via?.item?.line }
-      : {}),
+    ...(broken && { property: broken.property.name, ...(brokenAt && lineFields(origins, brokenAt)) }),
     ...(limits.length > 0 ? { limits } : {}),
     ...(stop ? { stopped: stop } : {}),
     whole: damageCount === 0,
     contradictsItself: conformance.isContradictory,
-    input: { ...skippedLinesJson(survey.input), notes: survey.notes },
+    input: { ...skippedLinesJson(survey.input), notes: inputNotes(report) },
     nodes: header.nodes,
     order: header.order,
     events: survey.events,
@@ -83,12 +93,12 @@ function properties(report: ConformanceReport) {
 
 function blockedJson(
   { node, item, source, problem, nearest, refusals, mismatches }: BlockedEvent,
-  { attempt }: Conformance,
+  { attempt, origins }: Conformance,
 ) {
   const { machine } = attempt;
   return {
     node,
-    line: item.line,
+    ...lineFields(origins, item.line),
     what: itemName(item, node),
     ...(source ? { source: formatLocation(source) } : {}),
     ...(problem === undefined ? {} : { problem }),

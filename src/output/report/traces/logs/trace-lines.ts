@@ -14,12 +14,16 @@ import {
   type Stop,
   untakenActionNames,
 } from "../../../../traces/logs/index.ts";
+import type { Merged } from "../../../../traces/logs/merge/index.ts";
 import type { Omission } from "../../checks/checked.ts";
 import type { Warning } from "../../checks/warnings.ts";
 import { moreMemoryAdvice } from "../../verdict/memory-advice.ts";
+import { mergeNotes } from "./skipped-lines.ts";
 
 export interface ConformanceReport {
+  /** The file of the log, or the first of its files. */
   readonly path: string;
+  readonly merged?: Merged | undefined;
   readonly conformance: Conformance;
   readonly mapping: Mapping;
   /** The time limit, in seconds. */
@@ -46,9 +50,20 @@ export function stopText({ limit, phase }: Stop, maxTime: number | undefined): s
   return `the time limit${maxTime === undefined ? "" : ` of ${maxTime} s`} was reached ${when}`;
 }
 
+export const inputNotes = ({ conformance, merged }: ConformanceReport): readonly string[] => [
+  ...(merged ? mergeNotes(merged) : []),
+  ...conformance.survey.notes,
+];
+
+/** The `line` of a JSON result, with its `file` if the log has several. */
+export const lineFields = (
+  origins: Conformance["origins"],
+  line: number,
+): { readonly line: number; readonly file?: string } => (origins.isMerged ? origins.placeOf(line) : { line });
+
 /** Describes a violation: `does not hold after line 40`. */
-export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>
-  `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${positionName(place)}`;
+export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>, log: Conformance): string =>
+  `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${positionName(place, log)}`;
 
 /** Names an entry of the log: `event 30 of s1, on Vote`. */
 export function itemName(item: Item, node: string): string {
@@ -66,9 +81,9 @@ const namesText = (action: string | readonly string[] | null): string =>
   action === null ? "" : `, \`${[action].flat().join(", ")}\``;
 
 /** Names a position on the path: `line 40`, `the start`. */
-export function positionName(place: SearchNode | undefined): string {
+export function positionName(place: SearchNode | undefined, { origins }: Conformance): string {
   const item = place?.via?.item;
-  if (item) return `line ${item.line}`;
+  if (item) return origins.lineName(item.line);
   return place === undefined ? "the start" : "a silent step";
 }
 
@@ -91,15 +106,21 @@ export const neverTaken = ({ path, fitted }: Exercised): readonly string[] =>
 
 /** Lists the event names in the log that map to no action of the model, each with its first line. */
 export function unmapped({
+  origins,
   survey,
   fitted,
   attempt,
-}: Conformance): readonly { readonly action: string; readonly count: number; readonly line: number }[] {
+}: Conformance): readonly {
+  readonly action: string;
+  readonly count: number;
+  readonly line: number;
+  readonly file?: string;
+}[] {
   const known = new Set(fitted.whole.actions.map(({ name }) => name));
   const mapped = attempt.moves.context.matcher.mappedEvents();
   return [...survey.actions]
     .filter(([action]) => !known.has(action) && !mapped.has(action))
-    .map(([action, { count, line }]) => ({ action, count, line }));
+    .map(([action, { count, line }]) => ({ action, count, ...lineFields(origins, line) }));
 }
 
 /** What the mapping leaves out of the check. */

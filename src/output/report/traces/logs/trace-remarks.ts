@@ -22,7 +22,9 @@ function unloggedFaults({ conformance }: ConformanceReport): readonly AssumedFau
 }
 
 export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedFaultItem[] =>
-  unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));
+  unloggedFaults(report).map((fault) =>
+    faultItemOf(fault, report.mapping, ({ line }) => report.conformance.origins.placeText(line)),
+  );
 
 export const logRemarks = (report: ConformanceReport): readonly LogRemark[] =>
   [faultAssumptions, uncheckedData, modelRemarks].flatMap((remarksOf) => remarksOf(report));
@@ -30,14 +32,16 @@ export const logRemarks = (report: ConformanceReport): readonly LogRemark[] =>
 const modelRemarks = ({ conformance: { fitted, result }, mapping }: ConformanceReport): readonly LogRemark[] =>
   result.verdict === "accepted" ? unevaluatedRemarks(fitted, mapping) : [];
 
-const uncheckedData = ({ path: file, conformance }: ConformanceReport): readonly LogRemark[] =>
+const uncheckedData = ({ conformance }: ConformanceReport): readonly LogRemark[] =>
   conformance.attempt.unchecked.map(({ text, lines }) => ({
     rule: "unchecked-log-data",
     name: "no unchecked data",
     text,
     ...(lines && {
-      lines: [`${file}:${lines.first}${lines.count > 1 ? `, and ${plural(lines.count - 1, "more line")}` : ""}`],
-      place: { file, line: lines.first },
+      lines: [
+        `${conformance.origins.placeText(lines.first)}${lines.count > 1 ? `, and ${plural(lines.count - 1, "more line")}` : ""}`,
+      ],
+      place: conformance.origins.placeOf(lines.first),
     }),
   }));
 

@@ -24,6 +24,7 @@ import { fittingNotes } from "./sizes.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
 import {
   type ConformanceReport,
+  inputNotes,
   itemName,
   neverTaken,
   positionName,
@@ -68,7 +69,8 @@ export function conformanceContent(report: ConformanceReport) {
 }
 
 function verdictOf(report: ConformanceReport) {
-  const { path, conformance } = report;
+  const { conformance } = report;
+  const path = conformance.origins.name;
   const { survey, result, fitted, damageCount, isContradictory } = conformance;
   const { name } = fitted.whole;
   const whole = damageCount > 0 && !isContradictory ? " in its readable part" : "";
@@ -111,15 +113,24 @@ function headline(report: ConformanceReport, paint: Paint): string {
 }
 
 /** Lists the properties and the assertion that fail along the path, starting with the first violation. */
-function violationsOf({ path: { invariants, broken, failed } }: Conformance) {
+function violationsOf(conformance: Conformance) {
+  const { invariants, broken, failed } = conformance.path;
   const first = invariants.filter(({ property }) => property === broken?.property);
   const found = [...new Set([...first, ...invariants])].flatMap(({ property: { kind, name, span }, ending }) =>
     ending?.kind === "violated"
-      ? { what: `${kind} ${name}`, how: `${violationText(ending)}, although the model allows all of these steps`, span }
+      ? {
+          what: `${kind} ${name}`,
+          how: `${violationText(ending, conformance)}, although the model allows all of these steps`,
+          span,
+        }
       : [],
   );
   if (failed)
-    found.push({ what: failed.failure.message, how: `after ${positionName(failed.place)}`, span: failed.failure.span });
+    found.push({
+      what: failed.failure.message,
+      how: `after ${positionName(failed.place, conformance)}`,
+      span: failed.failure.span,
+    });
   return found;
 }
 
@@ -156,7 +167,7 @@ function rejectionLines(
       `  ${at === 0 ? "explained" : "another path explains"} ${extentOf(prefix, conformance)}; cannot explain:`,
     );
     const shown = at === 0 ? prefix.blocked : prefix.blocked.slice(0, 1);
-    for (const blocked of shown) lines.push(...blockedLines(report.path, blocked, conformance.attempt, paint, width));
+    for (const blocked of shown) lines.push(...blockedLines(blocked, conformance, paint, width));
     if (at === 0)
       lines.push(
         ...waitingLines(prefix).flatMap((text) => wrap(text, width - 2).map((line) => paint.faint(`  ${line}`))),
@@ -177,17 +188,17 @@ function waitingLines({ held }: Prefix): readonly string[] {
 }
 
 function blockedLines(
-  path: string,
   { node, item, source, problem, nearest, refusals, mismatches }: BlockedEvent,
-  { machine, values }: Conformance["attempt"],
+  { attempt: { machine, values }, origins }: Conformance,
   paint: Paint,
   width: number,
 ): readonly string[] {
   const where = source ? `    ${paint.faint(placeText(source))}` : "";
-  const lines = [`  ${paint.strong(`${path}:${item.line}`)} ${itemName(item, node)}${where}`];
+  const { file: path, line } = origins.placeOf(item.line);
+  const lines = [`  ${paint.strong(`${path}:${line}`)} ${itemName(item, node)}${where}`];
   const entry = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
   if (entry) {
-    const event = { path, text: showJson(entry), linesBefore: item.line - 1 };
+    const event = { path, text: showJson(entry), linesBefore: line - 1 };
     lines.push(excerpt({ source: event, start: 0, end: event.text.length }, paint, width, paint.faint)[0]!);
   }
   const reasons = reasonLines({ problem, nearest, refusals, mismatches }, machine, width);
@@ -198,7 +209,7 @@ function blockedLines(
 function noteLines(report: ConformanceReport): readonly string[] {
   const { conformance, mapping } = report;
   const { fitted, survey, notLocal, result, stop } = conformance;
-  const notes = [...declaredLines(logRemarks(report)), ...survey.notes];
+  const notes = [...declaredLines(logRemarks(report)), ...inputNotes(report)];
   if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
     notes.push(...loggingSuggestions(conformance));
   notes.push(...fittingNotes(fitted));
@@ -229,8 +240,8 @@ function loggingSuggestions({ survey }: Conformance): readonly string[] {
 function cautionLines(report: ConformanceReport): readonly string[] {
   const { conformance } = report;
   const warnings = unmapped(conformance).map(
-    ({ action, count: times, line }) =>
-      `the model has no action \`${action}\`, which appears in ${plural(times, "event")}, first at line ${line}; map it to an action, or ignore it with a reason`,
+    ({ action, count: times, line, file }) =>
+      `the model has no action \`${action}\`, which appears in ${plural(times, "event")}, first at ${file ? `${file}:` : "line "}${line}; map it to an action, or ignore it with a reason`,
   );
   const { survey, fitted } = conformance;
   const copies = survey.duplications.length;

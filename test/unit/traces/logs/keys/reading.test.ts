@@ -110,7 +110,7 @@ it.each<[string, unknown]>([
 it("refuses several logs that nothing orders", async () => {
   const logs = records.map((record) => ({ lines: [record] }));
   await expect(conformWithOfferedGrow(orderModel, logs, { mapping: { read } })).rejects.toThrow("nothing orders");
-  await expect(conformWithOfferedGrow(orderModel, logs)).rejects.toThrow("only with a mapping that has `read`");
+  await expect(conformWithOfferedGrow(orderModel, logs)).rejects.toThrow("with a mapping that has `read`");
 });
 
 const [create, pay, ship] = [

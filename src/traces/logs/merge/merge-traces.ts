@@ -1,55 +1,40 @@
 /**
- * Merges the traces of a system's nodes and the history of its clients into one file. The files are streamed, so their
+ * Merges the traces of a system's nodes and the history of its clients into one log. The files are streamed, so their
  * size does not matter. Events are written in causal order, by vector clock or timestamp. The header says what that
  * order guarantees (see `joined-header.ts`).
  */
 
 import type { EndLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
-import { isError } from "../../../base/support/index.ts";
-import { codeOf, privateFileMode, replaceFile } from "../../../files/index.ts";
-import { type Failure, failureOf } from "../outside/failure.ts";
-import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
+import type { ByteSource } from "../../input/index.ts";
+import { joinHeaders, type Part } from "./joined-header.ts";
+import { type SourceLine, TraceFile } from "./trace-file.ts";
+import { notOneRun, Unmergeable } from "./unmergeable.ts";
 
 export interface Merged {
   readonly events: number;
   readonly operations: number;
   /** The nodes whose files have no `end` line, because they were killed and not restarted, or are still running. */
   readonly unfinished: readonly string[];
+  /** The nodes of the header for which there is no file. */
+  readonly absent: readonly string[];
+  readonly files: readonly Pick<TraceFile, "path" | "summary" | "tornLine">[];
   /** One sentence for each guarantee that some files make but the merged trace cannot. */
   readonly dropped: readonly string[];
 }
 
-/** A line of an input file, already parsed and validated by the caller. */
-export interface SourceLine {
-  readonly number: number;
-  /** The line as single-line JSON. */
+export interface MergedLine {
   readonly text: string;
-  readonly line: TraceLine;
-  /** The start time of its event, from `ts`. */
-  readonly begin?: bigint;
+  /** The index of its file, and its line there. A line that the merge adds has the place of a related one. */
+  readonly file: number;
+  readonly line: number;
 }
 
-/**
- * An input file. Each call of `lines` starts a new pass. If it throws, `mergeTraces` propagates the error and writes
- * nothing.
- */
-export interface TraceSource {
-  readonly path: string;
-  lines(): Iterable<SourceLine>;
-}
-
-export function mergeTraces(from: readonly TraceSource[], to: string): Merged | Failure {
-  try {
-    return merge(from, to);
-  } catch (error) {
-    if (error instanceof Unmergeable) return { about: "trace", failure: error.message };
-    if (codeOf(error) === "") throw error;
-    const path = isError(error) && "path" in error ? String(error.path) : to;
-    return failureOf("trace", `\`${path}\``, error);
-  }
-}
-
-function merge(sources: readonly TraceSource[], to: string): Merged {
+/** `write` must consume all lines. Throws `Unmergeable`, possibly from within `write`. */
+export function mergeTraces(
+  logs: readonly { readonly path: string; readonly open: ByteSource }[],
+  write: (lines: Iterable<MergedLine>) => void,
+): Merged {
+  const sources = logs.map(({ path, open }) => new TraceFile(path, open));
   const parts = sources.map(partOf);
   const inputs = sources.map((source) => new TraceInput(source));
   const { header, dropped } = joinHeaders(parts);
@@ -63,12 +48,16 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
     input.advance();
   }
   checkOwners(inputs);
-  replaceFile(to, mergedLines(header, inputs), "output", privateFileMode);
+  write(mergedLines(header, inputs));
   const sum = (of: (input: TraceInput) => number) => inputs.reduce((total, input) => total + of(input), 0);
   return {
     events: sum((input) => input.events),
     operations: sum((input) => input.operations),
-    unfinished: inputs.flatMap(({ counts, ended }) => (ended ? [] : [...counts.keys()])),
+    unfinished: inputs.flatMap(({ counts, end }) => (end ? [] : [...counts.keys()])),
+    absent: header.nodes.filter(
+      (node) => !header.byzantine?.includes(node) && !inputs.some((input) => input.mentions(node)),
+    ),
+    files: sources,
     dropped,
   };
 }
@@ -77,21 +66,42 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
  * Adds a final crash for each watched node. A process logs its crash only when it restarts, but other nodes may have
  * detected a crash from which it never did.
  */
-const lastCrashes = ({ watched = [] }: HeaderLine, inputs: readonly TraceInput[]): readonly TraceLine[] =>
+const lastCrashes = ({ watched = [] }: HeaderLine, inputs: readonly TraceInput[]): readonly MergedLine[] =>
   watched.flatMap((node) => {
-    const last = inputs.find((input) => input.last.has(node))?.last.get(node) ?? { i: 0, isDown: false };
-    return last.isDown ? [] : [{ fault: "crash", node, i: last.i }];
+    const input = inputs.find(({ last }) => last.has(node));
+    const { i, isDown } = input?.last.get(node) ?? { i: 0, isDown: false };
+    return isDown ? [] : lineAt(inputs, input ?? inputs[0]!, JSON.stringify({ fault: "crash", node, i }));
   });
 
-function* mergedLines(header: HeaderLine, inputs: readonly TraceInput[]): Generator<string> {
-  yield `${JSON.stringify(header)}\n`;
+const lineAt = (inputs: readonly TraceInput[], input: TraceInput, text: string): MergedLine => ({
+  text: `${text}\n`,
+  file: inputs.indexOf(input),
+  line: input.number,
+});
+
+function* mergedLines(header: HeaderLine, inputs: readonly TraceInput[]): Generator<MergedLine> {
+  const first = inputs[0]!;
+  yield { ...lineAt(inputs, first, JSON.stringify(header)), line: first.headerNumber };
   for (let next = earliest(inputs); next; next = earliest(inputs)) {
-    yield `${next.text}\n`;
+    yield lineAt(inputs, next, next.text);
     next.advance();
     if (next.fresh) checkOwners(inputs);
   }
-  const end = Object.fromEntries(inputs.flatMap(({ counts }) => [...counts]));
-  for (const line of [...lastCrashes(header, inputs), { end }]) yield `${JSON.stringify(line)}\n`;
+  checkEnds(inputs);
+  yield* lastCrashes(header, inputs);
+  yield lineAt(inputs, first, JSON.stringify({ end: Object.fromEntries(inputs.flatMap(({ counts }) => [...counts])) }));
+}
+
+/** A file that ends with `{"end":{"a":2,"b":0}}` is a whole run in which `b` did nothing, and not the part of `a`. */
+function checkEnds(inputs: readonly TraceInput[]): void {
+  for (const input of inputs)
+    for (const node of Object.keys(input.end ?? {})) {
+      const other = inputs.find((one) => one !== input && one.counts.get(node));
+      if (other)
+        throw notOneRun(
+          `the \`end\` of \`${input.path}\` says that ${node} has no events, but \`${other.path}\` has some`,
+        );
+    }
 }
 
 const earliest = (inputs: readonly TraceInput[]): TraceInput | undefined =>
@@ -108,7 +118,7 @@ function checkOwners(inputs: readonly TraceInput[]): void {
   for (const [index, input] of inputs.entries()) {
     for (const other of inputs.slice(index + 1)) {
       if (input.node !== undefined && input.node === other.node)
-        throw new Unmergeable(`\`${input.path}\` and \`${other.path}\` both contain events of ${input.node}`);
+        throw notOneRun(`\`${input.path}\` and \`${other.path}\` both contain events of ${input.node}`);
       if (input.operations > 0 && other.operations > 0)
         throw new Unmergeable(
           `\`${input.path}\` and \`${other.path}\` both contain operations, which cannot be ordered across files`,
@@ -118,7 +128,7 @@ function checkOwners(inputs: readonly TraceInput[]): void {
 }
 
 /** Reads the header of a file, and finds the node that it belongs to. A client history belongs to none. */
-function partOf(source: TraceSource): Part {
+function partOf(source: TraceFile): Part {
   const input = new TraceInput(source);
   do input.advance();
   while (input.text !== "" && input.node === undefined);
@@ -130,6 +140,7 @@ function partOf(source: TraceSource): Part {
 class TraceInput {
   readonly path: string;
   readonly header: HeaderLine;
+  readonly headerNumber: number;
   /** The current line, or empty at the end of the file. */
   text = "";
   /** A sort key that increases along causal order: the sum of the vector clock, or the start time of the event. */
@@ -146,19 +157,27 @@ class TraceInput {
   readonly last = new Map<string, { readonly i: number; readonly isDown: boolean }>();
   events = 0;
   operations = 0;
-  ended = false;
+  end: EndLine["end"] | undefined;
   /** Whether the current line is the first to reveal the file's node, or its first operation. */
   fresh = false;
-  #number = 0;
+  /** The number of the last line that was read. */
+  number: number;
   readonly #lines: Iterator<SourceLine, undefined>;
 
-  constructor(source: TraceSource) {
+  constructor(source: TraceFile) {
     this.path = source.path;
     this.#lines = source.lines()[Symbol.iterator]();
-    const header = this.#lines.next().value?.line;
-    if (!header || !("trace" in header))
-      throw new Unmergeable(`\`${this.path}\` is not a trace, because it has no header`);
-    this.header = header;
+    const first = this.#lines.next().value;
+    if (!first || !("trace" in first.line))
+      throw new Unmergeable(`\`${this.path}\` is not a trace, because it has no header`, {
+        hint: "`conform` checks other logs with a mapping that has `read`",
+      });
+    this.header = first.line;
+    this.number = this.headerNumber = first.number;
+  }
+
+  mentions(node: string): boolean {
+    return this.counts.has(node) || this.end?.[node] !== undefined;
   }
 
   /** Moves to the next line to copy to the merged trace. */
@@ -167,7 +186,7 @@ class TraceInput {
     this.text = "";
     if (!next) return;
     const { line } = next;
-    this.#number = next.number;
+    this.number = next.number;
     if ("trace" in line) throw this.#problem("unexpected second header; put each trace in its own file");
     if ("end" in line) this.#finish(line.end);
     else {
@@ -180,7 +199,7 @@ class TraceInput {
    * Validates the `end` line. The merged trace gets a new one, which must not hide missing or extra lines in this file.
    */
   #finish(end: EndLine["end"]): void {
-    this.ended = true;
+    this.end = end;
     for (const node of new Set([...Object.keys(end), ...this.counts.keys()])) {
       const [stated, found] = [end[node] ?? 0, this.counts.get(node) ?? 0];
       if (stated !== found && stated !== this.last.get(node)?.i)
@@ -188,12 +207,12 @@ class TraceInput {
     }
     const after = this.#lines.next().value;
     if (!after) return;
-    this.#number = after.number;
+    this.number = after.number;
     throw this.#problem("unexpected line after `end`; put each trace in its own file");
   }
 
   #problem(message: string): Unmergeable {
-    return new Unmergeable(`line ${this.#number} of \`${this.path}\`: ${message}`);
+    return new Unmergeable(`line ${this.number} of \`${this.path}\`: ${message}`);
   }
 
   #take(line: TraceLine, begin: bigint | undefined): void {
@@ -214,7 +233,7 @@ class TraceInput {
   #claim(node: string): void {
     if (!this.counts.has(node)) this.counts.set(node, 0);
     if (this.node !== undefined && this.node !== node && !this.allowsSeveralNodes)
-      throw this.#problem(`a file may contain only one node, and this one belongs to ${this.node}`);
+      throw notOneRun(this.#problem(`a file may contain only one node, and this one belongs to ${this.node}`).message);
     this.fresh = this.node === undefined;
     this.node ??= node;
   }

@@ -1,7 +1,7 @@
 /** Tests that the header of a merged log does not depend on which file comes first. */
 import { expect, it } from "vitest";
 import type { HeaderLine } from "../../../../src/base/log/index.ts";
-import { joinHeaders, type Part } from "../../../../src/conformance/cluster/traces/joined-header.ts";
+import { joinHeaders, type Part } from "../../../../src/traces/logs/merge/joined-header.ts";
 
 const logged = { variables: [], args: true, msg: true, pre: false, faults: true, steps: true };
 const common: HeaderLine = { trace: "lockstep/1", model: "M", constants: {}, nodes: ["a", "b"], logged, order: ["vc"] };

@@ -3,8 +3,9 @@
  * something is always logged, only if every file with events does. Guarantees that only some files make are dropped and
  * reported.
  */
-import { isDeepStrictEqual } from "node:util";
-import { type HeaderLine, loggedVariablesOf } from "../../../base/log/index.ts";
+import { type HeaderLine, type Json, loggedVariablesOf } from "../../../base/log/index.ts";
+import { canonical } from "../log/canonical-json.ts";
+import { notOneRun, Unmergeable } from "./unmergeable.ts";
 
 /** One of the files to merge. */
 export interface Part {
@@ -16,9 +17,6 @@ export interface Part {
    */
   readonly node?: string;
 }
-
-/** Thrown if the files cannot be merged. `mergeTraces` always catches it. */
-export class Unmergeable extends Error {}
 
 export interface Joined {
   readonly header: HeaderLine;
@@ -32,19 +30,19 @@ type Order = HeaderLine["order"][number];
 const orders: Readonly<Record<Order, string>> = { vc: "vector clocks", ts: "timestamps", lines: "ordered lines" };
 const parts = { args: "all arguments", msg: "all messages", pre: "all values before a step" } as const;
 
+const isEqual = (one: Json, other: Json): boolean => canonical(one) === canonical(other);
+
 export function joinHeaders(all: readonly Part[]): Joined {
   const [first, ...others] = all;
   if (!first) throw new Unmergeable("there are no files to merge");
   for (const { path, header } of others)
     for (const field of ["model", "constants", "nodes"] as const)
-      if (!isDeepStrictEqual(first.header[field], header[field]))
-        throw new Unmergeable(
+      if (!isEqual(first.header[field], header[field]))
+        throw notOneRun(
           `\`${path}\` and \`${first.path}\` come from different systems: their headers differ in \`${field}\``,
         );
   const [declaring, ...later] = all.filter(({ header }) => header.grow);
-  const differing = later.find(
-    ({ header }) => !isDeepStrictEqual(header.grow!.toSorted(), declaring!.header.grow!.toSorted()),
-  );
+  const differing = later.find(({ header }) => !isEqual(header.grow!.toSorted(), declaring!.header.grow!.toSorted()));
   if (differing)
     throw new Unmergeable(`the headers of \`${differing.path}\` and \`${declaring!.path}\` differ in \`grow\``);
   const growFields = declaring && { trace: "lockstep/2" as const, grow: declaring.header.grow! };
@@ -106,9 +104,7 @@ function joinDeclarations(all: readonly Part[]): Pick<HeaderLine, "requests" | "
 function joinVariables(withEvents: readonly Part[]): Logged["variables"] {
   const lists = withEvents.map(({ header, node = "" }) => [node, loggedVariablesOf(header, node)] as const);
   const [first] = lists;
-  return lists.every(([, list]) => isDeepStrictEqual(list, first?.[1]))
-    ? (first?.[1] ?? [])
-    : Object.fromEntries(lists);
+  return lists.every(([, list]) => isEqual(list, first![1])) ? (first?.[1] ?? []) : Object.fromEntries(lists);
 }
 
 /** Intersects the fault guarantees, each of which is `true`, `false` or a list of kinds. */
