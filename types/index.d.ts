@@ -2378,7 +2378,7 @@ export interface LogEvent {
   readonly node?: string;
   /** For a handler, the process that sent the message (default: any). */
   readonly from?: string;
-  /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
+  /** Identifies the event within its key, so that with `repeats`, a copy is recognised even if its line differs. */
   readonly id?: string | number | bigint;
 }
 /** Says how a log relates to a model. */
@@ -2404,7 +2404,7 @@ export interface Mapping {
   readonly lost?: number;
   /** Matches the lines that hold no event, although they look like damaged records, such as a shortened request body. */
   readonly noise?: RegExp;
-  /** Whether a line that is identical to an earlier one may be a copy of it. A log that needs this must declare it. */
+  /** Whether a line that is identical to an earlier one may be a copy of it (default false). */
   readonly repeats?: boolean;
   /**
    * Declares that the lines of each file, or those of each `node` within a file, are in the order in which their events
@@ -2412,8 +2412,8 @@ export interface Mapping {
    */
   readonly ordered?: "file" | "node";
   /**
-   * The kinds of fault that never happen without an event, or `true` for all. The search may assume any other fault
-   * that the model declares, so `false` allows all. A log that needs such a fault must declare this field.
+   * The kinds of fault that never happen without an event, or `true` for all (the default). The search may assume
+   * any other fault that the model declares, so `false` allows all.
    */
   readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
   /**

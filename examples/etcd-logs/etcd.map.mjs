@@ -36,7 +36,6 @@ export const mapping = {
   // One thread of each member writes these lines, so the lag only has to cover the difference between their clocks.
   ordered: "file",
   lag: 50,
-  loggedFaults: true,
   grow: ["MaxTerm"],
   // Every election logs these, so a log without one has a format that the patterns miss.
   required: actions.map(([action]) => action),

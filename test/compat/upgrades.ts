@@ -9,6 +9,8 @@ const models = "../node_modules/lockstep/models";
 interface Upgrade {
   /** The flags with which the command gives the recorded result. */
   readonly flags?: string;
+  /** The text of a mapping that replaces the recorded one, which it knows as `stored`. */
+  readonly map?: string;
   /** Today's exit code, if no flags restore the recorded one. */
   readonly exit?: number;
   /** The recorded JSON fields that this result lacks today, together with all that is in them. */
@@ -39,8 +41,12 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
   "9312cc89/logs: conform sparse-keys.spec sparse-keys.jsonl --map map.mjs --strict": { exit: 3 },
   "9312cc89/logs: conform listed-keys.spec listed-keys.jsonl --map map.mjs": { exit: 3 },
   // `logs.test.ts` checks this log with `loggedFaults: false`.
-  "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 15 },
-  "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --json": { exit: 15 },
+  "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 12 },
+  "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --strict": { exit: 12 },
+  "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --json": {
+    map: "export const mapping = { ...stored, loggedFaults: false };",
+    absent: ".results[].warnings",
+  },
   // The use of a declared `lag` is no warning. It is in `reordered`.
   "a2a68938/commands: conform order.spec a.jsonl b.jsonl --map order.map.ts --json": {
     flags: grow("MaxCents"),

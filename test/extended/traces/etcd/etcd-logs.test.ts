@@ -105,14 +105,14 @@ it("each damage is reported at its line if that member's clock is ahead, within 
 
 it("no damage passes silently if the mapping promises neither order nor logged faults", async () => {
   keepLogsOnFailure();
-  const loose = { read: mapping.read, lag: mapping.lag, grow: mapping.grow };
+  const loose = { read: mapping.read, lag: mapping.lag, grow: mapping.grow, loggedFaults: false };
   expect(await check(real, { mapping: loose })).toMatchObject({ verdict: "accepted", assumedFaults: [] });
   for (const [name, { logs }] of damages) {
     const { verdict, report, assumedFaults, reorderedKeys } = await check(logs, { mapping: loose });
-    // The declared `lag` allows a reordering, which the result lists.
-    if (verdict === "rejected" || reorderedKeys.length > 0) continue;
+    // The mapping allows a reordering and a fault, which the result lists.
+    if (verdict === "rejected" || reorderedKeys.length > 0 || assumedFaults.length > 0) continue;
     expect.soft(verdict, name).toBe("unknown");
     // The logged restarts have used up the model's total, so a damage that needs another one is undecided.
-    if (assumedFaults.length === 0) expect.soft(report, name).toMatch(/restart\.total=\d+/);
+    expect.soft(report, name).toMatch(/restart\.total=\d+/);
   }
 });

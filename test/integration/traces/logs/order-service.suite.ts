@@ -37,7 +37,7 @@ export function orderServiceTests(sample: Sample): void {
       expect(damaged.length).toBeGreaterThan(0);
       for (const mapping of [{ read: eventOf, lag }, { read: withVersion }])
         for (const files of [logs, [...logs, logs[0]!]]) {
-          const result = await conformResult(model, files, { mapping });
+          const result = await conformResult(model, files, { mapping: { ...mapping, repeats: files !== logs } });
           expect(failingKeys(result)).toEqual(damaged);
           expect(result.keys).toMatchObject({ total: orders, conforming: orders - damaged.length });
           expect(result.report.split("\n").length).toBeLessThan(60);
