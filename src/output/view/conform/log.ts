@@ -150,13 +150,13 @@ function pathTo(last: SearchNode, certain: readonly SearchNode[]): readonly Sear
 
 function runAlong(
   [first, ...rest]: readonly SearchNode[],
-  { attempt: { machine } }: Conformance,
+  { attempt: { machine }, origins }: Conformance,
   title: string,
   broken?: Property,
 ): RunData {
   const { state: initial, depth, explained } = first!;
   const taken = rest.flatMap(({ via }) =>
-    (via?.steps ?? []).map((step) => ({ step, line: via?.item && conformance.origins.placeOf(via.item.line).line })),
+    (via?.steps ?? []).map((step) => ({ step, line: via?.item && origins.placeOf(via.item.line).line })),
   );
   const trace = { model: machine.model, initial, steps: taken.map(({ step }) => step) };
   const plain = liveTrace(trace, machine, title).data;
