@@ -4,7 +4,7 @@ import type { Spool } from "../host/spool.ts";
 import { withCheckpoints } from "../traces/input/index.ts";
 import type { LineOrigins } from "../traces/logs/index.ts";
 import type { LogFile } from "../traces/logs/keys/index.ts";
-import { type Merged, mergeTraces } from "../traces/logs/merge/index.ts";
+import { type Merged, mergeTraces, notOneRun } from "../traces/logs/merge/index.ts";
 
 const chunkLength = 64 * 1024;
 
@@ -16,7 +16,7 @@ export function mergeInto(
   checkpoint: () => void,
 ): Merged {
   const logs = files.map(({ path, open }) => ({ path, open: withCheckpoints(open, checkpoint) }));
-  return mergeTraces(logs, (lines) => {
+  const merged = mergeTraces(logs, (lines) => {
     let chunk = "";
     for (const { text, file, line } of lines) {
       origins.add(file, line);
@@ -27,4 +27,7 @@ export function mergeInto(
     }
     spool.append(Buffer.from(chunk));
   });
+  const [missing] = merged.missing;
+  if (missing) throw notOneRun(`the vector clocks refer to events of ${missing}, but no file has them`);
+  return merged;
 }

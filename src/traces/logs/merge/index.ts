@@ -1,4 +1,4 @@
 /** Merges the logs that the nodes of one run have written in Lockstep's format. */
 
 export { type Merged, type MergedLine, mergeTraces } from "./merge-traces.ts";
-export { Unmergeable } from "./unmergeable.ts";
+export { notOneRun, Unmergeable } from "./unmergeable.ts";

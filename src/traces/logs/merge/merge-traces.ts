@@ -4,7 +4,7 @@
  * order guarantees (see `joined-header.ts`).
  */
 
-import type { EndLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
+import type { EndLine, EventLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
 import type { ByteSource } from "../../input/index.ts";
 import { joinHeaders, type Part } from "./joined-header.ts";
 import { type SourceLine, TraceFile } from "./trace-file.ts";
@@ -17,6 +17,8 @@ export interface Merged {
   readonly unfinished: readonly string[];
   /** The nodes of the header for which there is no file. */
   readonly absent: readonly string[];
+  /** Those of them that have events, according to the vector clocks of others. */
+  readonly missing: readonly string[];
   readonly files: readonly Pick<TraceFile, "path" | "summary" | "tornLine">[];
   /** One sentence for each guarantee that some files make but the merged trace cannot. */
   readonly dropped: readonly string[];
@@ -49,14 +51,16 @@ export function mergeTraces(
   }
   checkOwners(inputs);
   write(mergedLines(header, inputs));
+  const absent = header.nodes.filter(
+    (node) => !header.byzantine?.includes(node) && !inputs.some((input) => input.mentions(node)),
+  );
   const sum = (of: (input: TraceInput) => number) => inputs.reduce((total, input) => total + of(input), 0);
   return {
     events: sum((input) => input.events),
     operations: sum((input) => input.operations),
     unfinished: inputs.flatMap(({ counts, end }) => (end ? [] : [...counts.keys()])),
-    absent: header.nodes.filter(
-      (node) => !header.byzantine?.includes(node) && !inputs.some((input) => input.mentions(node)),
-    ),
+    absent,
+    missing: absent.filter((node) => inputs.some(({ vc }) => vc?.[node])),
     files: sources,
     dropped,
   };
@@ -120,7 +124,7 @@ function checkOwners(inputs: readonly TraceInput[]): void {
       if (input.node !== undefined && input.node === other.node)
         throw notOneRun(`\`${input.path}\` and \`${other.path}\` both contain events of ${input.node}`);
       if (input.operations > 0 && other.operations > 0)
-        throw new Unmergeable(
+        throw notOneRun(
           `\`${input.path}\` and \`${other.path}\` both contain operations, which cannot be ordered across files`,
         );
     }
@@ -155,6 +159,8 @@ class TraceInput {
   readonly counts = new Map<string, number>();
   /** Each node's last event number, and whether its last line is a crash. */
   readonly last = new Map<string, { readonly i: number; readonly isDown: boolean }>();
+  /** The vector clock of its last event. */
+  vc: EventLine["vc"];
   events = 0;
   operations = 0;
   end: EndLine["end"] | undefined;
@@ -221,6 +227,7 @@ class TraceInput {
     if ("action" in line) {
       this.#claim(line.node);
       this.events++;
+      this.vc = line.vc;
       this.counts.set(line.node, (this.counts.get(line.node) ?? 0) + 1);
       const clock = Object.values(line.vc ?? {});
       if (this.clock === "ts" && begin !== undefined) this.weight = begin;

@@ -55,6 +55,7 @@ const whole = (file: string) => log(file, ping, receive(1), { end: { n1: 1, n2: 
 it.each<[string, ReturnType<typeof log>[], string]>([
   ["two whole runs", [whole("x"), whole("y")], "both contain events of n1"],
   ["a whole run and a part", [whole("x"), b], "only one node"],
+  ["a run without a file that it needs", [b, c], "events of n1, but no file"],
   ["one file twice", [a, a], "both contain events of n1"],
   ["a run in which the other node was idle", [log("x", ping, { end: { n1: 1, n2: 0 } }), b], "n2 has no events"],
   ["other constants", [a, { file: "y", lines: [{ ...header, constants: { N: 1 } }] }], "differ in `constants`"],
