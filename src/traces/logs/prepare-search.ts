@@ -126,7 +126,8 @@ export function prepareSearch(
   values.deferred = outgrown;
   const faults = new MessageFaults(matcher, survey);
   const messages = new MessageTracker(machine, faults, assumptions.guessing);
-  const unknown = unknownNames(survey, fitted, mapping, matcher.views);
+  const unread = unknownNames(survey, fitted, mapping, matcher.views);
+  const unknown = outgrown.length > 0 ? [] : unread;
   values.deferred = undefined;
   const uncompared = new UncheckedData();
   const restartSends = new RestartSends(header, machine, messages);

@@ -7,7 +7,7 @@ export const logTerms: Readonly<Record<string, Term>> = {
     title: "A model that was enlarged to hold the values of a real run",
     explanation: [
       "`grow` lists the parameters that only keep the model small. They grow to fit a run, and every other number is then a rule. To let a literal range such as `0..3` grow, write it with a parameter.",
-      "Without `grow`, nothing grows, and a run that exceeds a size is undecided: `Size` in `1..Size` may be a rule, as in a pool of connections. The verdict lists every parameter that sizes a type, a choice or a search limit, so leave out those that are rules. The 0 of `0..Max` is always a rule.",
+      "Without `grow`, nothing grows, and a run that exceeds a size is undecided: `Size` in `1..Size` may be a rule, as in a pool of connections. The verdict lists every parameter that sizes a variable, a choice or a search limit, so leave out those that are rules. The 0 of `0..Max` is always a rule.",
       "In the following cases no model can be fitted, and the verdict is inconclusive.",
       "A choice has more than 65,536 values, and cannot be computed from the observed values. Log or show the chosen value. Lockstep can compute it through `+`, `-`, `min`, `max`, `abs`, products with one known factor, and `div` and `mod` by a known number.",
       "A quantifier ranges over more than 1,048,576 values. So does a map, unless all its keys start with the same value. Quantify over a set of the values in use, or give ids a symmetric type.",

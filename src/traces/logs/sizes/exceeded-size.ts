@@ -4,6 +4,7 @@ import { spanText, wordsOfText } from "../../../base/source/index.ts";
 import { declaredSizeOf, type End, type Expr, type Type } from "../../../language/ir/index.ts";
 import type { ModelSource } from "../witness/instance.ts";
 import { namesOf } from "./dimensions.ts";
+import { growProblem } from "./grow.ts";
 import { growthCandidates } from "./growth-candidates.ts";
 import { endText, limitText } from "./sized-types.ts";
 
@@ -25,10 +26,14 @@ function declarationText({ usesFlags }: ModelSource, names: readonly string[]): 
 export function exceededSizeText(source: ModelSource, limit: ExceededSize, end: End = "high"): string {
   const exceeds = `the run exceeds ${typeof limit === "string" ? limit : limitText(limit)}`;
   if (source.grow) return `${exceeds}, which \`grow\` cannot enlarge far enough; raise that limit`;
-  const names = growthCandidates(source);
   const words = wordsOfText(sizeText(limit, end));
+  const sizing = source.written.parameters
+    .map(({ name }) => name)
+    .filter((name) => words.some((word) => namesOf(source, name).has(word)))
+    .filter((name) => growProblem([name], source.written, source) === undefined);
+  const names = [...new Set([...growthCandidates(source), ...sizing])];
   const ifRule = `if it is a rule of your system, ${declarationText(source, [])}`;
-  if (!names.some((name) => words.some((word) => namesOf(source, name).has(word)))) {
+  if (sizing.length === 0) {
     const others = names.length > 0 ? `, with those of ${names.join(", ")} that do the same` : "";
     return `${exceeds}; if that limit only keeps the model small, make it a parameter and list it in \`grow\`${others}; ${ifRule}`;
   }

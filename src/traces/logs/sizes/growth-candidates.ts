@@ -5,17 +5,20 @@ import { type Declaration, type Name, namesIn, nodesIn, type Unit } from "../../
 import type { ModelSource } from "../witness/instance.ts";
 import { allChoiceDomainsOf, namesOf, variesWith } from "./dimensions.ts";
 import { growProblem } from "./grow.ts";
-import { isSizedBy, sizedTypesIn, storedTypesOf } from "./sized-types.ts";
+import { isSizedBy, sizedTypesIn } from "./sized-types.ts";
 
 const knownCandidates = new WeakMap<ModelSource, readonly string[]>();
 
-/** The parameters that a run may outgrow: `grow` can list them, and they size a type, a choice or a search limit. */
+/**
+ * The parameters that a run may outgrow: `grow` can list them, and they size a variable or a range of choices, or no behaviour
+ * reads them. That leaves out the size of a batch, which the sender reads and only a message stores.
+ */
 export const growthCandidates = (source: ModelSource): readonly string[] =>
   cached(knownCandidates, source, () => {
     const { unit, written } = source;
     const bounding = boundingParameters(unit);
-    const types = storedTypesOf(written).flatMap(sizedTypesIn);
-    const choices = allCodeIn(allChoiceDomainsOf(written));
+    const types = written.variables.flatMap(({ type }) => sizedTypesIn(type));
+    const choices = allCodeIn(allChoiceDomainsOf(written).filter(({ kind }) => kind === "range" || kind === "domain"));
     const isSize = (name: string): boolean =>
       types.some((type) => isSizedBy(type, namesOf(source, name)) || isSizedBy(type, namesOf(source, name), "low")) ||
       choices.some((code) => variesWith(source, code, { name }));
