@@ -35,6 +35,7 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
   "9312cc89/logs: conform accounts.spec accounts.jsonl --map map.mjs --strict": { flags: grow("Accounts", "Max") },
   "9312cc89/logs: conform counter.spec counter.jsonl --map map.mjs --strict": { flags: grow("Max") },
   "9312cc89/logs: conform counter.spec keys.jsonl --map map.mjs --strict": { flags: grow("Max") },
+  "39a60717/logs: conform order.spec a.jsonl b.jsonl --map order.map.ts": { flags: grow("MaxCents") },
   // The fixture also checks these logs against the models in `declared`, whose ranges have parameters.
   "9312cc89/logs: conform epochs.spec epochs.jsonl --map map.mjs --strict": { exit: 3 },
   "9312cc89/logs: conform inline-keys.spec inline-keys.jsonl --map map.mjs --strict": { exit: 3 },
