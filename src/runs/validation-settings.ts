@@ -27,6 +27,7 @@ export function validationSettings(
   const kept = settings.filter((setting) => {
     if (pinned.includes(settingName(setting))) return true;
     const [kind = "", name] = settingName(setting).split(".");
+    if (model.parameters.some((one) => !one.isImported && one.name === settingName(setting))) return false;
     return name !== undefined && !(countedFaults.includes(kind) && (name === "total" || name === "atOnce"));
   });
   // A budget can also add a fault that the model's text does not declare. Partitions and pauses only delay steps.

@@ -101,3 +101,21 @@ export const spanKey = ({ source, start, end }: Span): string => `${source.path}
 
 /** All identifier-like words in `text`, including those in comments and strings. */
 export const wordsOfText = (text: string): readonly string[] => text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu) ?? [];
+
+/** The words in `text`, and the qualified names that they may form: `Log.Peers.size` also gives `Log.Peers` and itself. */
+export function namesInText(text: string): readonly string[] {
+  const paths = text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*(?:\.[\p{L}_][\p{L}\p{M}\p{Nd}_]*)*/gu) ?? [];
+  return paths.flatMap((path) =>
+    path.split(".").flatMap((word, at, words) => (at === 0 ? word : [word, words.slice(0, at + 1).join(".")])),
+  );
+}
+
+/** The names to which the text at `span`, or a part of it, may refer. In the component `Log`, `Slots` is `Log.Slots`. */
+export const namesAt = (span: Span, text: string = spanText(span)): readonly string[] =>
+  namesInText(text).map((name) => span.component?.names.get(name) ?? name);
+
+/** `line 4`, or `line 4 of log.spec in Data` in the text of a component. */
+export function linePlace({ source, start, component }: Span): string {
+  const line = `line ${positionAt(source, start).line}`;
+  return component ? `${line} of ${source.path.replace(/^.*[\\/]/, "")} in ${component.name}` : line;
+}

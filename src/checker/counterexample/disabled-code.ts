@@ -1,5 +1,5 @@
 /** Tells whether a formula may depend on code that a configuration switches off, and be vacuous only for that reason. */
-import { spanText, wordsOfText } from "../../base/source/index.ts";
+import { namesAt } from "../../base/source/index.ts";
 import {
   type Action,
   allCodeIn,
@@ -17,8 +17,7 @@ type Code = ReturnType<typeof allCodeIn>[number];
 /** Lowering replaces a parameter with its value, so only the text shows it. A constant definition counts as one. */
 export const mentionsParameter = (model: Model, holder: CodeHolder): boolean =>
   allCodeIn(holder).some(
-    (code) =>
-      isExpr(code) && !readsState(code) && wordsOfText(spanText(code.span)).some((word) => model.namesValue?.(word)),
+    (code) => isExpr(code) && !readsState(code) && namesAt(code.span).some((word) => model.namesValue?.(word)),
   );
 
 /**

@@ -1,5 +1,5 @@
 /** Chooses the sizes that take walks one step beyond the bounds of a pass. */
-import { spanText, wordsOfText } from "../../base/source/index.ts";
+import { namesAt, spanText } from "../../base/source/index.ts";
 import { cached, distinct } from "../../base/support/index.ts";
 import {
   allCodeIn,
@@ -188,8 +188,7 @@ function isLowerLimit(name: string, { actions, constraints }: Model): boolean {
       const { operator, left, right } = condition;
       if (operator === "=" || operator === "!=") return false;
       const lower = operator.startsWith("<") === isPositive ? left : right;
-      const text = spanText(lower.span);
-      return lower.kind === "literal" && !text.includes("-") && wordsOfText(text).includes(name);
+      return lower.kind === "literal" && !spanText(lower.span).includes("-") && namesAt(lower.span).includes(name);
     }
     if (condition.kind === "apply") return isIn(condition.define.body, isPositive);
     if (condition.kind === "quantifier") return isIn(condition.body, isPositive);

@@ -1,5 +1,5 @@
 /** Lowers the model of a job with smaller values of its integer parameters and fault budgets. */
-import { type Span, spanText, wordsOfText } from "../../base/source/index.ts";
+import { namesAt, type Span } from "../../base/source/index.ts";
 import { canEnumerate, defaultSampleAbove, type Model, settingName, withSampling } from "../../language/ir/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import type { Machine } from "../interpreter/index.ts";
@@ -98,8 +98,7 @@ export class SmallerModels {
   }
 }
 
-const mentions = (span: Span | undefined, name: string): boolean =>
-  span !== undefined && wordsOfText(spanText(span)).includes(name);
+const mentions = (span: Span | undefined, name: string): boolean => span !== undefined && namesAt(span).includes(name);
 
 /** Whether the engine supports the model, and a search would not have to enumerate a range that walks sample. */
 const isSearchable = (model: Model): boolean =>
@@ -123,7 +122,7 @@ function dimensionsOf({ model, settings }: Job): Dimension[] {
   const { parameters, networks, faults } = model;
   const namesInValueOf = (name: string) => {
     const setting = settings.find((one) => settingName(one) === name);
-    return setting ? wordsOfText(spanText(setting.value.span)) : (model.namesUsedBy?.(name) ?? []);
+    return setting ? namesAt(setting.value.span) : (model.namesUsedBy?.(name) ?? []);
   };
   const count = { least: 1, raise: (value: number) => value + 1 };
   const capacity = { least: 3, raise: (value: number) => 3 * value };

@@ -3,14 +3,7 @@
  * that grows in each round, so a large configuration does not delay a small one, and none has to finish. They evaluate
  * only the properties that the parts belong to.
  */
-import {
-  type Diagnostic,
-  isAboutUnusedPart,
-  type Span,
-  spanKey,
-  spanText,
-  wordsOfText,
-} from "../../base/source/index.ts";
+import { type Diagnostic, isAboutUnusedPart, namesAt, type Span, spanKey, spanText } from "../../base/source/index.ts";
 import {
   type Configuration,
   coverageMarksOf,
@@ -99,7 +92,7 @@ function likeliestFirst(configurations: readonly Configuration[], job: Job, part
   const values = valuesOf(job);
   const { declarations } = job.program().models.get(job.model.name)!;
   const ranges = declarations.flatMap((node) => (node.kind === "process" && node.range?.span) || []);
-  const groups = [parts, ranges].map((spans) => new Set(spans.map(spanText).flatMap(wordsOfText)));
+  const groups = [parts, ranges].map((spans) => new Set(spans.flatMap((span) => namesAt(span))));
   const rankOf = ({ settings }: Configuration): number => {
     const raised = settings
       .filter((one) => mayBeLarger(spanText(one.value.span), values.get(settingName(one)) ?? "0"))

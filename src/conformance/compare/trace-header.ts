@@ -25,7 +25,7 @@ export function traceHeaderOf(
 ): HeaderLine {
   // A header holds only integers, booleans and names, and a library's records must not make it invalid.
   const constants = model.parameters.filter(
-    ({ name, shown, isImported }) => !bounding.has(name) && (!isImported || /^-?[\p{L}\p{N}_]+$/u.test(shown)),
+    ({ name, shown, isImported }) => !bounding.has(name) && (!isImported || /^-?[\p{L}\p{N}_.]+$/u.test(shown)),
   );
   const variables = model.processes.flatMap(({ name: kind, members }) => {
     const names = comparedVariables(model, kind, uncomparedOf(model, processes, kind)).map(({ name }) => name);

@@ -1,5 +1,5 @@
 /** Writes the types of a model as TypeScript types, in the representation of `Values`. */
-import type { Field, ProcessKind, Type } from "../../language/ir/index.ts";
+import type { Field, Model, ProcessKind, Type } from "../../language/ir/index.ts";
 
 export class TypeText {
   readonly #symmetric: (name: string) => string;
@@ -79,6 +79,12 @@ export const quoted = (text: string): string =>
   JSON.stringify(text).replace(controlCharacters, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 export const union = (texts: readonly string[]): string => [...new Set(texts)].join(" | ") || "never";
 export const nameOf = (kinds: readonly ProcessKind[]): string => union(kinds.map(({ name }) => `${name}["name"]`));
+
+/** The names that a file of generated types declares. The process `Log.Server` is in the namespace `Log`. */
+export const declaredNames = ({ name, processes }: Model): readonly string[] => [
+  name,
+  ...processes.map((process) => process.name.split(".")[0]!),
+];
 
 export const propertyKey = (name: string): string =>
   /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(name) ? name : quoted(name);

@@ -5,7 +5,16 @@
  */
 import type { Field, Model, ProcessKind } from "../../language/ir/index.ts";
 import { comparedVariables } from "./code/compared-fields.ts";
-import { controlCharacters, nameOf, property, quoted, TypeText, union } from "./type-text.ts";
+import {
+  controlCharacters,
+  declaredNames,
+  nameOf,
+  property,
+  propertyKey,
+  quoted,
+  TypeText,
+  union,
+} from "./type-text.ts";
 
 /** Further declarations for the generated file, and the types that they import from the package. */
 export interface Declarations {
@@ -15,7 +24,7 @@ export interface Declarations {
 
 /** `path` is the path by which the model file will be loaded. */
 export function kindTypes(model: Model, path: string, further?: Declarations): string {
-  const taken = new Set([model.name, ...model.processes.map(({ name }) => name)]);
+  const taken = new Set(declaredNames(model));
   /** Imports are renamed if the model itself uses their name. */
   const localName = (name: string) => (taken.has(name) ? `${name}Of` : name);
   const imported = (name: string) => (taken.has(name) ? `${name} as ${localName(name)}` : name);
@@ -43,8 +52,8 @@ class KindWriter {
   /** The symmetric types that are used. They become type parameters, because the code chooses their values. */
   readonly #open = new Set<string>();
   readonly #types = new TypeText((name) => {
-    this.#open.add(name);
-    return name;
+    this.#open.add(identifier(name));
+    return identifier(name);
   });
 
   constructor(model: Model, kind: ProcessKind, oneOrMany: string) {
@@ -96,27 +105,36 @@ class KindWriter {
       property("actions", union(actions)),
       property("nodes", `{ ${nodes.join("; ")} }`),
     ];
-    return `export interface ${name}${parameters} {\n${lines.map((line) => `  ${line};\n`).join("")}}\n`;
+    const text = `interface ${identifier(name)}${parameters} {\n${lines.map((line) => `  ${line};\n`).join("")}}\n`;
+    const dot = name.lastIndexOf(".");
+    if (dot < 0) return `export ${text}`;
+    // Inside the namespace `Log`, `Client` would mean `Log.Client`, so the interface stays outside.
+    const alias = `export type ${name.slice(dot + 1)}${parameters} = ${itself};`;
+    return `${text}export declare namespace ${name.slice(0, dot)} {\n  ${alias}\n}\n`;
   }
 
   /** The entry in the model's type. It accepts code with any values for the symmetric types. */
   implemented(): string {
     const { name } = this.#kind;
     const given = [...this.#open].map(() => "never").join(", ");
-    return `${name}: ${name}${given === "" ? "" : `<${given}>`}`;
+    return `${propertyKey(name)}: ${name}${given === "" ? "" : `<${given}>`}`;
   }
 
   /** Returns the interface's type parameter list, and its own name with those parameters applied. */
   #generic(): readonly [parameters: string, itself: string] {
     const types = [...this.#open];
-    if (types.length === 0) return ["", this.#kind.name];
-    return [`<${types.map((type) => `${type} = unknown`).join(", ")}>`, `${this.#kind.name}<${types.join(", ")}>`];
+    const name = identifier(this.#kind.name);
+    if (types.length === 0) return ["", name];
+    return [`<${types.map((type) => `${type} = unknown`).join(", ")}>`, `${name}<${types.join(", ")}>`];
   }
 
   #typed(type: string, who: string, fields: readonly Field[], isWritten: boolean): Message {
     return { type: quoted(type), rest: [`readonly ${who}`, ...this.#types.fields(fields, isWritten)].join("; ") };
   }
 }
+
+/** No name in a model contains `$`. */
+const identifier = (name: string): string => name.replaceAll(".", "$");
 
 const implemented: ReadonlySet<Model["actions"][number]["kind"]> = new Set(["action", "step", "handler"]);
 

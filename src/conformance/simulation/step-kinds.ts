@@ -44,7 +44,7 @@ function kindOf({ what, sent, isInterrupted }: RunEvent): string | undefined {
 }
 
 /** Names of nodes, clients and values usually contain digits, and roles such as `Leader` do not. */
-const isEnumValue = (text: string): boolean => /^\p{L}+$/u.test(text);
+const isEnumValue = (text: string): boolean => /^[\p{L}.]+$/u.test(text);
 
 function changeOf(old: unknown, now: unknown): string | number | boolean {
   if (typeof old === "number" && typeof now === "number") return Math.max(-2, Math.min(2, Math.round(now - old)));

@@ -1,7 +1,7 @@
 /** Generates the TypeScript type of a model's `system`, so that a wrong handler fails to compile. */
 import { cached } from "../../base/support/index.ts";
 import type { Action, Model, Type, Variable } from "../../language/ir/index.ts";
-import { type Declarations, parametersOf, property, quoted, TypeText, union } from "../compare/index.ts";
+import { type Declarations, declaredNames, parametersOf, property, quoted, TypeText, union } from "../compare/index.ts";
 import { isTime } from "./binding.ts";
 import {
   canHoldEvents,
@@ -131,8 +131,8 @@ class Names {
   readonly #taken: Set<string>;
   readonly #symmetric = new Map<string, string>();
 
-  constructor({ name, processes }: Model) {
-    this.#taken = new Set([name, ...processes.map((process) => process.name)]);
+  constructor(model: Model) {
+    this.#taken = new Set(declaredNames(model));
   }
 
   fresh(wanted: string): string {

@@ -6,10 +6,11 @@
 
 import { positionAt } from "../../base/source/index.ts";
 import type { PartProfile, Profile } from "../../checker/search/index.ts";
-import type { Action, Model, Network, Variable } from "../../language/ir/index.ts";
+import type { Action, Model, Variable } from "../../language/ir/index.ts";
 import { type StatisticsRow, statisticsTable } from "./text/columns.ts";
 import { count, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
+import { networkName } from "./verdict/network-name.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
 
 /** Returns a name such as `Server.timeout`, with the line number appended if several actions share it. */
@@ -20,9 +21,6 @@ export function qualifiedName(action: Action, model: Model): string {
 }
 
 const variableName = ({ process, name }: Variable): string => (process ? `${process.name}.${name}` : name);
-
-const networkName = ({ id }: Network, model: Model): string =>
-  model.networks.length > 1 ? `network ${id + 1}` : "network";
 
 function totalSeconds({ actions, properties, storing }: Profile): number {
   return [...actions, ...properties].reduce((sum, { seconds }) => sum + seconds, storing);

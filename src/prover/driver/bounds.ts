@@ -4,7 +4,7 @@
  * does any bound: an endless run may exceed them all. A network's capacity is no such bound, since a proof never relies
  * on it.
  */
-import { type Diagnostic, spanText, wordsOfText } from "../../base/source/index.ts";
+import { type Diagnostic, namesAt, spanText } from "../../base/source/index.ts";
 import { distinct } from "../../base/support/index.ts";
 import { oneLine } from "../../checker/counterexample/index.ts";
 import {
@@ -97,7 +97,7 @@ function liftingOrder(bounds: readonly Expr[], start: readonly string[], model: 
 /** The parameters that a condition reads, and that have one value in the proof. */
 function fixedParametersIn(condition: Expr, { parameters }: Sizes) {
   const domains = condition.kind === "quantifier" ? condition.binders.map(({ domain }) => domain) : [];
-  const words = [condition, ...domains].flatMap(sizeSpansIn).flatMap((span) => wordsOfText(spanText(span)));
+  const words = [condition, ...domains].flatMap(sizeSpansIn).flatMap((span) => namesAt(span));
   return parameters.flatMap((one) => (one.kind === "fixed" && words.includes(one.name) ? one : []));
 }
 

@@ -4,7 +4,7 @@
  * values; the interpreter takes every step, so a wrong proposal cannot make wrong code pass.
  */
 
-import { positionAt, type Span } from "../../base/source/index.ts";
+import { linePlace, type Span } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
 import {
   type Attempt,
@@ -445,8 +445,7 @@ function ifSupported<Result>(solve: () => Result): Result | undefined {
   }
 }
 
-const nameOf = ({ local, domain: { span } }: Binder): string =>
-  `\`${local.name}\` (line ${positionAt(span.source, span.start).line})`;
+const nameOf = ({ local, domain: { span } }: Binder): string => `\`${local.name}\` (${linePlace(span)})`;
 
 const unsolvedText = (binder: Binder | undefined): string =>
   `${binder ? `the choice of ${nameOf(binder)}` : "an earlier choice"} has too many values to try, and does not follow from the observed values; log or show the chosen value`;

@@ -168,7 +168,7 @@ function parseVariables(texts: readonly string[]) {
   const pairs = new Map<string, string>();
   const diagnostics: Diagnostic[] = [];
   for (const text of texts) {
-    const [, variable, name] = /^\s*([\p{L}_][\p{L}\p{N}_]*)\s*=\s*([\p{L}_$][\p{L}\p{N}_$]*)\s*$/u.exec(text) ?? [];
+    const [, variable, name] = /^\s*([\p{L}_][\p{L}\p{N}_.]*)\s*=\s*([\p{L}_$][\p{L}\p{N}_$]*)\s*$/u.exec(text) ?? [];
     if (variable === undefined || name === undefined)
       diagnostics.push({
         rule: "usage",

@@ -132,7 +132,7 @@ async function recordedCodeOf(wanted: string, request: CodeRequest, host: Host):
 async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
   const programs: { [kind: string]: Processes[string] } = {};
   for (const text of request.run) {
-    const [, kind, command = ""] = /^\s*([\p{L}_][\p{L}\p{N}_]*)\s*=(.*)$/su.exec(text) ?? [];
+    const [, kind, command = ""] = /^\s*([\p{L}_][\p{L}\p{N}_.]*)\s*=(.*)$/su.exec(text) ?? [];
     const program = programIn(".", command);
     if (kind === undefined || !program)
       return usage(

@@ -63,12 +63,16 @@ export class BoundNames {
   }
 
   ofNetwork(network: Network): Bound {
-    return cached(this.#byCause, network, () =>
+    const { span, capacity, capacitySetting } = network;
+    return cached(this.#byCause, network, () => {
       // A model that declares no network has a default one, whose span is that of its first message.
-      spanText(network.span).startsWith("network")
-        ? this.#named([capacitySpanIn(network.span)], network.span)
-        : this.#interned(`the default network's capacity of ${network.capacity}${inComponent(network.span)}`, []),
-    );
+      const limits = spanText(span).startsWith("network") ? [capacitySpanIn(span)] : [];
+      if (span.component && this.#parametersIn(limits).length === 0)
+        return this.#interned(`${capacitySetting} = ${capacity}`, []);
+      return limits.length > 0
+        ? this.#named(limits, span)
+        : this.#interned(`the default network's capacity of ${capacity}`, []);
+    });
   }
 
   /** The only comparisons with a number among the conditions of a fault are its `total` and its `atOnce`. */

@@ -10,7 +10,9 @@ const maxSizes = 3;
  * not raised instead: the numbers of processes first, and fault budgets before the remaining parameters.
  */
 export function sizesToGrow({ job: { model }, verdict, beyondBounds }: JobResult): readonly string[] {
-  const sizes = sizesOf(model).map(({ name }) => name);
+  // After `with { Slots = MaxEpoch }`, the size to grow is `MaxEpoch`.
+  const bound = model.parameters.flatMap(({ name, boundTo }) => (boundTo?.length ? name : []));
+  const sizes = sizesOf(model).flatMap(({ name }) => (bound.includes(name) ? [] : name));
   const cutting = parametersThatCut(model, verdict.statistics).filter((name) => sizes.includes(name));
   if (!beyondBounds || cutting.length === 0) return cutting;
   const isOpen = (name: string): boolean =>

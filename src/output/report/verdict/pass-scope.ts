@@ -15,6 +15,7 @@ import {
 } from "../../../language/ir/index.ts";
 import { nounsOfFault } from "../text/fault-names.ts";
 import { count, plural } from "../text/numbers.ts";
+import { networkName } from "./network-name.ts";
 
 /**
  * The names of the properties that hold, with the model's own before the axioms of theories, and of the `reachable` and
@@ -102,9 +103,10 @@ function budgetText({ kind, total, atOnce, who, isPartial }: Fault): string {
   return atOnce === undefined ? `unlimited ${nouns[1]}` : `at most ${plural(atOnce, ...nouns)} at once`;
 }
 
-function capacityText({ id, capacity, each, handshake }: Network, { networks }: Model): string | undefined {
+function capacityText(network: Network, model: Model): string | undefined {
+  const { capacity, each, handshake } = network;
   if (capacity === undefined || handshake) return undefined;
-  const where = `${each ? " per channel" : ""}${networks.length > 1 ? ` on network ${id + 1}` : ""}`;
+  const where = `${each ? " per channel" : ""}${model.networks.length > 1 ? ` on ${networkName(network, model)}` : ""}`;
   return `at most ${plural(capacity, "message")} in flight${where}`;
 }
 

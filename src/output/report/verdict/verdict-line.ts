@@ -14,6 +14,7 @@ import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText, statesText } from "../text/statistics.ts";
 import { displayWidth, wrap } from "../text/width.ts";
+import { networkName } from "./network-name.ts";
 import { environmentTexts } from "./pass-scope.ts";
 
 const parameterTexts = ({ parameters }: Model): readonly string[] =>
@@ -51,10 +52,7 @@ export function compactBoundsText(model: Model, statistics: Pick<Statistics, "cu
   });
   const networks = model.networks
     .filter(({ capacity, handshake }) => capacity !== undefined && !handshake)
-    .map(
-      ({ id, capacity, each }) =>
-        `network${model.networks.length > 1 ? ` ${id + 1}` : ""} ≤ ${capacity}${each ? " each" : ""}`,
-    );
+    .map((network) => `${networkName(network, model)} ≤ ${network.capacity}${network.each ? " each" : ""}`);
   return withCutSteps([...parameterTexts(model), ...faults, ...networks], statistics);
 }
 

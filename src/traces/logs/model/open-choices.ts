@@ -3,7 +3,7 @@
  * without a condition, such as the throw of a die, is behaviour and keeps its values.
  */
 
-import { spanText, wordsOfText } from "../../../base/source/index.ts";
+import { namesAt } from "../../../base/source/index.ts";
 import {
   allCodeIn,
   type Binder,
@@ -24,8 +24,7 @@ import { constantOf, isSizedBy, sizedTypesIn, storedTypesOf } from "../sizes/siz
 import { extendedMembers, extensionOf } from "./further-members.ts";
 
 /** Whether one of `names` sets the end of a range. */
-const isSetBy = (end: Expr, names: ReadonlySet<string>): boolean =>
-  wordsOfText(spanText(end.span)).some((name) => names.has(name));
+const isSetBy = (end: Expr, names: ReadonlySet<string>): boolean => namesAt(end.span).some((name) => names.has(name));
 
 /** Marks the choices that `withWidenedChoices` would extend as open, so that a value beyond one raises a bound. */
 export function withOpenChoices(model: OpenModel, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {

@@ -1,20 +1,20 @@
 /** Says why a run that exceeds a size of its model is undecided, and which declaration would decide it. */
 import { shellQuote } from "../../../base/options/index.ts";
-import { spanText, wordsOfText } from "../../../base/source/index.ts";
+import { namesAt, namesInText } from "../../../base/source/index.ts";
 import { declaredSizeOf, type End, type Expr, type Type } from "../../../language/ir/index.ts";
 import type { ModelSource } from "../witness/instance.ts";
 import { namesOf } from "./dimensions.ts";
 import { growProblem } from "./grow.ts";
 import { growthCandidates } from "./growth-candidates.ts";
-import { endText, limitText } from "./sized-types.ts";
+import { limitText, namesOfEnd } from "./sized-types.ts";
 
 /** A declared type, the domain of a choice, or the source text of a limit. */
 export type ExceededSize = Type | Expr | string;
 
-function sizeText(limit: ExceededSize, end: End): string {
-  if (typeof limit === "string") return limit;
-  if (!("span" in limit)) return endText(limit, end);
-  return limit.kind === "domain" && declaredSizeOf(limit.of) ? endText(limit.of, end) : spanText(limit.span);
+function namesOfSize(limit: ExceededSize, end: End): readonly string[] {
+  if (typeof limit === "string") return namesInText(limit);
+  if (!("span" in limit)) return namesOfEnd(limit, end);
+  return limit.kind === "domain" && declaredSizeOf(limit.of) ? namesOfEnd(limit.of, end) : namesAt(limit.span);
 }
 
 function declarationText({ usesFlags }: ModelSource, names: readonly string[]): string {
@@ -26,8 +26,9 @@ function declarationText({ usesFlags }: ModelSource, names: readonly string[]): 
 export function exceededSizeText(source: ModelSource, limit: ExceededSize, end: End = "high"): string {
   const exceeds = `the run exceeds ${typeof limit === "string" ? limit : limitText(limit)}`;
   if (source.grow) return `${exceeds}, which \`grow\` cannot enlarge far enough; raise that limit`;
-  const words = wordsOfText(sizeText(limit, end));
+  const words = namesOfSize(limit, end);
   const sizing = source.written.parameters
+    .filter(({ boundTo }) => !boundTo?.length)
     .map(({ name }) => name)
     .filter((name) => words.some((word) => namesOf(source, name).has(word)))
     .filter((name) => growProblem([name], source.written, source) === undefined);

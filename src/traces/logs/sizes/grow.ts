@@ -1,5 +1,5 @@
 /** Interprets `grow`, the list of the parameters that may take larger values to fit a run. */
-import { closest, spanText, wordsOfText } from "../../../base/source/index.ts";
+import { closest, namesAt } from "../../../base/source/index.ts";
 import { declaredSizeOf, type Model, settingName, usedImports } from "../../../language/ir/index.ts";
 import { namesIn } from "../../../language/syntax/index.ts";
 import type { ModelSource } from "../witness/instance.ts";
@@ -22,7 +22,7 @@ export function growProblem(grow: unknown, model: Model, source?: Definitions): 
 function processProblem(grow: readonly string[], { processes }: Model, source?: Definitions): string | undefined {
   for (const kind of processes) {
     const size = declaredSizeOf(kind)?.size;
-    const words = size ? wordsOfText(spanText(size)) : [];
+    const words = size ? namesAt(size) : [];
     const name = grow.find((one) =>
       words.some((word) => (source ? namesDerivedFrom(source, one).has(word) : word === one)),
     );
@@ -32,9 +32,11 @@ function processProblem(grow: readonly string[], { processes }: Model, source?: 
   return undefined;
 }
 
-/** The unqualified name of a parameter, and those of the parameters, defines and types that are computed from it. */
+/** The declared name of a parameter, and those of the parameters, defines and types that are computed from it. */
 export function namesDerivedFrom({ unit, settings = [] }: Definitions, parameter: string): ReadonlySet<string> {
-  const names = new Set([parameter.split(".").at(-1)!]);
+  const isOwn = unit.declarations.some((node) => node.kind === "param" && node.name.text === parameter);
+  // The theory `Terms` declares `Terms.MaxTerm` as `MaxTerm`.
+  const names = new Set([isOwn ? parameter : parameter.split(".").at(-1)!]);
   const values = new Map(settings.map((one) => [settingName(one), one.value]));
   const declarations = [...unit.declarations, ...usedImports(unit).keys()].flatMap((node) =>
     node.kind === "param" || node.kind === "define" || node.kind === "type"

@@ -23,6 +23,7 @@ export const growthCandidates = (source: ModelSource): readonly string[] =>
       types.some((type) => isSizedBy(type, namesOf(source, name)) || isSizedBy(type, namesOf(source, name), "low")) ||
       choices.some((code) => variesWith(source, code, { name }));
     return written.parameters
+      .filter(({ boundTo }) => !boundTo?.length)
       .map(({ name }) => name)
       .filter((name) => growProblem([name], written, source) === undefined)
       .filter((name) => isSize(name) || (bounding.has(name) && !isOnlyInProperties(unit, name)));

@@ -1,5 +1,5 @@
 /** Finds and names the types that have a declared range, capacity or number of members. */
-import { positionAt, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+import { linePlace, namesAt, type Span, spanText } from "../../../base/source/index.ts";
 import {
   declaredSizeOf,
   type End,
@@ -52,13 +52,18 @@ export function endText(type: Type, end: End = "high"): string {
     : "";
 }
 
+/** The names in a type's size, or in the given end of its range. */
+export function namesOfEnd(type: Type, end: End): readonly string[] {
+  const declared = declaredSizeOf(type);
+  return declared ? namesAt(declared.size, endText(type, end)) : [];
+}
+
 /** Whether one of `names` occurs in a type's size, or in the given end of its range. */
 export const isSizedBy = (type: Type, names: Pick<ReadonlySet<string>, "has">, end: End = "high"): boolean =>
-  wordsOfText(endText(type, end)).some((word) => names.has(word));
+  namesOfEnd(type, end).some((word) => names.has(word));
 
 /** Names a part of the model by its source text and line. */
-export const quoted = (span: Span): string =>
-  `\`${spanText(span).replace(/\s+/g, " ")}\` (line ${positionAt(span.source, span.start).line})`;
+export const quoted = (span: Span): string => `\`${spanText(span).replace(/\s+/g, " ")}\` (${linePlace(span)})`;
 
 /** Names a declared type, or a domain. */
 export const limitText = (limit: Type | Expr): string =>

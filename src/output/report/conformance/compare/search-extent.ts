@@ -4,6 +4,7 @@
  */
 
 import { type OptionSyntax, valueText } from "../../../../base/options/index.ts";
+import { settingsByFlag } from "../../../../checker/driver/index.ts";
 import type {
   Bound,
   ComparisonOutcome,
@@ -122,11 +123,9 @@ export function emptySearchReason(
 }
 
 function settingsText(settings: RaisedSettings, syntax: OptionSyntax): string {
-  const entries = Object.entries(settings);
-  const isBudget = (name: string) => name.includes(".");
-  return syntax === "flags"
-    ? entries.map(([name, value]) => `${isBudget(name) ? "--fault" : "--set"} ${name}=${value}`).join(" ")
-    : `set: ${valueText(settings)}`;
+  if (syntax !== "flags") return `set: ${valueText(settings)}`;
+  const { set, fault } = settingsByFlag(Object.entries(settings).map(([name, value]) => `${name}=${value}`));
+  return [...set.map((text) => `--set ${text}`), ...fault.map((text) => `--fault ${text}`)].join(" ");
 }
 
 /** The `raise` field of the JSON report and of the library's error. */
