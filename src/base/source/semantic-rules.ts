@@ -162,7 +162,7 @@ export const semanticRules = {
   "old-outside-step": {
     title: "`old` is used outside a step",
     explanation:
-      "`old(e)` is the value of e before the step. An invariant or a definition refers to a single state, so it has no previous value. Use a `step invariant` instead.",
+      "`old(e)` is the value of e before the step. An invariant or a definition refers to a single state, so it has no previous value. Use a `step invariant` for what holds of every step, or `reachable` for what holds of some step.",
   },
   "parameter-range": {
     title: "Invalid parameter value",

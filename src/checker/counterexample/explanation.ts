@@ -212,15 +212,16 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
 
 function explainWitness(claim: Property, trace: Trace, machine: Machine): Explanation {
   const scope = { bindings: new Map() };
-  const evidence = evidenceOf(machine, { expression: claim.formula, scope }, true, lastState(trace), undefined);
+  const old = claim.isStepClaim && stateBeforeLast(trace);
+  const evidence = evidenceOf(machine, { expression: claim.formula, scope }, true, lastState(trace), old);
   return {
     ...headingFields(claim, "is reached"),
     isWitness: true,
     ...traceFields(trace, machine),
-    origins: originsOf(evidence, trace, trace.steps.length, false, machine),
+    origins: originsOf(evidence, trace, trace.steps.length, old !== undefined, machine),
     relevantMessages: relevantMessages(claim.formula, trace, machine),
     relevantState: relevantState(claim, trace, machine),
-    reason: explainValue(machine, claim.formula, true, lastState(trace), undefined, scope),
+    reason: explainValue(machine, claim.formula, true, lastState(trace), old, scope),
     blocked: [],
   };
 }
@@ -267,7 +268,8 @@ function originsInProperty(failing: Span, trace: Trace, machine: Machine): Origi
   for (const { property, formula, failure } of failingProperties(trace, machine)) {
     if (!inside(failure.span, failing)) continue;
     const whole = { expression: formula, scope: { bindings: new Map() } };
-    return originsOf([whole], trace, trace.steps.length, property.kind === "step invariant", machine);
+    const isOfStep = property.kind === "step invariant" || "isStepClaim" in property;
+    return originsOf([whole], trace, trace.steps.length, isOfStep, machine);
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 /** Converts the violations that a search reports into findings, each with its property and a trace. */
 
 import { assert, type Supervisor } from "../../base/support/index.ts";
-import type { Model } from "../../language/ir/index.ts";
+import { isStepProperty, type Model } from "../../language/ir/index.ts";
 import { type Finding, reorder, type Trace } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import type { Violation } from "../search/index.ts";
@@ -30,9 +30,7 @@ export function findingOf(violation: Violation<State, Step, Label, Failure>, { m
 /** Reorders the steps of a finding so that they are easier to follow, as far as the limits allow. */
 export async function reordered(finding: Finding, machine: Machine, watch: Supervisor): Promise<Finding> {
   if (!("trace" in finding) || !finding.trace) return finding;
-  const isOfStep =
-    finding.kind === "violated" &&
-    (finding.property.kind === "step invariant" || finding.property.kind === "refinement");
+  const isOfStep = finding.kind === "violated" && isStepProperty(finding.property);
   return { ...finding, trace: await watch.bestOf(reorder(finding.trace, machine, isOfStep ? 1 : 0)) };
 }
 

@@ -3,6 +3,7 @@
  * separate pass so that instrumentation does not slow down the search.
  */
 
+import { isStepProperty } from "../../language/ir/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import { withSufficientCapacity } from "../engine/index.ts";
 import { asSearchable, type Machine } from "../interpreter/index.ts";
@@ -28,11 +29,11 @@ export async function profile(
   const { model } = machine;
   const searchable = asSearchable(machine);
   watch.enter("profile");
-  const kinds = model.properties.map(({ kind }) => kind);
+  const properties = [...model.properties.keys()];
   const options = {
     ...extentOf(verdict, request.continue),
-    properties: [...kinds.keys()],
-    stepProperties: [...kinds.keys()].filter((at) => kinds[at] === "step invariant" || kinds[at] === "refinement"),
+    properties,
+    stepProperties: properties.filter((at) => isStepProperty(model.properties[at]!)),
     stepsOnly: request.stepsOnly,
     memoryBytes: memoryFor(request, watch.environment),
     watch,

@@ -1,5 +1,5 @@
 /** Decides whether a model reaches at least one of some `reachable` claims, without checking anything else. */
-import { bool, type Expr, type Model, type Property } from "../../language/ir/index.ts";
+import type { Model, Property } from "../../language/ir/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
@@ -16,10 +16,7 @@ export async function reachesAny(
   claims: readonly [Property, ...Property[]],
   watch: CheckerSupervisor,
 ): Promise<boolean | undefined> {
-  const [{ span, formula: first }] = claims;
-  const operands = claims.map(({ formula }) => formula);
-  const operand: Expr = claims.length === 1 ? first : { kind: "logic", operator: "or", operands, type: bool, span };
-  const searched: Model = { ...model, properties: [denialOf(claims[0], operand)] };
+  const searched: Model = { ...model, properties: claims.map((claim) => denialOf(claim)) };
   const engine = limitsOf(searched).length > 0 ? "interpreter" : "compiled";
   const request = { engine, maxStates: maxStates[engine], deadlock: false, exact: false, workers: 1 } as const;
   // A model error also ends the search. It is then repeated, and continues past all errors.

@@ -3,7 +3,7 @@
  * a search of its own, so it is built only for a claim that the user names.
  */
 
-import { bool, type Expr, type Property } from "../../language/ir/index.ts";
+import { bool, type Property } from "../../language/ir/index.ts";
 import type { Finding, Trace } from "../counterexample/index.ts";
 import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
@@ -28,11 +28,11 @@ export const witnessesOf = ({ job: { model }, verdict }: JobResult): readonly Fi
 export const namedClaims = ({ model, isNarrowedByUser, member }: Job): readonly Property[] =>
   isNarrowedByUser && member.length === 0 ? model.properties.filter(({ kind }) => kind === "reachable") : [];
 
-/** Returns the invariant that `formula` is never true. A search for it ends at the first state in which it is. */
-export const denialOf = (claim: Property, formula: Expr = claim.formula): Property => ({
+/** Returns the invariant that the claim is never true. A search for it ends at the first state or step in which it is. */
+export const denialOf = ({ isStepClaim, ...claim }: Property): Property => ({
   ...claim,
-  kind: "invariant",
-  formula: { kind: "not", operand: formula, type: bool, span: claim.span },
+  kind: isStepClaim ? "step invariant" : "invariant",
+  formula: { kind: "not", operand: claim.formula, type: bool, span: claim.span },
 });
 
 /** The share of a time limit that these searches get before the main one, which may leave them none. */

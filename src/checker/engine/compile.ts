@@ -9,6 +9,7 @@ import {
   coverageMarksOf,
   cuttingBoundsOf,
   type Expr,
+  isStepProperty,
   redelivers,
   withoutConclusionMarks,
   withoutNetworkMarks,
@@ -34,7 +35,7 @@ import { atomsFunction, type LabelTables, relabelIfStuttering, setLabel } from "
 import type { Layout } from "./layout/layout.ts";
 import { hasTooManyForgeries } from "./limits.ts";
 import { ReceiverIndex } from "./network/receivers.ts";
-import { compileProperties, isStepProperty, selectedProperties, withStutteringMarks } from "./properties.ts";
+import { compileProperties, selectedProperties, withStutteringMarks } from "./properties.ts";
 import { defineOrbits } from "./symmetry/representatives.ts";
 import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, i64, local, ret } from "./wasm/instructions.ts";

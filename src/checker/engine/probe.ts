@@ -11,6 +11,7 @@
 import { assert } from "../../base/support/index.ts";
 import {
   type DeadData,
+  isStepProperty,
   randomCount,
   randomsPerSampler,
   type Sort,
@@ -22,7 +23,6 @@ import { randomKeys } from "./code/keys.ts";
 import { compile } from "./compile.ts";
 import type { Layout } from "./layout/layout.ts";
 import { viewLayoutOf } from "./layout/views.ts";
-import { isStepProperty } from "./properties.ts";
 import { defineWalkLoop, importWalkFunctions, type WalkExports, type WalkImports } from "./walks/loop.ts";
 import { field, type WalkMemory } from "./walks/memory.ts";
 import { call, i32 } from "./wasm/instructions.ts";

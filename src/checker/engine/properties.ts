@@ -1,5 +1,5 @@
 /** Generates a function for each property, and the two functions that check all properties of a state or a step. */
-import type { Model, Property } from "../../language/ir/index.ts";
+import { isStepProperty, type Model, type Property } from "../../language/ir/index.ts";
 import { checkImplications } from "./actions/coverage-marks.ts";
 import { type CompiledModel, type ImageBuffer, needsDeadData } from "./code/compiled-model.ts";
 import { holds } from "./code/evaluate.ts";
@@ -31,9 +31,6 @@ export interface CompiledProperties
   readonly cacheFlags: readonly number[];
 }
 
-/** Whether a property constrains steps rather than states. */
-export const isStepProperty = ({ kind }: Property): boolean => kind === "step invariant" || kind === "refinement";
-
 /** `wanted` holds the indices of the properties to check (default: all). */
 export const selectedProperties = (model: Model, wanted: readonly number[] | undefined): readonly Numbered[] =>
   [...model.properties.entries()].filter(([position]) => wanted?.includes(position) ?? true);
@@ -51,10 +48,10 @@ export function compileProperties(
   const images = new Map<number, ImageBuffer>();
   const cacheFlags: number[] = [];
   const stateFunctions = ofStates.map((numbered) => stateProperty(unit, states, numbered));
-  const stepInvariants = unit.deadData ? ofSteps.filter(([, { kind }]) => kind === "step invariant") : [];
-  const stateChecks = [...stateFunctions, ...stepInvariants.map((numbered) => stateProperty(unit, states, numbered))];
+  const stepFormulas = unit.deadData ? ofSteps.filter(([, { kind }]) => kind !== "refinement") : [];
+  const stateChecks = [...stateFunctions, ...stepFormulas.map((numbered) => stateProperty(unit, states, numbered))];
   // The delivery of a removed envelope may be the only step that makes an antecedent true.
-  const marked = unit.deadData?.elided.length ? [...ofStates, ...stepInvariants] : ofStates;
+  const marked = unit.deadData?.elided.length ? [...ofStates, ...stepFormulas] : ofStates;
   const stepFunctions = ofSteps.map(([position, property]) => {
     if (property.kind !== "refinement") return stepProperty(unit, states, [position, property]);
     const compiled = refinementFunction(unit, layout, states, property, position);
@@ -125,6 +122,7 @@ const implicationsOf = ({ marks }: Compilation, properties: readonly Numbered[])
 /**
  * Generates a function of a state's cells that checks an invariant or a `reachable` property. For a step invariant, it
  * checks that steps which change only dead data are allowed, because their removal makes them look like stuttering.
+ * For a claim about a step, it checks that such steps do not meet it.
  */
 function stateProperty(unit: Compilation, states: States, [position, property]: Numbered): PropertyFunction {
   const { runtime } = unit;
@@ -138,9 +136,9 @@ function stateProperty(unit: Compilation, states: States, [position, property]: 
   const report = (callback: number): Code => [call(callback, i32.const(position)), notPassed];
   const memoized = (code: () => Code, prologue: Code = []): PropertyFunction =>
     memoize(routine, [state], () => routine.trying(code, report(runtime.failed)), [prologue, findWords]);
-  if (property.kind === "step invariant") {
+  if (isStepProperty(property)) {
     const abandon = [call(runtime.crowded, i32.const(needsDeadData)), notPassed];
-    const check = () => when(i32.eqz(holds(property.formula, scope)), abandon);
+    const check = () => when(isDecisive(property, scope), abandon);
     return memoize(routine, [state], () => routine.trying(check, abandon), findWords);
   }
   if (property.kind === "invariant")
@@ -151,25 +149,34 @@ function stateProperty(unit: Compilation, states: States, [position, property]: 
   return { ...memoized(() => when(holds(property.formula, scope), reached), when(isSettled, passed)), isSettled };
 }
 
+/** Whether a step invariant is false, or a claim about a step is true. */
+const isDecisive = ({ formula, isStepClaim }: Property, scope: Scope): Code =>
+  isStepClaim ? holds(formula, scope) : i32.eqz(holds(formula, scope));
+
 /**
- * Generates a function that checks a step invariant on the step from `cur` to `next`. It means □[P]_vars, so a
- * stuttering step satisfies it.
+ * Generates a function that checks a step invariant or a claim on the step from `cur` to `next`. A stuttering step
+ * satisfies the invariant, which means □[P]_vars, and does not meet the claim.
  */
 function stepProperty(unit: Compilation, states: States, [position, property]: Numbered): PropertyFunction {
   const { runtime } = unit;
   const { routine, scope } = stepRoutine(unit, states, `property ${position} ${property.name}`, ["i32"]);
   const isStuttering = stutters(routine, states.next, states.past);
   // Do not cache the result for a stuttering step. A real step might match it in all the cells that the formula reads.
-  const ifChanged = (callback: number): Code => [
-    when(i32.eqz(isStuttering), call(callback, i32.const(position))),
+  const ifChanged = (callback: number, first: Code = []): Code => [
+    when(i32.eqz(isStuttering), [first, call(callback, i32.const(position))]),
     notPassed,
   ];
-  return memoize(routine, statesOfStep(runtime, scope), () =>
-    routine.trying(
-      () => when(i32.eqz(holds(property.formula, scope)), ifChanged(runtime.violated)),
-      ifChanged(runtime.failed),
-    ),
-  );
+  const memoized = (decided: Code, prologue?: Code): PropertyFunction => {
+    const check = () => routine.trying(() => when(isDecisive(property, scope), decided), ifChanged(runtime.failed));
+    return memoize(routine, statesOfStep(runtime, scope), check, prologue);
+  };
+  if (!property.isStepClaim) return memoized(ifChanged(runtime.violated));
+  const known = unit.module.global("i32");
+  const isSettled = global.get(known);
+  return {
+    ...memoized(ifChanged(runtime.reached, global.set(known, i32.const(1))), when(isSettled, passed)),
+    isSettled,
+  };
 }
 
 interface StartedRoutine {

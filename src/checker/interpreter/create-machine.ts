@@ -74,11 +74,11 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     return refinement;
   };
 
-  /** □[P]_vars: a stuttering step satisfies every step invariant. */
-  const stepHolds = (formula: Expr, state: State, old: State): Evaluation => {
+  /** A stuttering step satisfies every step invariant, as in □[P]_vars, and meets no claim. */
+  const ofStep = (formula: Expr, state: State, old: State, ifStuttering: boolean): Evaluation => {
     const result = evaluateIn(formula, state, old);
-    if ("value" in result && result.value) return result;
-    return isStuttering(universe, stored(old), stored(state)) ? { value: true } : result;
+    if ("value" in result && result.value === ifStuttering) return result;
+    return isStuttering(universe, stored(old), stored(state)) ? { value: ifStuttering } : result;
   };
 
   // A check starts several searches, and each needs the initial states. An observer must see them computed.
@@ -112,8 +112,9 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     evaluate: evaluateIn,
     property: (property, state, old) => {
       if (property.abstraction) return refinementOf(property).holds(state, old);
+      if (property.isStepClaim) return old ? ofStep(property.formula, state, old, false) : { value: false };
       const isOfStep = property.kind === "step invariant" && old !== undefined;
-      return isOfStep ? stepHolds(property.formula, state, old) : evaluateIn(property.formula, state);
+      return isOfStep ? ofStep(property.formula, state, old, true) : evaluateIn(property.formula, state);
     },
     image: (property) => refinementOf(property),
     fits: ({ action, self, honest, needsForgery, where }, label) =>

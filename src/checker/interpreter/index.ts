@@ -11,6 +11,7 @@ export { createMachine } from "./create-machine.ts";
 export { readsPast } from "./expressions/memoize.ts";
 export type { Observer } from "./expressions/observer.ts";
 export { IncrementalEvaluator } from "./incremental-evaluator.ts";
+export { meetsClaim } from "./inspection/claims.ts";
 export type { Forged } from "./inspection/forgeries.ts";
 export { type Assignment, Inspector, type Moment, type Question, type Source } from "./inspector.ts";
 export type * from "./machine.ts";

@@ -151,23 +151,24 @@ export class Dependencies {
 }
 
 /**
- * The formulas that judge each step: constraints, step invariants and refinement mappings. All groups that can change
- * one of them depend on each other, so the reduction keeps the order of their steps.
+ * The formulas that judge each step: constraints, step invariants, claims about a step and refinement mappings. All
+ * groups that can change one of them depend on each other, so the reduction keeps the order of their steps.
  */
 function stepTestsOf(analysis: Analysis): readonly Test[] {
   const { constraints, properties } = analysis.machine.model;
   const formulasOf = (wanted: string) => properties.filter(({ kind }) => kind === wanted).map(({ formula }) => formula);
   return [
     ...[...constraints, ...formulasOf("step invariant")].flatMap((formula) => partsOfFormula(analysis, formula, false)),
+    ...properties.flatMap(({ formula, isStepClaim }) => (isStepClaim ? partsOfFormula(analysis, formula, true) : [])),
     ...formulasOf("refinement").map((mapping) => testOf(analysis, mapping, contextOf())),
   ];
 }
 
 function goalsOf(analysis: Analysis): readonly Goal[] {
   const { model } = analysis.machine;
-  const ofProperties = model.properties.flatMap(({ kind, formula }, claim): readonly Goal[] => {
+  const ofProperties = model.properties.flatMap(({ kind, formula, isStepClaim }, claim): readonly Goal[] => {
     if (kind === "invariant") return partsOfFormula(analysis, formula, false);
-    if (kind !== "reachable") return [];
+    if (kind !== "reachable" || isStepClaim) return [];
     // The full search may find an error in a claim before the state that meets it, so that claim stays relevant.
     if (canFail(formula)) return [{ ...testOf(analysis, formula, contextOf()), sought: true }];
     return partsOfFormula(analysis, formula, true).map((part) => ({ ...part, claim }));

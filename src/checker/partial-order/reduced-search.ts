@@ -200,12 +200,16 @@ class ReducedSearch {
 
   /** Gives up if a property behaves in `state` in a way that makes the order of invisible steps matter. */
   #checkAssumptions(state: State): void {
-    for (const [position, { kind, formula }] of this.#searchable.properties.entries()) {
+    for (const [position, { kind, formula, isStepClaim }] of this.#searchable.properties.entries()) {
       if (kind === "step invariant") {
         const stutters = (part: Expr) => isTrue(this.#machine.evaluate(part, state, state));
         for (const { property, formulas, mark } of coverageMarksOf(this.#machine.model).conditions)
           if (property === position && !this.#marks[mark] && formulas.some(stutters)) this.#possibleMarks.add(mark);
         if (!stutters(formula)) throw new GaveUp("a step invariant rejects a step that changes nothing that it reads");
+      } else if (isStepClaim) {
+        if (canFail(formula)) throw new GaveUp("a `reachable` claim about a step may have an error");
+        if (isTrue(this.#machine.evaluate(formula, state, state)))
+          throw new GaveUp("a `reachable` claim accepts a step that changes nothing that it reads");
       } else if (kind === "reachable" && canFail(formula) && "failure" in this.#machine.evaluate(formula, state))
         throw new GaveUp("a `reachable` claim has an error");
     }

@@ -4,7 +4,7 @@
  */
 
 import type { Pausable } from "../../base/row-search/index.ts";
-import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
+import { createMachine, type Machine, meetsClaim, type State } from "../../checker/interpreter/index.ts";
 import { type Action, eachStatement, type Model, type Property, type Variable } from "../../language/ir/index.ts";
 import { eachRead, variablesOf } from "../../traces/matching/index.ts";
 import { GhostReplay } from "./ghost-replay.ts";
@@ -32,7 +32,7 @@ export interface ClaimsInput {
 export interface ClaimResults {
   readonly reached: readonly string[];
   readonly unreached: readonly string[];
-  /** Claims that read ghosts and were not seen to hold, although they might on a path that was not replayed. */
+  /** Claims that read ghosts or use `old`, and were not seen to hold, although they might on a path that was not replayed. */
   readonly undecided: readonly string[];
   /**
    * Empty unless a complete search had steps cut, and reached no claim that needs a step of the code. Then these are the
@@ -55,10 +55,10 @@ export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   const claims = model.properties.filter(({ kind }) => kind === "reachable");
   if (claims.length === 0) return { reached: [], unreached: [], undecided: [], missed: [] };
   const lean = side.machine.model;
-  const ghostly = claims.filter((claim) => readsGhosts(claim, lean));
+  const replayed = claims.filter((claim) => claim.isStepClaim || readsGhosts(claim, lean));
   const reached = new Set<Property>();
   for (const claim of claims)
-    if (!ghostly.includes(claim) && (yield* holdsSomewhere(explored, claim))) reached.add(claim);
+    if (!replayed.includes(claim) && (yield* holdsSomewhere(explored, claim))) reached.add(claim);
 
   const machine = createMachine(model);
   const unobservable = unobservableGhosts(model, lean, nodes);
@@ -68,13 +68,11 @@ export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   const isEmpty = () => telling.length > 0 && !telling.some((claim) => reached.has(claim));
 
   // A replay also sees the states between the model steps of one step of the code, in which any claim may hold.
-  const isDone = () => !isEmpty() && ghostly.every((claim) => reached.has(claim));
+  const isDone = () => !isEmpty() && replayed.every((claim) => reached.has(claim));
   let isExhaustive = false;
   let isBeyondModel = false;
   if (!isDone()) {
-    const replay = new GhostReplay(machine, side, (state) => {
-      for (const claim of claims) if (!reached.has(claim) && holds(machine, claim, state)) reached.add(claim);
-    });
+    const replay = new GhostReplay(machine, side, (state, old) => addMet(reached, claims, machine, state, old));
     yield* replayShortestPaths(explored, replay, { maxSteps: reportEffort.shortest, isDone });
     if (isComplete && explored.size * typicalSuccessors <= reportEffort.all)
       isExhaustive = yield* replayAllPaths(graph, replay, { maxSteps: reportEffort.all, isDone });
@@ -88,7 +86,7 @@ export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   }
 
   const isDecided = (claim: Property) =>
-    !ghostly.includes(claim) ||
+    !replayed.includes(claim) ||
     (isExhaustive && observable.includes(claim)) ||
     (isBeyondModel && telling.includes(claim));
   const names = (isListed: (claim: Property) => boolean) => claims.filter(isListed).map(({ name }) => name);
@@ -110,9 +108,10 @@ function* holdsSomewhere(explored: ExploredStates, { formula }: Property): Pausa
   return false;
 }
 
-function holds(machine: Machine, { formula }: Property, state: State): boolean {
-  const result = machine.evaluate(formula, state);
-  return "value" in result && result.value;
+/** Adds the claims that `state` meets or, if `old` is given, those that the step to it meets. */
+function addMet(met: Set<Property>, claims: readonly Property[], machine: Machine, state: State, old?: State): void {
+  for (const claim of claims)
+    if (!met.has(claim) && !claim.isStepClaim === !old && meetsClaim(machine, claim, state, old)) met.add(claim);
 }
 
 /** Whether a claim needs more than the states of the search. `enabled` runs actions, which may write ghosts. */
@@ -161,9 +160,13 @@ function* reachedWithoutCode(
   for (const state of machine.initialStates().states) add(state);
   for (const state of states.values()) {
     yield;
-    for (const claim of claims) if (!found.has(claim) && holds(machine, claim, state)) found.add(claim);
+    addMet(found, claims, machine, state);
     if (found.size === claims.length) break;
-    if (states.size < maxStatesWithoutCode) for (const { target } of machine.expand(state, actions).steps) add(target);
+    if (states.size >= maxStatesWithoutCode) continue;
+    for (const { target } of machine.expand(state, actions).steps) {
+      addMet(found, claims, machine, target, state);
+      add(target);
+    }
   }
   return found;
 }

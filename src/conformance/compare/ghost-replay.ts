@@ -19,16 +19,16 @@ export interface GhostState {
 export class GhostReplay {
   readonly #machine: Machine;
   readonly #lean: ModelSide;
-  readonly #onState: (state: State) => void;
+  readonly #onState: (state: State, old?: State) => void;
   readonly #states = new Map<string, GhostState>();
   readonly #reported = new Set<GhostState>();
   readonly #initial: readonly GhostState[];
 
   /**
    * `machine` has the ghosts, and `lean` is the model of the search. `onState` is called once for each state that the code is found to reach,
-   * including those between the model steps of one step of the code.
+   * including those between the model steps of one step of the code. For each model step, it is also called with `old`.
    */
-  constructor(machine: Machine, lean: ModelSide, onState: (state: State) => void) {
+  constructor(machine: Machine, lean: ModelSide, onState: (state: State, old?: State) => void) {
     this.#machine = machine;
     this.#lean = lean;
     this.#onState = onState;
@@ -56,6 +56,8 @@ export class GhostReplay {
     const keys = new Set(targets.map((state) => this.#lean.projection.key(state)));
     const matching = paths.filter((path) => keys.has(path.at(-1)!.leanKey));
     for (const one of matching.flat()) this.#report(one);
+    for (const path of matching)
+      for (const [at, { state }] of path.slice(1).entries()) this.#onState(state, path[at]!.state);
     return [...new Set(matching.map((path) => path.at(-1)!))];
   }
 

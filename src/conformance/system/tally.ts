@@ -1,6 +1,7 @@
 /** Counts what the runs of a system have done, for the verdict. */
 
 import { cached } from "../../base/support/index.ts";
+import { meetsClaim } from "../../checker/interpreter/index.ts";
 import type { Action, Bound, Property } from "../../language/ir/index.ts";
 import type { HandledAction } from "./binding.ts";
 import type { Call } from "./calls.ts";
@@ -66,12 +67,14 @@ export class Tally {
     const steps = candidates.flatMap((one) => one.steps);
     for (const action of new Set(steps.map(({ label }) => label.action)))
       this.taken.set(action, (this.taken.get(action) ?? 0) + 1);
-    const states = [
-      ...steps.map(({ target }) => target),
-      ...(last ? [] : candidates.map((one) => one.previous!.state)),
-    ];
-    for (const claim of this.unreached)
-      if (states.some((state) => this.#transitions.machine.value(claim.formula, state))) this.unreached.delete(claim);
+    const isMet = (claim: Property): boolean =>
+      candidates.some(({ previous, steps }) => {
+        const states = [previous!.state, ...steps.map(({ target }) => target)];
+        return states.some(
+          (state, at) => (at > 0 || !last) && meetsClaim(this.#transitions.machine, claim, state, states[at - 1]),
+        );
+      });
+    for (const claim of this.unreached) if (isMet(claim)) this.unreached.delete(claim);
   }
 
   /** A step that has failed has no explanations. */

@@ -172,6 +172,7 @@ function writeProtocol(dice: Dice, handshakes: readonly string[] = []): string {
     ...[1, 2, 3, 4].flatMap((value) =>
       [0, 1, 2].map((phase) => `reachable Seen${value}In${phase}: seen = ${value} ∧ server.phase = ${phase}`),
     ),
+    "reachable Skips: seen > old(seen) + 1 ∧ server.phase = old(server.phase)",
     ...dice.some(
       [
         `invariant Never: seen ≠ ${dice.between(1, 4)}`,

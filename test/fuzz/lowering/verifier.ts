@@ -118,7 +118,7 @@ class Verifier {
   }
 
   #property({ kind, formula, abstraction }: Property): void {
-    this.#code(formula, kind === "step invariant" ? "previous state" : undefined);
+    this.#code(formula, kind === "step invariant" || kind === "reachable" ? "previous state" : undefined);
     if (!abstraction) this.#rules.conditions(formula);
     else {
       const items = abstraction.model.variables.flatMap(

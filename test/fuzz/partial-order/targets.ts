@@ -57,6 +57,7 @@ export function targetsOf(model: Model, dice: Dice): readonly string[] {
       `step invariant Safe: ∀ q ∈ B: q.v ≥ old(q.v) ∨ ¬${rare(1)}`,
       `step invariant Antecedent: old(${rare()}) → g ≥ 0`,
       `step invariant Safe: ¬${rare(2)} ∨ a.v ≠ old(a.v)`,
+      `reachable Moves: a.pc ≠ old(a.pc) ∧ ${rare(3)}\nreachable Writes: g ≠ old(g) ∧ old(${rare(3)})`,
       "refines Dial with { shown = (a.v + g) mod 3 }\nmodel Dial\nstate shown: 0..2 in 0..1\naction turn(next in 0..2) when next ≠ shown - 2 { shown := next }",
     ]),
     ...(deadlocks.length > 0 ? [`terminal when ¬${rarest(deadlocks, 4)}`] : []),

@@ -47,8 +47,8 @@ export const planted: readonly Planted[] = [
       ],
       [
         "src/checker/engine/properties.ts",
-        "when(i32.eqz(isStuttering), call(callback, i32.const(position))),",
-        "call(callback, i32.const(position)),",
+        "when(i32.eqz(isStuttering), [first, call(callback, i32.const(position))]),",
+        "[first, call(callback, i32.const(position))],",
       ],
       ["src/checker/engine/properties.ts", "after.words, isStuttering)", "after.words, i32.const(0))"],
     ],

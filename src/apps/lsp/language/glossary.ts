@@ -189,7 +189,7 @@ const keywords = `
   proves # proves A, B · proves A using L decreases e # The properties that a proof claims.
   decreases # proves A decreases e, … # The ranks for the proof of a temporal property: values that cannot fall forever.
   property # property Name: ◇ P # Holds in every fair behaviour.
-  reachable # reachable Name: P # Holds in some reachable state.
+  reachable # reachable Name: P # Holds in some reachable state or, if P uses old, for some step.
   possible # possible Name: ◇ P # Holds in some fair behaviour.
   terminal # terminal when P # A state that satisfies P is a valid end state, not a deadlock.
   constraint # constraint P # The search does not expand states that violate P.

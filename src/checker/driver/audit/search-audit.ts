@@ -13,7 +13,7 @@
  */
 
 import type { SlicedWork } from "../../../base/support/index.ts";
-import type { Property } from "../../../language/ir/index.ts";
+import { isStepProperty, type Property } from "../../../language/ir/index.ts";
 import { asSearchable, type Evaluation, type Expansion, type State, type Step } from "../../interpreter/index.ts";
 import {
   createGenerator,
@@ -72,8 +72,8 @@ export class SearchAudit {
     const claimed = machine.model.properties.filter(
       ({ kind }, at) => outcome.properties[at]!.verdict === (kind === "reachable" ? "unreached" : "holds"),
     );
-    this.#ofStates = claimed.filter(({ kind }) => kind === "invariant" || kind === "reachable");
-    this.#ofSteps = claimed.filter((property) => !this.#ofStates.includes(property));
+    this.#ofStates = claimed.filter((property) => !isStepProperty(property));
+    this.#ofSteps = claimed.filter(isStepProperty);
     const found = outcome.kind === "violated" ? outcome.violations.map(({ kind }) => kind) : [];
     this.#deniesFailures = !found.includes("error") && !found.includes("assertion");
     this.#deniesDeadlock = search.deadlock && !found.includes("deadlock");

@@ -20,10 +20,11 @@ export function* confirmWitnesses(search: AuditedSearch, budget: Budget): Sliced
 
 function confirm({ machine, engine }: AuditedSearch, { id, expanding, words }: Witness): void {
   const [property, state] = [machine.model.properties[id]!, engine.decode(words)];
-  // A successor that fails the constraints is not stored, so the event has its predecessor.
+  // A successor that fails the constraints is not stored, so the event has its predecessor. So has
+  // the event of a claim about a step.
   const expansion = expanding ? machine.expand(state) : undefined;
   const candidates = expansion?.steps.map(({ target }) => target) ?? [state];
-  const results = candidates.map((candidate) => machine.property(property, candidate));
+  const results = candidates.map((candidate) => machine.property(property, candidate, expansion && state));
   if (results.some((result) => "value" in result && result.value)) return;
   for (const result of [...results, ...(expansion?.failures ?? [])])
     if ("failure" in result) abandonAtLimit(result.failure);

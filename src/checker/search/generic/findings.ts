@@ -3,7 +3,9 @@
  * in a breadth-first search has the shortest trace. Traces are reconstructed at the end, and only for findings that are
  * reported.
  */
+
 import { assert } from "../../../base/support/index.ts";
+import { isStepProperty } from "../../../language/ir/index.ts";
 import { behaviourOf, failureAt } from "./orbits.ts";
 import type { Limit, Outcome, PropertyVerdict, SearchStatistics, Violation } from "./outcome.ts";
 import type { Arrival, Predecessors } from "./path.ts";
@@ -53,12 +55,13 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
    */
   check(state: State, old: State | undefined, isNew: boolean, depth: number, arrival: Arrival): void {
     for (const position of this.#open) {
-      const { kind } = this.#machine.properties[position]!;
-      const isStepProperty = kind === "step invariant" || kind === "refinement";
+      const property = this.#machine.properties[position]!;
+      const { kind } = property;
+      const isOfStep = isStepProperty(property);
       // A refinement also constrains the initial states.
       const isStart = kind === "refinement" && arrival.parent === undefined;
-      if (isStepProperty ? old === undefined && !isStart : !isNew) continue;
-      const answer = this.#machine.property(position, state, isStepProperty ? old : undefined);
+      if (isOfStep ? old === undefined && !isStart : !isNew) continue;
+      const answer = this.#machine.property(position, state, isOfStep ? old : undefined);
       if ("failure" in answer) {
         this.#failed.add(position);
         this.fail(answer.failure, depth, arrival);
@@ -184,8 +187,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     if (failure !== undefined && label === undefined)
       return ({ target }, from) => failureAt(machine, failure, target, from) !== undefined;
     if (property === undefined) return undefined;
-    const { kind } = machine.properties[property]!;
-    if (kind !== "step invariant" && kind !== "refinement") return undefined;
+    if (!isStepProperty(machine.properties[property]!)) return undefined;
     return ({ target }, from) => {
       const answer = machine.property(property, target, from);
       return "value" in answer && !answer.value;

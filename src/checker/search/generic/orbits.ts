@@ -4,7 +4,9 @@
  * representatives is replayed from a real initial state, choosing at each step a successor in the next orbit. One
  * always exists, because all states of an orbit have the same steps up to renaming.
  */
+
 import { assert } from "../../../base/support/index.ts";
+import { isStepProperty } from "../../../language/ir/index.ts";
 import type { Path } from "./outcome.ts";
 import { type Arrival, type Predecessors, pathOf } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";
@@ -66,11 +68,9 @@ export function failureAt<State, Step extends Edge<State>, Label, Failure>(
   const matches = (failure: Failure): boolean => machine.classify(failure).location === location;
   for (const fault of machine.expand(state).failures) if (matches(fault.failure)) return fault;
   const answers = [
-    ...machine.properties.map(({ kind }, position) => {
-      const isStepProperty = kind === "step invariant" || kind === "refinement";
-      return isStepProperty && from === undefined
-        ? undefined
-        : machine.property(position, state, isStepProperty ? from : undefined);
+    ...machine.properties.map((property, position) => {
+      if (!isStepProperty(property)) return machine.property(position, state, undefined);
+      return from === undefined ? undefined : machine.property(position, state, from);
     }),
     machine.inside(state),
     machine.terminal(state),

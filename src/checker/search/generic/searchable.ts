@@ -17,6 +17,7 @@ interface FailedStep<Label, Failure> {
 export interface PropertyOutline {
   readonly name: string;
   readonly kind: "invariant" | "step invariant" | "reachable" | "refinement";
+  readonly isStepClaim?: true;
 }
 
 /** The value of a formula, or the failure that evaluating it caused. */

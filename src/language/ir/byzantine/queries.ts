@@ -132,7 +132,9 @@ export function queriesOfSilence(
   const inProperties = (isChosen: (property: Property) => boolean): readonly Query[] =>
     model.properties
       .filter(isChosen)
-      .flatMap(({ kind, formula }) => queriesExcept(decisive[kind], influences.onFormula(formula)));
+      .flatMap(({ kind, formula, isStepClaim }) =>
+        queriesExcept(isStepClaim ? undefined : decisive[kind], influences.onFormula(formula)),
+      );
   // A proof of other claims is valid if its lemmas read `sent` as the guards do.
   const hasClaims = model.properties.some(({ isLemma, kind }) => !isLemma && kind !== "reachable");
   const isAuxiliary = ({ isLemma }: Property): boolean => hasClaims && isLemma === true;

@@ -245,7 +245,7 @@ const old: BuiltIn = (context, scope, node) => {
   if (scope.usage) scope.usage.old = true;
   if (!scope.old) {
     context.report("old-outside-step", node.span, "`old` cannot be used here, because there is no previous state", {
-      hint: "use it in actions, step invariants and step axioms",
+      hint: "use it in actions, step invariants, step axioms and `reachable` claims",
     });
   }
   const operand = expression(context, scope, only);

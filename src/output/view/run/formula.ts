@@ -44,7 +44,8 @@ function formulaOn(trace: Trace, property: Property | TemporalProperty, machine:
   return (step) => {
     const [state, old] = [stateAt(trace, step), step > 0 ? stateAt(trace, step - 1) : undefined];
     const values = shown.map(({ name, show }) => ({ name, value: show(state, old) }));
-    if ("antecedents" in property || (property.kind === "step invariant" && !old)) return { values };
+    if ("antecedents" in property || ((property.kind === "step invariant" || property.isStepClaim) && !old))
+      return { values };
     const result = machine.property(property, state, old);
     const holds = "value" in result ? result.value : undefined;
     if (!property.abstraction) return { holds, values };

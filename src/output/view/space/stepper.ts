@@ -6,7 +6,14 @@
 import { assert } from "../../../base/support/index.ts";
 import { formatTrace, lastState, stateBeforeLast, type Trace } from "../../../checker/counterexample/index.ts";
 import { checksProperty, type Job } from "../../../checker/driver/index.ts";
-import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
+import {
+  asSearchable,
+  type Failure,
+  type Machine,
+  meetsClaim,
+  type State,
+  type Step,
+} from "../../../checker/interpreter/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
 import { alternativesIn, lineRange, stepText } from "../run/index.ts";
 import type { Flaw, Offer, Route, Situation, WantedRoute } from "./data.ts";
@@ -105,7 +112,7 @@ export class Stepper {
       ...offered,
       flaws: [...this.flawsOfStep(state, stateBeforeLast(trace)), ...this.flawsOfState(state)],
       reached: machine.model.properties
-        .filter(({ kind, formula }) => kind === "reachable" && machine.value(formula, state) === true)
+        .filter((one) => one.kind === "reachable" && meetsClaim(machine, one, state, stateBeforeLast(trace)))
         .map(({ name }) => name),
       isOutside: !this.isInside(state),
       failures: failures.map(({ label, failure }) => flawOf(failure, stepText(label, machine))),

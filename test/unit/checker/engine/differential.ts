@@ -18,7 +18,14 @@ import {
   type Machine,
   type State,
 } from "../../../../src/checker/interpreter/index.ts";
-import { configurations, type Library, link, lower, type Model } from "../../../../src/language/ir/index.ts";
+import {
+  configurations,
+  isStepProperty,
+  type Library,
+  link,
+  lower,
+  type Model,
+} from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 import { NothingCompared } from "../../../comparisons.ts";
 import { verified } from "../../../fuzz/lowering/verifier.ts";
@@ -372,7 +379,7 @@ class Comparing {
     const expected = this.#machine.model.properties.flatMap((property, position) => {
       // Refinements are compared in test/unit/checker/driver/refinement, because the compiled code delegates them and
       // does not check them in every state.
-      if (property.kind === "step invariant" || property.kind === "refinement") return [];
+      if (isStepProperty(property)) return [];
       if (property.kind === "reachable" && this.#reached.has(position)) return [];
       const answer = this.#machine.property(property, state);
       if ("failure" in answer) return [`failed ${position}`];

@@ -37,7 +37,7 @@ export interface SearchExtent {
     readonly network: number;
   }[];
   /**
-   * The model's `reachable` claims, by whether the code reached them. A claim that reads ghost variables may remain
+   * The model's `reachable` claims, by whether the code reached them. A claim that reads ghosts or uses `old` may remain
    * undecided. Absent for a replay, and if a violation or a limit stopped the search.
    */
   readonly reachable?: {
@@ -101,7 +101,7 @@ export function growthNotes({ growing = [] }: ComparisonOutcome): readonly strin
 /** `isComplete` is whether all product states were explored. */
 export const claimNotes = ({ reachable }: SearchExtent, isComplete: boolean): readonly string[] => [
   ...listNote(isComplete ? "never reached by the code" : "not reached in the explored states", reachable?.unreached),
-  ...listNote("not known to be reached (reads ghost variables)", reachable?.undecided),
+  ...listNote("not known to be reached (reads ghosts or uses `old`)", reachable?.undecided),
 ];
 
 const listNote = (title: string, items: readonly string[] = []): readonly string[] =>
