@@ -45,7 +45,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const ofSearch = <Settings extends SharedSettings>(own: Settings): Settings =>
     withSearch(withSearch(own, named ?? {}), overrides);
   const settings = ofSearch(settingsOf(definition));
-  const selection = { config: configOf(settings), set: settings.set, ...choice, needsClaims: true };
+  const selection = { config: configOf(settings), set: settings.set, ...choice, needsClaims: true, isForCode: true };
   const selected = runner.runBriefly(() => jobsOf(path, selection, files));
   if ("stop" in selected) return selected.stop;
   if ("diagnostics" in selected.value) return selected.value;
@@ -74,7 +74,12 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
       const compared = await compare({ ...request, definition: { ...definition, protocol } }, job, selection, warnings);
       if (!("result" in compared) || compared.result.kind !== "holds") return compared;
       const design = { ...protocol, partialDesign: suitedPartialDesign(protocol, path, selection, files) };
-      return { ...compared, result: await withDesignCheck(compared.result, job, design, runner) };
+      // The design is checked with the ghost fields of its messages, which the code does not have.
+      const whole = model.messages.some(({ omittedFields }) => omittedFields)
+        ? jobsOf(path, { ...selection, isForCode: false }, files)
+        : selected.value;
+      if ("diagnostics" in whole) return whole;
+      return { ...compared, result: await withDesignCheck(compared.result, whole.jobs[0], design, runner) };
     },
   };
 }

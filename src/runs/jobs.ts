@@ -23,6 +23,8 @@ export interface ModelChoice extends ModelOptions {
   readonly settings?: readonly string[];
   readonly faults?: readonly string[];
   readonly largeSets?: boolean;
+  /** Leaves out the ghost fields of messages. */
+  readonly isForCode?: boolean;
   /** Whether to include the model's `reachable` claims if the configuration's `checks` clause lists none. */
   readonly needsClaims?: boolean;
 }
@@ -33,13 +35,23 @@ export function jobsOf(
   options: ModelChoice,
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
-  const { model, config, set = {}, only = [], settings = [], faults = [], largeSets, needsClaims } = options;
+  const { model, config, set = {}, only = [], settings = [], faults = [], largeSets, isForCode, needsClaims } = options;
   const given = settingTexts(set);
   const [defaults, overrides] = [parseSettings(given.set, given.fault), parseSettings(settings, faults)];
   if (!defaults.value || !overrides.value) return { diagnostics: [...defaults.diagnostics, ...overrides.diagnostics] };
   const parsed = [...defaults.value, ...overrides.value];
   const library = createLibrary(from);
-  const choice = { config, all: false, only, settings: parsed, model, largeSets, needsClaims, continue: true };
+  const choice = {
+    config,
+    all: false,
+    only,
+    settings: parsed,
+    model,
+    largeSets,
+    isForCode,
+    needsClaims,
+    continue: true,
+  };
   const selected = selectJobs(path, library, choice);
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];

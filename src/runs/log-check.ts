@@ -155,7 +155,7 @@ export function readLogModel(path: string, settings: readonly Setting[], files: 
     const message = `\`${path}\` has ${unit ? "several models" : "no model"}; checking a log requires exactly one`;
     return failed([{ rule: "usage", message }]);
   }
-  const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true });
+  const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true, isForCode: true });
   return model ? { program, unit, settings, model } : failed(diagnostics);
 }
 

@@ -116,7 +116,7 @@ export function protocolModels(
   ): Model | { readonly diagnostics: readonly Diagnostic[] } => {
     const wanted = { config, set: defined, settings: [...given, ...more], faults };
     // Runs never pack model states, so sets may be large.
-    const found = jobsOf(path, { ...wanted, largeSets: true }, files);
+    const found = jobsOf(path, { ...wanted, largeSets: true, isForCode: true }, files);
     if ("diagnostics" in found) return found;
     const job = jobForCode(found.jobs, Object.keys(protocol.processes));
     // The purpose of `runs` is to replace the small values of a configuration.
@@ -151,7 +151,7 @@ export function protocolModels(
   const validationSetup = (): ValidationSetup | undefined => {
     const selected = jobsOf(
       path,
-      { config, set: defined, settings: [...set, ...size], faults: fault, largeSets: true },
+      { config, set: defined, settings: [...set, ...size], faults: fault, largeSets: true, isForCode: true },
       files,
     );
     if (!program || !unit || "diagnostics" in selected) return undefined;

@@ -76,6 +76,11 @@ export const semanticRules = {
     explanation:
       "A model declares `state` and `ghost` variables. A process declares `durable`, `volatile`, `shared` and `ghost` fields.",
   },
+  "ghost-field": {
+    title: "This field cannot be a ghost",
+    explanation:
+      "A field of a message can be a `ghost`, as in `message Sync { clock: Clock, ghost seen: Set<Event> }`. Like any ghost, it must not affect behaviour. It would do so on a synchronous network, on a `network set` with a capacity, in a message that an attacker overhears, and where duplicates wait in an `unordered` network whose room is limited. The fields of records and cases cannot be ghosts.",
+  },
   "ghost-read": {
     title: "Code reads a ghost variable",
     explanation:

@@ -52,8 +52,10 @@ const statesPerPause = 256;
 
 export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   const { model, side, nodes, explored, graph, isComplete, isCut } = input;
-  const claims = model.properties.filter(({ kind }) => kind === "reachable");
-  if (claims.length === 0) return { reached: [], unreached: [], undecided: [], missed: [] };
+  const all = model.properties.filter(({ kind }) => kind === "reachable");
+  const claims = all.filter(({ needsGhostField }) => !needsGhostField);
+  const unknown = all.flatMap(({ name, needsGhostField }) => (needsGhostField ? name : []));
+  if (claims.length === 0) return { reached: [], unreached: [], undecided: unknown, missed: [] };
   const lean = side.machine.model;
   const replayed = claims.filter((claim) => claim.isStepClaim || readsGhosts(claim, lean));
   const reached = new Set<Property>();
@@ -93,7 +95,7 @@ export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   return {
     reached: names((claim) => reached.has(claim)),
     unreached: names((claim) => !reached.has(claim) && isDecided(claim)),
-    undecided: names((claim) => !reached.has(claim) && !isDecided(claim)),
+    undecided: [...names((claim) => !reached.has(claim) && !isDecided(claim)), ...unknown],
     missed: isEmpty() && !isBeyondModel ? telling : [],
   };
 }

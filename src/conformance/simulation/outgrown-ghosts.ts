@@ -4,8 +4,16 @@
  */
 import type { Span } from "../../base/source/index.ts";
 import type { Failure } from "../../checker/interpreter/index.ts";
-import { allCodeIn, type Code, isExpr, type Model, type Property, type Stmt } from "../../language/ir/index.ts";
-import { isBoundsError, isObservation, withoutStatements } from "../../traces/logs/index.ts";
+import {
+  allCodeIn,
+  type Code,
+  isExpr,
+  type Model,
+  type Property,
+  type Stmt,
+  withoutStatements,
+} from "../../language/ir/index.ts";
+import { isBoundsError, isObservation } from "../../traces/logs/index.ts";
 import { assertionsSubject } from "./design-scope.ts";
 
 export const isOverflow = (failure: Failure): boolean => isBoundsError(failure, new Set());

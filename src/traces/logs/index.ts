@@ -15,7 +15,7 @@ export { declarationHint } from "./logged-requests.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export { extendedMembers } from "./model/further-members.ts";
 export { largerSizes, triedInVainText, valuesIn } from "./model/larger-sizes.ts";
-export { isObservation, withoutGhosts, withoutStatements } from "./model/lean-model.ts";
+export { isObservation, withoutGhosts } from "./model/lean-model.ts";
 export { logProperties, splitTemporalProperty, type UnevaluatedProperty } from "./model/log-properties.ts";
 export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { withWidenedChoices } from "./model/open-choices.ts";

@@ -99,7 +99,8 @@ it("says which of the steps the code takes", async () => {
   const node: Process = {
     recover: () => ({ n: 0 }),
     inputs: () => [{ type: "up" }],
-    step: ({ n }) => (n < 2 ? { state: { n: n + 1 } } : undefined),
+    matching: "inferred",
+    step: ({ n }, { type }) => (type === "up" && n < 2 ? { state: { n: n + 1 } } : undefined),
   };
   const { reachable } = await lockstep(modelFile(text), { Node: node });
   expect(reachable).toEqual({ reached: ["Counts"], unreached: ["Skips"], undecided: [] });

@@ -153,7 +153,12 @@ function openModel(request: CodeRequest, context: CommandContext) {
   if (context.host.kind(request.model) !== "file")
     return failed([{ rule: "missing-file", message: `no such file: \`${request.model}\`` }], exitCodes.usage);
   const library = createLibrary(context.host);
-  const selected = selectJobs(request.model, library, { all: false, only: [], settings: settings.value });
+  const selected = selectJobs(request.model, library, {
+    all: false,
+    only: [],
+    settings: settings.value,
+    isForCode: true,
+  });
   const diagnostics = [...library.diagnostics, ...selected.diagnostics];
   const [job, another] = selected.value?.jobs ?? [];
   if (diagnostics.length > 0) return failed(diagnostics, exitCodeOfErrors(diagnostics));

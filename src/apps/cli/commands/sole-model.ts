@@ -46,6 +46,7 @@ export function loadSoleModel(
   const standard = defaultConfiguration(configurations(unit));
   const { value: model, diagnostics } = lower(linked.value, unit, [...standard.settings, ...settings.value], {
     largeSets: true,
+    isForCode: true,
   });
   if (!model) return refuse(diagnostics, exitCodeOfErrors(diagnostics));
   const dropping = droppedRepliesError(model);

@@ -153,7 +153,7 @@ const keywords = `
   overflow drop block # overflow drop | block | bound # What happens when the network is full: the message is lost, the sender blocks, or the step is pruned.
   carries # carries M, … # The message types that use this network.
   state # state x: T = e # A global variable.
-  ghost # ghost x: T = e # A variable for properties and assertions, on which no behaviour can depend.
+  ghost # ghost x: T = e # A variable or a field of a message for properties and assertions, on which no behaviour can depend.
   durable # durable x: T = e # A field that survives a crash.
   volatile # volatile x: T = e # A field that is reset to its initial value by a crash.
   shared # shared x: T = e # A field that other processes may read and write, even while its owner is down or partitioned from them. It replaces \`durable\` or \`volatile\`, and survives a crash.

@@ -158,6 +158,7 @@ function handlerScope(
     ...bindHidden(codeScope(names, kind), "msg", declaredContent(context, message, content, node.span)),
     sender,
     content,
+    received: message,
   };
   return { scope: name ? declareLocal(context, scope, name, sender) : scope, receives: { message, sender, content } };
 }

@@ -227,10 +227,16 @@ function message(
   );
   const peers: ProcessType = kinds.length > 0 ? { kind: "process", kinds } : everyone;
   const to = ends(node.to, handled.kinds.length > 0 ? handled : peers);
+  const plain = node.fields.map(({ name, type }) => ({ name, type }));
+  const fields = resolveFields(context, names, plain).map((field, position): Message["fields"][number] =>
+    node.fields[position]!.ghost ? { ...field, isGhost: true } : field,
+  );
+  const omittedFields = context.isForCode ? fields.filter(({ isGhost }) => isGhost) : [];
   return {
     id: names.messages.size,
     name: node.name.text,
-    fields: resolveFields(context, names, node.fields),
+    fields: fields.filter((field) => !omittedFields.includes(field)),
+    ...(omittedFields.length > 0 && { omittedFields }),
     from: ends(node.from, peers),
     to,
     // All handshake messages share one slot, so that a second handshake in the same step overflows it.

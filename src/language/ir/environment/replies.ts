@@ -239,9 +239,9 @@ export function incarnationCheck(
   ];
 }
 
-/** What `msg` stands for in a handler: the content without the generated fields. */
+/** What `msg` stands for in a handler: the content without its generated fields and its ghosts. */
 export function declaredContent(context: Context, { fields }: Message, content: Local, span: Span): Local {
-  const declared = fields.filter(({ isGenerated }) => !isGenerated);
+  const declared = fields.filter(({ isGenerated, isGhost }) => !isGenerated && !isGhost);
   if (declared.length === fields.length) return content;
   const type: Type = { kind: "record", fields: declared };
   const values = declared.map(({ name }) => ({ name, value: fieldOf(content, name, span) }));

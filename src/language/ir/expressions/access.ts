@@ -23,6 +23,7 @@ import type { Context } from "../names/context.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { defineExpression } from "./defines.ts";
 import { coerce, expression, mismatchKind, typed } from "./expected.ts";
+import { ghostFieldOfMessage } from "./ghost-fields.ts";
 import { nameExpression, qualifierOf, scopeIn, variableExpression, withSpan } from "./name-expressions.ts";
 
 export function fieldExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "field" }>): Expr {
@@ -34,6 +35,8 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
       nameExpression(context, scopeIn(scope, home), node.field.text, node.field.span),
       node.span,
     );
+  const ghost = ghostFieldOfMessage(context, scope, node);
+  if (ghost) return ghost;
   const object = expression(context, scope, node.object);
   const { text, span } = node.field;
   const { type } = object;
@@ -42,7 +45,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
   if (type.kind === "option" && text === "value")
     return { kind: "valueOf", option: object, type: type.item, span: node.span };
   if (caseFields(type).some(({ name }) => name === text)) return caseField(context, object, node);
-  // `msg` stands for a record of the declared fields if the message also has generated ones. Only one of them is read.
+  // `msg` stands for a record of the declared fields if the message also has generated ones or ghosts. Only one of them is read.
   const isProjection = node.object.kind === "name" && findLocal(scope, node.object.name)?.standsFor?.kind === "record";
   const projected = isProjection && object.kind === "record" && object.fields.find(({ name }) => name === text)?.value;
   if (projected && projected.kind === "field")

@@ -5,7 +5,7 @@
  * expression of type `never`, which is compatible with every type.
  */
 
-import { spanText } from "../../../base/source/index.ts";
+import { type Diagnostic, spanText } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
@@ -94,7 +94,9 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
       const record = expected?.kind === "record" ? asShorthandRecord(node, expected) : undefined;
       if (record) return lowerExpression(context, scope, record, expected);
       const hint = expected?.kind === "set" || expected?.kind === "bag" ? expected.item : undefined;
+      const errorsBefore = context.diagnostics.length;
       const { items, type } = itemList(context, scope, node.items, hint, "this set element");
+      if (!hint && reportRecordReadAsSet(context, node, items, errorsBefore)) return context.poison(span);
       // `{a, a, b}` is a bag if a bag is expected, and otherwise a set.
       if (expected?.kind === "bag")
         return { kind: "set", items, type: { kind: "bag", item: type, max: items.length }, span };
@@ -144,6 +146,27 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
     default:
       return unreachable(node);
   }
+}
+
+/** Replaces the errors for `{ a, b }`, where these variables have different types, with one that suggests a record. */
+function reportRecordReadAsSet(
+  context: Context,
+  node: Extract<Expression, { kind: "set" }>,
+  items: readonly Expr[],
+  errorsBefore: number,
+): boolean {
+  const errors = context.diagnostics.slice(errorsBefore);
+  const names = node.items.flatMap((item) => (item.kind === "name" ? item.name : []));
+  const isOfNames =
+    names.length === items.length && !items.some(({ kind }) => kind === "construct" || kind === "member");
+  const isOfItem = ({ rule, span }: Diagnostic): boolean =>
+    rule === "type-mismatch" && items.some((one) => one.span === span);
+  if (!isOfNames || errors.length === 0 || !errors.every(isOfItem)) return false;
+  context.rollBack(errorsBefore);
+  context.report("type-mismatch", node.span, "this is read as a set, but its elements have different types", {
+    hint: `for a record, write \`{ ${names.map((name) => `${name}: ${name}`).join(", ")} }\``,
+  });
+  return true;
 }
 
 /** Reads `{ a, b }` as a record, if the names are the fields of the expected record type. */

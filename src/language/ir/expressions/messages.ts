@@ -3,12 +3,14 @@ import { closest, didYouMean, type Span, spanText } from "../../../base/source/i
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
 import { recordedQuery } from "../byzantine/records.ts";
 import type { Expr, Message } from "../model/model.ts";
+import { readOfOmittedField } from "../model/omitted-fields.ts";
 import { includes } from "../model/relations.ts";
 import { isTrackedReply } from "../model/replies.ts";
 import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { coerce, expression, typed, wrongCount } from "./expected.ts";
+import { readGhostField } from "./ghost-fields.ts";
 import { optionAsValueHint } from "./option-hints.ts";
 import { inboxWithinSide } from "./partitions.ts";
 
@@ -25,13 +27,20 @@ export function findMessage(context: Context, scope: Scope, value: MessageValue)
   return undefined;
 }
 
+const withOmittedFields = (message: Message): Message =>
+  message.omittedFields ? { ...message, fields: [...message.fields, ...message.omittedFields] } : message;
+
 /** Lowers the given fields, in the message's declaration order. Reports unknown and duplicate fields. */
-export function messageFields(
+export const messageFields = (
   context: Context,
   scope: Scope,
   message: Message,
   value: MessageValue,
-): (Expr | undefined)[] {
+): (Expr | undefined)[] =>
+  givenFields(context, scope, withOmittedFields(message), value).slice(0, message.fields.length);
+
+/** The value of a ghost field may read anything, like an assignment to a ghost. */
+function givenFields(context: Context, scope: Scope, message: Message, value: MessageValue): (Expr | undefined)[] {
   const fields: (Expr | undefined)[] = message.fields.map(() => undefined);
   for (const given of value.fields) {
     const { text, span } = given.name;
@@ -48,7 +57,8 @@ export function messageFields(
     }
     if (fields[index]) context.report("duplicate-name", span, `the field \`${text}\` is given twice`);
     const node: Expression = given.value ?? { kind: "name", name: text, span };
-    const item = typed(context, scope, node, type, `the field \`${text}\``, given.value ? "" : `${text}: `);
+    const inner: Scope = message.fields[index]!.isGhost ? { ...scope, reads: "everything", ghosts: true } : scope;
+    const item = typed(context, inner, node, type, `the field \`${text}\``, given.value ? "" : `${text}: `);
     fields[index] = coerce(context, item, type, `the field \`${text}\``, includes(type, item.type));
   }
   return fields;
@@ -56,8 +66,9 @@ export function messageFields(
 
 /** Lowers the declared fields of a message that is sent, and reports any that are missing. */
 export function completeFields(context: Context, scope: Scope, sent: Message, value: MessageValue): Expr[] {
-  const message = { ...sent, fields: sent.fields.filter(({ isGenerated }) => !isGenerated) };
-  const fields = messageFields(context, scope, message, value);
+  const declared = sent.fields.filter(({ isGenerated }) => !isGenerated);
+  const message = withOmittedFields({ ...sent, fields: declared });
+  const fields = givenFields(context, scope, message, value);
   const missing = message.fields.filter((_, i) => !fields[i]).map((field) => field.name);
   if (missing.length > 0) {
     context.report(
@@ -69,12 +80,27 @@ export function completeFields(context: Context, scope: Scope, sent: Message, va
       },
     );
   }
-  return fields.map((field) => field ?? context.poison(value.span));
+  return fields.slice(0, declared.length).map((field) => field ?? context.poison(value.span));
 }
 
 type Query = Extract<Expression, { kind: "sent" }>;
 
 export function sentExpression(context: Context, scope: Scope, node: Query): Expr {
+  const query = queryExpression(context, scope, node);
+  let isOmitted = false;
+  for (const value of [node.message, node.before]) {
+    const message = value && scope.names.messages.get(value.name.text);
+    if (!message) continue;
+    for (const { text, span } of value.fields.map(({ name }) => name)) {
+      if (!withOmittedFields(message).fields.some(({ name, isGhost }) => isGhost && name === text)) continue;
+      readGhostField(context, scope, message, text, span);
+      isOmitted ||= message.omittedFields !== undefined;
+    }
+  }
+  return isOmitted ? readOfOmittedField(query.type, node.span) : query;
+}
+
+function queryExpression(context: Context, scope: Scope, node: Query): Expr {
   const { span } = node;
   const message = findMessage(context, scope, node.message);
   if (!message) return context.poison(span);

@@ -83,6 +83,8 @@ export interface TemporalProperty {
    */
   readonly kind: "property" | "liveness axiom" | "invariant" | "possible" | "refinement";
   readonly formula: Formula;
+  /** As for a `Property`. */
+  readonly needsGhostField?: true;
   /**
    * The original expression, for display. It is wrapped in a function so that traversals of the model do not visit it
    * twice.

@@ -59,11 +59,20 @@ export interface Variable {
   readonly span: Span;
 }
 
+export interface MessageField {
+  readonly name: string;
+  readonly type: Type;
+  readonly isGenerated?: true;
+  readonly isGhost?: true;
+}
+
 export interface Message {
   readonly id: number;
   readonly name: string;
   /** The fields that `dropsReplies` generates come last. */
-  readonly fields: readonly { readonly name: string; readonly type: Type; readonly isGenerated?: true }[];
+  readonly fields: readonly MessageField[];
+  /** The ghost fields, if the model was lowered for code. They are then not among `fields`. */
+  readonly omittedFields?: readonly MessageField[];
   readonly from: ProcessType;
   readonly to: ProcessType;
   /** Index into `networks`. */

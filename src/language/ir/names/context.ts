@@ -43,8 +43,9 @@ export class Context extends Reporter {
   root: Names | undefined;
   /** Set before any unit is declared. */
   theorySettings: TheorySettings = new Map();
-  /** Set before any code is lowered. See the option of `lower` with this name. */
+  /** Set before any code is lowered. See the options of `lower` with these names. */
   refusesHandshakes = false;
+  isForCode = false;
   /** Set before any unit is declared. */
   resizing: Resizing | undefined;
   /** The locals that some expression has referred to. */

@@ -252,9 +252,13 @@ export class TypeGrammar extends ExpressionGrammar {
   });
 
   readonly #typedWord = this.RULE("typedWord", (): TypedName => {
+    const ghost = this.OPTION({
+      GATE: () => !this.sees(2, Colon),
+      DEF: () => this.spanFrom(this.CONSUME(keywords.ghost)),
+    });
     const name = this.SUBRULE(this.word);
     this.CONSUME(Colon);
-    return { name, type: this.SUBRULE(this.type) };
+    return { ...(ghost && { ghost }), name, type: this.SUBRULE(this.type) };
   });
 
   /** `(name: Type, …)`. */

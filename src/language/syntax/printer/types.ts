@@ -65,9 +65,9 @@ export class TypePrinter extends ExpressionPrinter {
   }
 
   #typed(fields: readonly TypedName[]): Element[] {
-    return fields.map(({ name, type }) => ({
-      span: { ...name.span, end: type.span.end },
-      print: () => [name.text, ": ", this.type(type)],
+    return fields.map(({ ghost, name, type }) => ({
+      span: { ...(ghost ?? name.span), end: type.span.end },
+      print: () => [ghost ? "ghost " : "", name.text, ": ", this.type(type)],
     }));
   }
 }

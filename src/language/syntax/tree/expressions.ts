@@ -252,6 +252,8 @@ export type TypeArgument =
   | { readonly kind: "size"; readonly size: Expression };
 
 export interface TypedName {
+  /** The keyword in `ghost name: Type`, which only a field of a message may have. */
+  readonly ghost?: Span;
   readonly name: Name;
   readonly type: TypeNode;
 }

@@ -9,9 +9,9 @@ import {
   expressionsOf,
   type Model,
   type Place,
-  type Procedure,
   type Stmt,
   type Variable,
+  withoutStatements,
 } from "../../../language/ir/index.ts";
 import { eachRead, readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 
@@ -47,8 +47,9 @@ export function withRetainedMessages(model: Model): Model | undefined {
 
 const behaviouralParts = ({ conditions, guard, parameters, body }: Action) => [conditions, guard, parameters, body];
 
-/** Removes the ghosts, unless a constraint or an `initially` reads one of them. */
+/** Removes the ghosts, unless a constraint or an `initially` reads one of them, or a message has a ghost field. */
 export function withoutGhosts(model: Model): Model {
+  if (model.messages.some(({ fields }) => fields.some((field) => field.isGhost))) return model;
   const ghosts = new Set(model.variables.filter(isGhost));
   const isRead = [...variablesOf([model.constraints, model.initially])].some((variable) => ghosts.has(variable));
   return isRead ? model : without(model, ghosts);
@@ -74,21 +75,6 @@ function without(model: Model, dropped: ReadonlySet<Variable>): Model {
     lean.variables.map(({ initial }) => initial.value),
   ]);
   return pending.some((variable) => read.has(variable)) ? dropping(model, dropped) : lean;
-}
-
-/** Removes the statements for which `isOmitted` holds, and the assignments to the `dropped` variables. */
-export function withoutStatements(
-  model: Model,
-  isOmitted: (statement: Stmt) => boolean,
-  dropped: ReadonlySet<Variable> = new Set(),
-): Model {
-  const strip = stripper(dropped, isOmitted);
-  const actions = model.actions.map((action) => ({
-    ...action,
-    body: strip(action.body),
-    ...(action.rounds ? { rounds: action.rounds.map((round) => ({ ...round, body: strip(round.body) })) } : {}),
-  }));
-  return { ...model, actions };
 }
 
 /** Removes these variables, the properties, and the statements for which `isOmitted` holds. */
@@ -158,47 +144,3 @@ const isGhost = ({ storage }: Variable): boolean => storage === "ghost";
 const isDropped = ({ root }: Place, dropped: ReadonlySet<Variable>): boolean => dropped.has(root.variable);
 
 const placeOf = (statement: Stmt): Place | undefined => (statement.kind === "assign" ? statement.place : undefined);
-
-function stripper(
-  dropped: ReadonlySet<Variable>,
-  isOmitted: (statement: Stmt) => boolean,
-): (statements: readonly Stmt[]) => readonly Stmt[] {
-  const procedures = new Map<Procedure, Procedure>();
-  const stripProcedure = (procedure: Procedure): Procedure => {
-    let stripped = procedures.get(procedure);
-    if (!stripped) {
-      stripped = { ...procedure, body: strip(procedure.body) };
-      procedures.set(procedure, stripped);
-    }
-    return stripped;
-  };
-  const strip = (statements: readonly Stmt[]): readonly Stmt[] =>
-    statements.flatMap((statement): readonly Stmt[] => {
-      if (isOmitted(statement)) return [];
-      switch (statement.kind) {
-        case "assign":
-          return isDropped(statement.place, dropped) ? [] : [statement];
-        case "if": {
-          const [then, otherwise] = [strip(statement.then), strip(statement.otherwise)];
-          return then.length + otherwise.length === 0 ? [] : [{ ...statement, then, otherwise }];
-        }
-        case "match": {
-          const arms = statement.arms.map((arm) => ({ ...arm, body: strip(arm.body) }));
-          return arms.every(({ body }) => body.length === 0) ? [] : [{ ...statement, arms }];
-        }
-        case "for": {
-          const body = strip(statement.body);
-          return body.length === 0 ? [] : [{ ...statement, body }];
-        }
-        case "pick":
-          return [{ ...statement, body: strip(statement.body) }];
-        case "call": {
-          const procedure = stripProcedure(statement.procedure);
-          return procedure.body.length === 0 ? [] : [{ ...statement, procedure }];
-        }
-        default:
-          return [statement];
-      }
-    });
-  return strip;
-}

@@ -15,9 +15,9 @@ export interface UnevaluatedProperty {
   /**
    * `ignored`: the mapping excludes it. `history`: it needs a history's monitor, which scales only to a few clients and
    * values. `refinement`: a log would exceed the bounds of its abstract model. `irrefutable`: no finite log violates it.
-   * `unsupported`: a log could violate it.
+   * `unsupported`: a log could violate it. `ghost field`: it depends on a ghost field of a message.
    */
-  readonly cause: "ignored" | "history" | "refinement" | "irrefutable" | "unsupported";
+  readonly cause: "ignored" | "history" | "ghost field" | "refinement" | "irrefutable" | "unsupported";
 }
 
 interface LogProperties {
@@ -31,7 +31,8 @@ export function logProperties(model: Model, ignored: readonly string[]): LogProp
   const unevaluated: UnevaluatedProperty[] = [];
   const isExcluded = (property: Property | TemporalProperty): boolean => {
     const needsMonitor = model.histories.some((history) => propertyUsesHistory(property, history, model));
-    const cause = ignored.includes(property.name) ? "ignored" : needsMonitor ? "history" : undefined;
+    const lacking = needsMonitor ? "history" : property.needsGhostField && "ghost field";
+    const cause = ignored.includes(property.name) ? "ignored" : lacking;
     if (cause) unevaluated.push({ property, cause });
     return cause !== undefined;
   };

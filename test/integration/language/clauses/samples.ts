@@ -131,7 +131,7 @@ const events: Group = {
     ),
     "after on V { g := 1 }",
     "after on V from s { g := if s = self then 1 else 2 }",
-    "message X { n: Bool } from P to R",
+    "message X { n: Bool, ghost g: Bool } from P to R",
     ...["on V", "P.on V", "deliver V", "restart", "P", "model"].flatMap((target) => [
       `fair weak ${target} as F`,
       `fair weak ${target} for each from, to`,

@@ -1,7 +1,9 @@
 /// Nodes that detect the failure of a peer.
 model Watch
 
-process Node as n[1..2] {
+param Nodes = 2
+
+process Node as n[1..Nodes] {
   volatile alone: Bool = False
   action notice(peer in Node) when ¬up(peer) ∨ partitioned(self, peer) { alone := True }
 }

@@ -9,6 +9,7 @@ type FittedModel = Conformance["fitted"];
 
 const reasons: Readonly<Record<Exclude<UnevaluatedProperty["cause"], "ignored">, string>> = {
   history: "use the command `history` to check the operations of a log",
+  "ghost field": "it depends on a ghost field of a message, which a log does not have",
   refinement: "refinements are checked only on the model",
   irrefutable: "no finite log can show a violation",
   unsupported: "of temporal formulas, only `always P` is evaluated on a log, and only if P has no `taken`",
