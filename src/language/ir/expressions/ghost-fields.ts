@@ -34,7 +34,7 @@ export function checkGhostFields(context: Context, { declarations }: Unit, model
     const problem = message.fields.some(({ isGhost }) => isGhost) && problemOf(message, model);
     if (!problem) continue;
     const node = declarations.find((one) => one.kind === "message" && one.span === message.span);
-    const span = (node?.kind === "message" && node.fields.find(({ ghost }) => ghost)?.ghost) || message.span;
+    const span = (node?.kind === "message" && node.fields.find(({ ghost }) => ghost)?.ghost?.span) || message.span;
     const text = `${message.name} cannot have a ghost field, because ${problem.reason}`;
     context.report("ghost-field", span, text, { hint: `${problem.remedy}, or remove \`ghost\`` });
   }

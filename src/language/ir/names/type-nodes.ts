@@ -146,7 +146,7 @@ export function resolveFields(context: Context, names: Names, fields: readonly T
     seen.add(field.name.text);
     const { text, span } = field.name;
     if (field.ghost)
-      context.report("ghost-field", field.ghost, "a field of a record or a case cannot be a ghost", {
+      context.report("ghost-field", field.ghost.span, "a field of a record or a case cannot be a ghost", {
         hint: "declare it as a `ghost` of the message, the process or the model",
       });
     return context.withSpan({ name: text, type: resolveType(context, names, field.type, text) }, span);

@@ -254,7 +254,7 @@ export class TypeGrammar extends ExpressionGrammar {
   readonly #typedWord = this.RULE("typedWord", (): TypedName => {
     const ghost = this.OPTION({
       GATE: () => !this.sees(2, Colon),
-      DEF: () => this.spanFrom(this.CONSUME(keywords.ghost)),
+      DEF: () => ({ span: this.spanFrom(this.CONSUME(keywords.ghost)) }),
     });
     const name = this.SUBRULE(this.word);
     this.CONSUME(Colon);

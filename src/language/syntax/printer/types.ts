@@ -66,7 +66,7 @@ export class TypePrinter extends ExpressionPrinter {
 
   #typed(fields: readonly TypedName[]): Element[] {
     return fields.map(({ ghost, name, type }) => ({
-      span: { ...(ghost ?? name.span), end: type.span.end },
+      span: { ...(ghost ?? name).span, end: type.span.end },
       print: () => [ghost ? "ghost " : "", name.text, ": ", this.type(type)],
     }));
   }

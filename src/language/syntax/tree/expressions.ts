@@ -253,7 +253,7 @@ export type TypeArgument =
 
 export interface TypedName {
   /** The keyword in `ghost name: Type`, which only a field of a message may have. */
-  readonly ghost?: Span;
+  readonly ghost?: { readonly span: Span };
   readonly name: Name;
   readonly type: TypeNode;
 }

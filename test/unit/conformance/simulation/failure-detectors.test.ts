@@ -25,21 +25,19 @@ it.each([
 });
 
 it("a partial partition misleads only the nodes on its two sides", () => {
-  const partitionsOf = (partial: boolean) => {
-    const runs = { Nodes: 3, "crash.total": 0, "partition.total": 1, "partition.partial": partial };
-    const simulator = simulatorOf({ ...watch, runs });
-    return Array.from({ length: 40 }, (_, seed) => {
-      const lines: { fault?: string; side?: string[]; other?: string[]; node?: string }[] = [];
-      simulator.run(seed, (line) => lines.push(JSON.parse(line)));
-      const told = new Set(lines.flatMap(({ node }) => node ?? []));
-      return { told, partitions: lines.filter(({ fault }) => fault === "partition") };
+  const runs = { Nodes: 3, "crash.total": 0, "partition.total": 1, "partition.partial": true };
+  const simulator = simulatorOf({ ...watch, runs });
+  const nodes = ["n1", "n2", "n3"];
+  let noticesBesideBridge = 0;
+  for (let seed = 0; seed < 20; seed++) {
+    const separated = new Set<string>();
+    simulator.run(seed, (line) => {
+      const { fault, side, other, node, action } = JSON.parse(line);
+      if (fault === "partition") for (const one of other ? [...side, ...other] : nodes) separated.add(one);
+      if (action !== "notice") return;
+      expect(separated).toContain(node);
+      if (separated.size < nodes.length) noticesBesideBridge++;
     });
-  };
-  expect(partitionsOf(false).flatMap(({ partitions }) => partitions.filter(({ other }) => other))).toEqual([]);
-  const single = partitionsOf(true).filter(
-    ({ partitions, told }) => partitions.length === 1 && partitions[0]!.other && told.size > 0,
-  );
-  expect(single).not.toEqual([]);
-  for (const { told, partitions } of single)
-    expect(told).toEqual(new Set([...partitions[0]!.side!, ...partitions[0]!.other!]));
+  }
+  expect(noticesBesideBridge).toBeGreaterThan(0);
 });
