@@ -1,7 +1,10 @@
 /** Tests that a process with a `detector` is notified of failed nodes, and only of those. */
 import { lockstep, type Process, type Protocol } from "lockstep";
 import { expect, it } from "vitest";
-import { firstViolationOf, simulatorOf } from "./simulators.ts";
+import { runToEnd } from "../../../../src/base/row-search/index.ts";
+import { planForSeed } from "../../../../src/conformance/simulation/config.ts";
+import { startRun } from "../../../../src/conformance/simulation/run.ts";
+import { firstViolationOf, simulationConfigOf } from "./simulators.ts";
 
 const node: Process = {
   recover: () => ({ alone: false }),
@@ -24,20 +27,21 @@ it.each([
   expect(firstViolationOf({ ...watch, contract, runs }, 10)).toBe(found);
 });
 
+const withPartitions = (isPartial: boolean) =>
+  simulationConfigOf({ ...watch, runs: { Nodes: 3, "partition.total": 1, "partition.partial": isPartial } });
+
+it.each([true, false])("plans partial partitions only if the model has them: %s", (isPartial) => {
+  const config = withPartitions(isPartial);
+  const faults = Array.from({ length: 20 }, (_, seed) => planForSeed(config, seed).faults).flat();
+  expect(faults.some(({ bridges }) => bridges?.length)).toBe(isPartial);
+});
+
 it("a partial partition misleads only the nodes on its two sides", () => {
-  const runs = { Nodes: 3, "crash.total": 0, "partition.total": 1, "partition.partial": true };
-  const simulator = simulatorOf({ ...watch, runs });
-  const nodes = ["n1", "n2", "n3"];
-  let noticesBesideBridge = 0;
-  for (let seed = 0; seed < 20; seed++) {
-    const separated = new Set<string>();
-    simulator.run(seed, (line) => {
-      const { fault, side, other, node, action } = JSON.parse(line);
-      if (fault === "partition") for (const one of other ? [...side, ...other] : nodes) separated.add(one);
-      if (action !== "notice") return;
-      expect(separated).toContain(node);
-      if (separated.size < nodes.length) noticesBesideBridge++;
-    });
-  }
-  expect(noticesBesideBridge).toBeGreaterThan(0);
+  const config = withPartitions(true);
+  const faults = [{ kind: "partition", at: 1, lasts: 500, whom: ["n1"], bridges: ["n3"] }] as const;
+  const lines: { node?: string }[] = [];
+  const write = (line: string) => void lines.push(JSON.parse(line));
+  runToEnd(startRun(config, { seed: 1, plan: { ...planForSeed(config, 1), faults }, write }));
+  expect(lines).toContainEqual({ fault: "partition", side: ["n1"], other: ["n2"] });
+  expect(new Set(lines.flatMap(({ node }) => node ?? []))).toEqual(new Set(["n1", "n2"]));
 });
