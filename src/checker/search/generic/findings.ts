@@ -5,11 +5,10 @@
  */
 
 import { assert } from "../../../base/support/index.ts";
-import { isStepProperty } from "../../../language/ir/index.ts";
 import { behaviourOf, failureAt } from "./orbits.ts";
 import type { Limit, Outcome, PropertyVerdict, SearchStatistics, Violation } from "./outcome.ts";
 import type { Arrival, Predecessors } from "./path.ts";
-import type { Edge, Searchable } from "./searchable.ts";
+import { type Edge, isStepProperty, type Searchable } from "./searchable.ts";
 
 /** `rank` orders findings of equal depth: properties in declaration order, then assertions, errors and deadlocks. */
 interface Finding<Label, Failure> {

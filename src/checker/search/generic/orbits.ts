@@ -6,10 +6,9 @@
  */
 
 import { assert } from "../../../base/support/index.ts";
-import { isStepProperty } from "../../../language/ir/index.ts";
 import type { Path } from "./outcome.ts";
 import { type Arrival, type Predecessors, pathOf } from "./path.ts";
-import type { Edge, Searchable } from "./searchable.ts";
+import { type Edge, isStepProperty, type Searchable } from "./searchable.ts";
 
 /** Adds symmetry reduction to a machine. `representative` must return the same state for all states of an orbit. */
 export function overOrbits<State, Step extends Edge<State>, Label, Failure>(

@@ -20,6 +20,9 @@ export interface PropertyOutline {
   readonly isStepClaim?: true;
 }
 
+export const isStepProperty = ({ kind, isStepClaim }: PropertyOutline): boolean =>
+  kind === "step invariant" || kind === "refinement" || isStepClaim === true;
+
 /** The value of a formula, or the failure that evaluating it caused. */
 export type Evaluation<Failure> = { readonly value: boolean } | { readonly failure: Failure };
 
