@@ -9,7 +9,7 @@ import { allCodeIn } from "../../../language/ir/index.ts";
 import { contributingValues } from "../expressions/contributing-values.ts";
 import { type Evaluator, Scope } from "../expressions/scope.ts";
 import { StoredState } from "../states/state.ts";
-import type { ClosestAction } from "../states/steps.ts";
+import type { ClosestAction, Envelope } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { labelOf } from "./expand.ts";
 import { actors, eachInstance, type Instance, type InstanceStatus } from "./instances.ts";
@@ -21,6 +21,8 @@ export function nearest(evaluator: Evaluator, before: StoredState, after: Stored
   let sender: ClosestAction | undefined;
   const changed = differencesOf(before, after);
   const wanted = after.networks.flat().flatMap(({ envelope, text }) => (changed.has(text) ? envelope : []));
+  const isWanted = ({ message, from, to }: Envelope) =>
+    wanted.some((one) => one.message === message && one.from === from && one.to === to);
   const maxDistance = changed.size;
   const locals = new Map<number, Value>();
   for (const action of universe.model.actions) {
@@ -40,7 +42,9 @@ export function nearest(evaluator: Evaluator, before: StoredState, after: Stored
           const distance = distanceOf(target, after);
           const rank = [distance, changedByOnlyOne(before, target, after), refusal ? 0 : 1];
           const isBetter = best === undefined || isLower(rank, best.rank);
-          if (distance <= maxDistance && isBetter) best = { label: labelOf(instance, branch), target, refusal, rank };
+          // A message with other fields is two differences, but still close.
+          const isClose = distance <= maxDistance || branch.sent.some(({ envelope }) => isWanted(envelope));
+          if (isClose && isBetter) best = { label: labelOf(instance, branch), target, refusal, rank };
         });
       };
       eachInstance(action, self, scope, visit, { unguarded: true });

@@ -8,7 +8,16 @@ import { testedActionsOf } from "../byzantine/queries.ts";
 import { canSeparate } from "../expressions/partitions.ts";
 import type { Action, Expr, Model } from "../model/model.ts";
 import { expressionsOf } from "../model/parts.ts";
-import { allCodeIn, type Code, type CodeHolder, calledBodyOf, childrenOf, codeOf, isExpr } from "../model/traversal.ts";
+import {
+  allCodeIn,
+  type Code,
+  type CodeHolder,
+  calledBodyOf,
+  childrenOf,
+  codeOf,
+  isExpr,
+  observesOnly,
+} from "../model/traversal.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { FaultPlan } from "./environment.ts";
 import { testsSender } from "./partition-tests.ts";
@@ -68,13 +77,6 @@ export function withCrossing(model: Model, plans: readonly FaultPlan[]): Model {
   };
   return { ...model, behaviours };
 }
-
-const observesOnly = (code: Code): boolean =>
-  !isExpr(code) &&
-  (code.isGhost ||
-    code.isObserver ||
-    code.kind === "assert" ||
-    (code.kind === "assign" && code.place.root.variable.storage === "ghost"));
 
 /** The `sent` queries of a guard, except those that can only enable it. */
 const withoutWaiting = (guard: Expr): readonly Expr[] =>

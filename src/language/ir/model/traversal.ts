@@ -89,3 +89,11 @@ export function eachStatement(statements: readonly Stmt[], visit: (statement: St
  */
 export const observingAssertionsOf = (holder: CodeHolder): readonly Code[] =>
   allCodeIn(holder).filter((code) => "isObserver" in code && allCodeIn(code).some(({ kind }) => kind === "assert"));
+
+/** Whether `code` is a statement that can only assert, or update ghosts. */
+export const observesOnly = (code: Code): boolean =>
+  !isExpr(code) &&
+  (code.isGhost ||
+    code.isObserver ||
+    code.kind === "assert" ||
+    (code.kind === "assign" && code.place.root.variable.storage === "ghost"));

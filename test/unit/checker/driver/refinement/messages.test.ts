@@ -107,6 +107,12 @@ describe("the explanation", () => {
     expect(after.inFlight).toContain(changes[0]);
   });
 
+  it("shows the message that the specification would send instead", async () => {
+    const { changes, nearest } = await imageOf(pair([["value: cell.value", "value: msg.value"]]));
+    expect(nearest).toMatchObject({ action: "front.tell", instead: [expect.stringContaining("─Stored")] });
+    expect(nearest?.instead).not.toEqual(changes);
+  });
+
   it("names the message that the nearest handler receives", async () => {
     const { nearest } = await imageOf(
       pair([["if cell = None { cell := Some(msg.value) }", "cell := Some(msg.value)"]]),
@@ -190,6 +196,43 @@ describe("what would hide a behaviour from a user", () => {
       ),
     ],
   ])("accepts %s", (_, text) => {
+    expect(diagnose(text)).toEqual([]);
+  });
+});
+
+describe("a system that includes the specification", () => {
+  const system = (code: string, parts = pair(), bindings = "Writer = App") => `${parts}
+model System
+include Spec as Cell with { ${bindings} }
+process App as app[1..2] {
+  durable done: Bool = False
+  ghost seen: Bool = False
+  action put(value in Cell.Value) when not done { done := True; send Cell.Put { value } to Cell.front }
+  ${code}
+}
+define isSet = Cell.cell != None
+invariant Written: sent(Cell.Stored) => isSet`;
+  const restrict: Edit = ["put(value in Value) {", "put(value in Value) when not sent(Put) {"];
+
+  it.each([
+    [
+      "reads its variable in a guard",
+      system("on Cell.Stored when Cell.cell != None { }"),
+      "cannot use its `Cell.cell`",
+    ],
+    ["reads it through a definition", system("action peek { done := isSet }"), "cannot use its `Cell.cell`"],
+    ["reads it at a restart", `${system("on restart { done := isSet }")}\nfault restart { total: 1 }`, "cannot use"],
+    ["writes it", system("action wipe { Cell.cell := None }"), "cannot use its `Cell.cell`"],
+    ["replaces a process that is not a caller", system("", pair([restrict], [restrict])), "only with what Writer does"],
+  ])("is refused if it %s", (_, text, message) => {
+    expect(diagnose(text)).toMatchObject([{ rule: "refinement", message: expect.stringContaining(message) }]);
+  });
+
+  it.each([
+    ["only observes its variable", system('on Cell.Stored { seen := isSet; assert isSet, "stored" }')],
+    ["has faults", `${system("")}\nfault crash { total: 1 }`],
+    ["reads a model that nothing refines", system("action peek { done := isSet }", spec)],
+  ])("is accepted if it %s", (_, text) => {
     expect(diagnose(text)).toEqual([]);
   });
 });
