@@ -21,6 +21,18 @@ export const startup = {
   }),
 };
 
+export const components = {
+  columns: ["checks", "configurations", "CPU seconds"],
+  rows: [
+    (build) => {
+      const { cpu, stdout } = repeated(3, () =>
+        lockstep(build, ["models/components", "--all", "--json", ...oneWorker]),
+      );
+      return { cpu, cells: ["`models/components --all`", count(JSON.parse(stdout).checks.length), rounded(cpu)] };
+    },
+  ],
+};
+
 const invariant = ["--only", "Consistent"];
 
 export const search = {

@@ -14,10 +14,10 @@ const linkedFrom = (page: string) =>
 
 it.each([
   ["docs/README.md", (name: string) => documentation().includes(name) && name !== "README.md"],
-  ["models/README.md", (name: string) => /^models\/(?:backend\/)?[^/]+\.spec$/.test(name)],
+  ["models/README.md", (name: string) => /^models\/(?:backend\/|components\/)?[^/]+\.spec$/.test(name)],
 ])("%s lists every file", (index, belongs) => {
   const known = new Set([index, ...linkedFrom(index), ...linkedFrom("docs/internals/decisions/README.md")]);
-  const models = ["models", "models/backend"].flatMap((folder) =>
+  const models = ["models", "models/backend", "models/components"].flatMap((folder) =>
     readdirSync(folder).map((name) => `${folder}/${name}`),
   );
   const all = [...documentation(), ...models];

@@ -21,16 +21,19 @@ it.each(scenarios)("%s passes the scenario %s", async (path, name) => {
   expect(exit, output).toBe(0);
 });
 
-describe.each([...models, ...specs("models/known-bugs"), ...specs("models/proofs")])("%s", (path) => {
-  it("meets every expectation, without a warning or advice", { tags: "slow" }, async () => {
-    expect(configurationsOf(path).filter(({ outcomes }) => outcomes.length === 0)).toEqual([]);
-    const { exit, output } = await runLine(`${path} --all --strict --json -w 1`, {});
-    const checks: readonly { verdict: string }[] = JSON.parse(output).checks;
-    expect({ exit, failed: checks.filter(({ verdict }) => verdict !== "holds") }).toEqual({ exit: 0, failed: [] });
-    // These variants exist to check progress without such a cut, so they may not even accept one.
-    if (path.startsWith("models/guarded/")) expect(output).not.toContain('"heldUp"');
-  });
-});
+describe.each([...models, ...["components", "known-bugs", "proofs"].flatMap((folder) => specs(`models/${folder}`))])(
+  "%s",
+  (path) => {
+    it("meets every expectation, without a warning or advice", { tags: "slow" }, async () => {
+      expect(configurationsOf(path).filter(({ outcomes }) => outcomes.length === 0)).toEqual([]);
+      const { exit, output } = await runLine(`${path} --all --strict --json -w 1`, {});
+      const checks: readonly { verdict: string }[] = JSON.parse(output).checks;
+      expect({ exit, failed: checks.filter(({ verdict }) => verdict !== "holds") }).toEqual({ exit: 0, failed: [] });
+      // These variants exist to check progress without such a cut, so they may not even accept one.
+      if (path.startsWith("models/guarded/")) expect(output).not.toContain('"heldUp"');
+    });
+  },
+);
 
 describe("models/raft.spec default", () => {
   it("allows two messages in flight, while variants inherit one", () => {
