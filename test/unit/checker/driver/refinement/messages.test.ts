@@ -108,7 +108,12 @@ describe("the explanation", () => {
   });
 
   it("shows the message that the specification would send instead", async () => {
-    const { changes, nearest } = await imageOf(pair([["value: cell.value", "value: msg.value"]]));
+    const { changes, nearest } = await imageOf(
+      pair([
+        ["value: cell.value", "value: msg.value"],
+        ["unordered capacity 1 overflow drop", "set"],
+      ]),
+    );
     expect(nearest).toMatchObject({ action: "front.tell", instead: [expect.stringContaining("─Stored")] });
     expect(nearest?.instead).not.toEqual(changes);
   });
