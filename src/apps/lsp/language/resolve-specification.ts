@@ -121,6 +121,10 @@ export class SpecificationResolver extends StatementResolver {
       const ours = symbolNamed(this.symbols, name, role);
       if (ours && named.includes(role === "members" ? `${name}#` : name)) this.tie(span!, ours);
     }
+    for (const { name, span } of node.kind === "refines" ? withRole(theirs, "message") : []) {
+      const ours = symbolNamed(this.symbols, name, "message");
+      if (span && ours) this.tie(span, ours);
+    }
     this.#recordImplicitMappings(node, theirs);
   }
 

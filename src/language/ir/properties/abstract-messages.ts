@@ -4,6 +4,7 @@
  */
 import type { Span } from "../../../base/source/index.ts";
 import { suspectsOf } from "../byzantine/queries.ts";
+import { receivedType } from "../expressions/messages.ts";
 import { localOf } from "../model/builders.ts";
 import type { Binder, Expr, Message, Model, Network } from "../model/model.ts";
 import { includes, showType } from "../model/relations.ts";
@@ -20,6 +21,7 @@ interface Problem {
 export function checkAbstractMessages(context: Context, names: Names, abstract: Model, span: Span): void {
   for (const message of abstract.messages) {
     const own = names.messages.get(message.name);
+    if (own) context.listener?.unified(receivedType(message), receivedType(own));
     const problem = problemOf(names, abstract, message, own);
     if (problem)
       context.report("refinement", span, `${abstract.name} has the message ${message.name}, ${problem.text}`, {

@@ -37,6 +37,8 @@ it.each([
   'theory T state s: Bool axiom $: s ¶ use "test" model M satisfies T only { $ } with { s = True } check c { } expect violates $',
   'use "b" model M state x: Bool = True refines B with { $ = x } ¶ model B state $: Bool = True',
   "model B type V = $[0..1] ordered state v: V = $0 model M type V = $[0..1] ordered refines B with { v = $0 }",
+  "model B message $ network set process P as p { on $ { } } model M message $ network set process P as p { } refines B with { }",
+  "model B message A { $: Bool } from P to P network set process P as p { } model M message A { $: Bool } from P to P network set process P as p { } refines B with { }",
   "model M lemma $: True lemma L using $: True proof p { } proves $ proves L proof q { } proves noModelError using $",
   "model M ghost g: Bool = True after $ { g := k } action $(k in Bool) { for i in 1..2 { } } loop invariant L in $ for i: g",
   "model M ghost g: Bool = True after a { g := old($) } action a($ in Bool) { for i in 1..2 { } } loop invariant L in a for i: $",
