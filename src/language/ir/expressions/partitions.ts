@@ -1,6 +1,6 @@
 /** Applies `fault partition` to the ways of receiving a message. */
 import type { Span } from "../../../base/source/index.ts";
-import { comparison, domainOf, isIn, localOf, negation, readOf, self } from "../model/builders.ts";
+import { comparison, conjunctionOf, domainOf, isIn, localOf, negation, readOf, self } from "../model/builders.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { bool, type ProcessKind, type ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -15,7 +15,15 @@ export const canSeparate = ({ kinds }: ProcessType, message: Message, receiver: 
   message.from.kinds.some((sender) => kinds.includes(sender) && !(sender === receiver && sender.single));
 
 /** The condition that a partial partition has cut the link between the two processes. */
-export function isFailedLink({ variable }: Side, one: Expr, other: Expr, span: Span): Expr {
+export function isFailedLink({ variable, of }: Side, one: Expr, other: Expr, span: Span): Expr {
+  // The pair of a process that the fault never affects would not be comparable with a link. This test of it is false.
+  const isAffected = ({ type }: Expr): boolean =>
+    type.kind === "process" && type.kinds.some((kind) => of.kinds.includes(kind));
+  if (!isAffected(one) || !isAffected(other))
+    return conjunctionOf(
+      [one, other].map((end) => isIn(end, domainOf(of, span), span)),
+      span,
+    );
   const link: Expr = {
     kind: "tuple",
     items: [one, other],
