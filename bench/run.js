@@ -14,6 +14,7 @@ import * as checkers from "./tables/checkers.js";
 import * as code from "./tables/code.js";
 import * as cores from "./tables/cores.js";
 import * as growth from "./tables/growth.js";
+import * as includes from "./tables/includes.js";
 import * as lemmas from "./tables/lemmas.js";
 import * as logs from "./tables/logs.js";
 import * as loop from "./tables/loop.js";
@@ -29,6 +30,7 @@ const tables = {
   ...lemmas,
   ...mutation,
   ...picks,
+  ...includes,
   ...growth,
   ...cores,
   ...checkers,

@@ -380,6 +380,12 @@ export const semanticRules = {
     explanation:
       "`include M as X` adds the declarations of the model M, under names that start with `X.`. M must be in the same file or in one that it uses, and must not include itself. X must differ from the includer's other names. In `with`, a parameter of M gets a value, a type stands for a type of the includer, and a process stands for a process of the includer.\n\n    include Log as Data with { Slots = 4, Entry = Record, Caller = Server }",
   },
+  "omitted-fault": {
+    severity: "note",
+    title: "A component is checked without a fault that it has on its own",
+    explanation:
+      "An `include` does not bring the faults of the included model, because faults and their budgets describe a whole system. The verdict says nothing about a fault that the includer does not declare. To check it, declare it with the component's names:\n\n    fault restart { of: Data.Front, total: 1 }\n\nTo leave it out on purpose, declare it with `total: 0`.",
+  },
   variant: {
     title: "A variant changes a declaration that does not exist, or does not mark a change",
     explanation:

@@ -142,8 +142,14 @@ function messageParts(model: Model, seen: SeenMarks): readonly Part[] {
     const handlers = model.actions.filter(({ receives }) => receives?.message === message);
     return handlers.length > 0 && handlers.every((handler) => seen.isUnusedOnPurpose(handler));
   };
+  /** An includer need not use a component's message, unless it has written code to handle it. */
+  const placeOf = (message: Model["messages"][number]): Span => {
+    const isIncluders = ({ receives, span, body }: Action) =>
+      receives?.message === message && !span.component && body.length > 0;
+    return (message.span.component && model.actions.find(isIncluders)?.span) ?? message.span;
+  };
   return model.messages.map((one) => ({
-    span: one.span,
+    span: placeOf(one),
     isUsed: seen.message(one),
     warning: isUnusedOnPurpose(one)
       ? undefined

@@ -1,7 +1,7 @@
 /** Finds the parameters that set the size of a model, as opposed to switches and constants of the protocol. */
 import type { Span } from "../../../base/source/index.ts";
 import { declaredSizeOf } from "../model/declared-sizes.ts";
-import type { Model } from "../model/model.ts";
+import type { Model, Parameter } from "../model/model.ts";
 import { innerTypesOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import { namesWrittenAt } from "../program/component-names.ts";
@@ -46,5 +46,7 @@ function parametersBehind(
 ): ReadonlySet<string> {
   const words = new Set([...spans.flatMap((span) => namesWrittenAt(span, parameters)), ...names]);
   for (const word of words) for (const used of namesUsedBy?.(word) ?? []) words.add(used);
-  return new Set(parameters.map(({ name }) => name).filter((name) => words.has(name)));
+  // After `with { Slots = MaxEpoch }`, the size is `MaxEpoch`.
+  const isDerived = ({ boundTo }: Parameter): boolean => parameters.some(({ name }) => boundTo?.includes(name));
+  return new Set(parameters.flatMap((one) => (words.has(one.name) && !isDerived(one) ? one.name : [])));
 }

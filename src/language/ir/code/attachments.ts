@@ -103,11 +103,20 @@ export function attachToCode(context: Context, program: Program, unit: Unit, { c
 
 /** Whether `node` is inherited and a variant has taken its target away. It then has no effect. */
 function isRemoved(program: Program, unit: Unit, node: AfterDeclaration | LoopInvariantDeclaration): boolean {
-  if (encloses(unit.span, node.span)) return false;
-  const former = editsIn(program.variants.get(unit.name.text)?.slots ?? []).flatMap(({ parts }) => parts);
-  return former
-    .flatMap((part) => ("kind" in part ? targetsIn(part).map(({ name }) => name) : part.name.text))
-    .includes(targetName(node));
+  const hasRemoved = (variant: Unit | undefined, target: string): boolean =>
+    variant !== undefined &&
+    !encloses(variant.span, node.span) &&
+    editsIn(program.variants.get(variant.name.text)?.slots ?? [])
+      .flatMap(({ parts }) => parts)
+      .flatMap((part) => ("kind" in part ? targetsIn(part).map(({ name }) => name) : part.name.text))
+      .includes(target);
+  const { component } = node.span;
+  const target = targetName(node);
+  return (
+    hasRemoved(unit, target) ||
+    (component !== undefined &&
+      hasRemoved(program.models.get(component.model), target.replace(`${component.name}.`, "")))
+  );
 }
 
 /** The base of the variant in whose text `node` is: `unit` or a model that it inherits from. */

@@ -2,13 +2,14 @@
  * Evaluates the parameters of theories under a model's settings, and checks the theories' assumptions. This happens before
  * any unit is declared, because a setting may use the model's parameters, whose defaults may use those of a theory.
  */
+import type { Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import type { Expression, ParamDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Parameter } from "../model/model.ts";
 import type { TheorySettings } from "../names/context.ts";
 import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
-import { exportersOf, visibleTheories } from "../program/exports.ts";
-import { importedParameters, ownParameters } from "../program/imported-parameters.ts";
+import { exportersOf, importerAt, visibleTheories } from "../program/exports.ts";
+import { type ImportedParameter, importedParameters, ownParameters } from "../program/imported-parameters.ts";
 import type { Reporter } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { countIn, type SizeRecorder } from "../program/size-recorder.ts";
@@ -118,13 +119,16 @@ export class ImportedValues {
     const listed = [...own];
     // These come last, so that the others have the same positions under all settings.
     const differing: Parameter[] = [];
-    for (const { theory, node, name, qualifiedName } of importedParameters(this.#root)) {
+    for (const imported of importedParameters(this.#root)) {
+      const { theory, node, name, qualifiedName, isOnlyOfComponents } = imported;
       const shown = shownValue(this.#valueOf(theory, node), this.#overrides.get(node) ?? node.value);
       const parameter: Parameter = { name, shown, span: node.span, isImported: true };
       const namesake = listed.find((one) => one.name === node.name.text);
       if (namesake?.name !== name) listed.push(parameter);
       else if (namesake.shown !== shown) differing.push({ ...parameter, name: qualifiedName });
-      if (!namesake || namesake.isImported || namesake.shown === shown || parameters.has(qualifiedName)) continue;
+      if (parameters.has(qualifiedName)) continue;
+      this.#checkComponentNamesakes(own, imported, shown);
+      if (!namesake || namesake.isImported || namesake.shown === shown || isOnlyOfComponents) continue;
       this.#reporter.reportAmbiguity({
         rule: "hidden-parameter",
         span: namesake.span,
@@ -134,6 +138,22 @@ export class ImportedValues {
       });
     }
     return [...listed, ...differing];
+  }
+
+  /** A setting of `MaxTerm` in a model also sets its theory's, but `X.MaxTerm` cannot, since all components share that. */
+  #checkComponentNamesakes(own: readonly Parameter[], imported: ImportedParameter, shown: string): void {
+    const { text } = imported.node.name;
+    for (const { name, span, shown: value } of own) {
+      if (value === shown || span.component?.names.get(text) !== name) continue;
+      const model = importerAt(this.#root, text, span);
+      if (!importedParameters(model).some(({ node }) => node === imported.node)) continue;
+      this.#reporter.reportAmbiguity({
+        rule: "hidden-parameter",
+        span,
+        message: `\`${name}\` is ${value}, but what ${model.name.text} imports from ${imported.theory.name.text} uses its own \`${text}\`, which is ${shown}`,
+        hint: `set \`${imported.qualifiedName}\` too, in a check or with \`--set\``,
+      });
+    }
   }
 
   #valueOf(unit: Unit, node: ParamDeclaration): Constant | undefined {
@@ -151,8 +171,9 @@ export class ImportedValues {
   }
 
   #namesOf(unit: Unit): ConstantNames {
-    const find = (name: string) => {
-      const [home = unit] = exportersOf(unit, name);
+    const find = (name: string, span?: Span) => {
+      const importer = span ? importerAt(unit, name, span) : unit;
+      const [home = importer] = exportersOf(importer, name);
       const node = home.declarations.find(
         (one) => (one.kind === "param" || one.kind === "define" || one.kind === "process") && one.name.text === name,
       );
@@ -161,8 +182,8 @@ export class ImportedValues {
     const sizes = this.#sizes;
     return {
       sizes,
-      formula: (name) => {
-        const { home, node } = find(name);
+      formula: (name, span) => {
+        const { home, node } = find(name, span);
         const override = node?.kind === "param" && this.#overrides.get(node);
         if (override) return sizes?.translate(override, this.#namesOf(this.#root));
         const isValue = node?.kind === "param" || (node?.kind === "define" && !node.parameters);
@@ -177,13 +198,13 @@ export class ImportedValues {
         );
         return low === undefined || high === undefined ? undefined : countIn({ low, high });
       },
-      constant: (name) => {
-        const { home, node } = find(name);
+      constant: (name, span) => {
+        const { home, node } = find(name, span);
         if (node?.kind === "param") return this.#valueOf(home, node);
         return node?.kind === "define" && !node.parameters ? this.#evaluate(home, node.value) : undefined;
       },
-      callee: (name) => {
-        const { home, node } = find(name);
+      callee: (name, span) => {
+        const { home, node } = find(name, span);
         return node?.kind === "define" && node.parameters ? { node, names: this.#namesOf(home) } : undefined;
       },
       theory: (name) => {

@@ -72,8 +72,8 @@ export function reportUnknownCase(context: Context, type: Type, { text, span }: 
  */
 function checkUnreadValue(context: Context, { names, self }: Scope, { text, span }: Name, local: Local): void {
   if (names.isTaken(text, self) || names.isCase(text)) return;
-  const meant = names.imports.hasValue(text) ? text : caseSpelledLike(text, local.type);
-  if (meant === undefined || (meant !== text && span.component)) return;
+  const meant = names.imports.hasValue(text) ? text : span.component ? undefined : caseSpelledLike(text, local.type);
+  if (meant === undefined) return;
   const test = meant !== text && local.type.kind !== "bool" ? "is" : "=";
   context.postpone(() => {
     if (!context.readLocals.has(local))

@@ -29,6 +29,7 @@ import type {
   Variable,
 } from "../model/model.ts";
 import type { ProcessKind, ProcessType, SymmetricType, Type, VariantType } from "../model/types.ts";
+import { componentsIn } from "../program/component-names.ts";
 import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
 import type { SizeRecorder } from "../program/size-recorder.ts";
 import type { Usage } from "./usage.ts";
@@ -219,7 +220,7 @@ export class Names implements ConstantNames {
     this.sizes = sizes;
     this.imports = imports;
     this.unit = unit.name.text;
-    this.components = new Set(unit.declarations.flatMap((node) => (node.kind === "include" ? node.name.text : [])));
+    this.components = componentsIn(unit.declarations);
     this.functions = new Map(
       unit.declarations.flatMap((node) => (node.kind === "define" && node.parameters ? [[node.name.text, node]] : [])),
     );

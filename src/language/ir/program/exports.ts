@@ -33,6 +33,16 @@ export function declares(nodes: readonly Declaration[], name: string): boolean {
   return nodes.some((node) => declaredBy(node).some(matches));
 }
 
+/** `declares` for many names, in constant time for each. */
+export function declaredNamesOf(nodes: readonly Declaration[]): (name: string) => boolean {
+  const names = new Set(nodes.flatMap(declaredBy));
+  const isNumbered = (name: string): boolean => {
+    const prefix = name.slice(0, -1);
+    return /\d$/.test(name) && (names.has(`${prefix}#`) || isNumbered(prefix));
+  };
+  return (name) => names.has(name) || isNumbered(name);
+}
+
 /** The values and types that a part of the syntax tree refers to. */
 export const mentionedIn = (node: unknown): readonly string[] =>
   (nodesIn(node) as readonly (Expression | TypeNode | FairAtom)[]).flatMap((part) => {
@@ -80,6 +90,9 @@ export function exportersOf(unit: Unit, name: string): readonly Unit[] {
 
 /** Says why `name` cannot be imported from the one of `units` that defines it. Undefined if none does. */
 export function whyNotImported(importer: Unit, units: readonly Unit[], name: string): string | undefined {
+  const components = importer.declarations.flatMap((node) => (node.kind === "include" ? node.name.text : []));
+  const component = components.find((one) => declares(importer.declarations, `${one}.${name}`));
+  if (component) return `did you mean \`${component}.${name}\`?`;
   const isStateful = ({ kind }: Declaration): boolean => kind === "process" || kind === "field";
   const base = units.find(
     ({ kind, declarations }) => kind === "model" && declares(declarations.filter(isStateful), name),

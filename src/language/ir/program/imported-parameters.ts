@@ -16,6 +16,8 @@ export interface ImportedParameter {
   readonly name: string;
   /** `Terms.MaxTerm`, which sets only this declaration. */
   readonly qualifiedName: string;
+  /** Whether only included models use it. A parameter of the includer with the same name is then unrelated. */
+  readonly isOnlyOfComponents: boolean;
 }
 
 export const ownParameters = (unit: Unit): readonly ParamDeclaration[] =>
@@ -31,15 +33,19 @@ export const importedParameters = (unit: Unit): readonly ImportedParameter[] =>
     const all = [...new Set(used.values())].flatMap((theory) =>
       ownParameters(theory).flatMap((node) => (used.has(node) ? { theory, node } : [])),
     );
+    const declarations = unit.declarations.filter(({ span }) => !span.component);
+    const usedByOwnText =
+      declarations.length < unit.declarations.length ? usedImports({ ...unit, declarations }) : used;
     return all.map(({ theory, node }) => {
+      const isOnlyOfComponents = !usedByOwnText.has(node);
       const { text } = node.name;
       const qualifiedName = `${theory.name.text}.${text}`;
       const own = ownParameters(unit).find(({ name }) => name.text === text);
       const isPlain = own
-        ? [defaultOf(node), qualifiedName].includes(defaultOf(own))
+        ? defaultOf(own) === qualifiedName || (defaultOf(own) === defaultOf(node) && !isOnlyOfComponents)
         : !declares(unit.declarations, text) &&
           all.every((other) => other.node.name.text !== text || defaultOf(other.node) === defaultOf(node));
-      return { theory, node, name: isPlain ? text : qualifiedName, qualifiedName };
+      return { theory, node, name: isPlain ? text : qualifiedName, qualifiedName, isOnlyOfComponents };
     });
   });
 

@@ -3,19 +3,16 @@
  * stays in the list of declarations. Like variants, this works on the syntax tree, so later passes see an ordinary
  * model in which some names have dots.
  */
-import { closest, cover, didYouMean, type Span } from "../../../base/source/index.ts";
-import { isRecord } from "../../../base/support/index.ts";
+import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import {
   type Declaration,
   type Expression,
-  type FairAtom,
   type IncludeDeclaration,
   type Name,
-  type RunTarget,
-  type Statement,
   typeWrittenAs,
   type Unit,
 } from "../../syntax/tree.ts";
+import { componentsIn, joinQualifiedNames } from "./component-names.ts";
 import { declares, exportersOf, visibleTheories } from "./exports.ts";
 import { defaultNetworkOf } from "./networks.ts";
 import { type Binding, Qualifier, type Target } from "./qualifier.ts";
@@ -72,37 +69,8 @@ export class Includes {
     return this.#names.has(component);
   }
 
-  /** Turns each `X.name` in the includer's text into one name. The parser reads it as a field or a process's action. */
   resolve<Tree>(tree: Tree): Tree {
-    const visit = (part: unknown): unknown => {
-      if (Array.isArray(part)) return part.map(visit);
-      if (!isRecord(part) || "text" in part) return part;
-      const entries = Object.entries(part).map(([key, inner]) => [key, key === "span" ? inner : visit(inner)]);
-      return this.#joined(Object.fromEntries(entries));
-    };
-    return this.#names.size === 0 ? tree : (visit(tree) as Tree);
-  }
-
-  #joined(node: Expression | Statement | FairAtom | RunTarget): object {
-    const join = (owner: Name, { text, span }: Name): Name => ({
-      text: `${owner.text}.${text}`,
-      span: cover(owner.span, span),
-    });
-    const component = (owner: Expression | undefined): Name | undefined =>
-      owner?.kind === "name" && this.has(owner.name) ? { text: owner.name, span: owner.span } : undefined;
-    if (node.kind === "field") {
-      const owner = component(node.object);
-      return owner && !node.on ? { kind: "name", name: join(owner, node.field).text, span: node.span } : node;
-    }
-    if (node.kind === "start" || node.kind === "stop") {
-      const owner = component(node.owner);
-      if (!owner) return node;
-      const name = node.kind === "start" ? { timer: join(owner, node.timer) } : { name: join(owner, node.name) };
-      return { ...node, owner: undefined, ...name };
-    }
-    if ("process" in node && node.process && node.kind !== "on" && this.has(node.process.text))
-      return { ...node, process: undefined, name: join(node.process, node.name) };
-    return node;
+    return joinQualifiedNames(this.#names, tree);
   }
 
   /** The declarations that an include adds. */
@@ -201,9 +169,6 @@ export class Includes {
 }
 
 const isTypeOrProcess = (node: Declaration): node is Target["node"] => node.kind === "type" || node.kind === "process";
-
-const componentsIn = (declarations: readonly Declaration[]): readonly string[] =>
-  declarations.flatMap((node) => (node.kind === "include" ? node.name.text : []));
 
 /** Lists the messages of each network, so that no network of a component carries those of another model. */
 function withListedMessages(declarations: readonly Declaration[]): readonly Declaration[] {

@@ -21,7 +21,7 @@ import {
   type Unit,
 } from "../../syntax/tree.ts";
 import { noticeName } from "../model/connections.ts";
-import { declares, exportersOf } from "./exports.ts";
+import { declaredNamesOf, declares, exportersOf } from "./exports.ts";
 import { unhiddenBuiltins } from "./unhidden-builtins.ts";
 
 /** A type or process of the includer. The names in `node` lack `prefix`, if it is that of another component. */
@@ -64,7 +64,7 @@ export class Qualifier {
   /** The includer's prefixes for those of numbered members. */
   readonly #boundPrefixes = new Map<string, string>();
   readonly #byName = new Map<string, Declaration[]>();
-  readonly #isValue = new Map<string, boolean>();
+  readonly #declaresValue: (name: string) => boolean;
   readonly #cases: ReadonlySet<string>;
   readonly #spans = new Map<Span, Span>();
   readonly #components = new Map<Component, Component>();
@@ -75,6 +75,7 @@ export class Qualifier {
     this.#model = model;
     this.#prefix = `${include.name.text}.`;
     this.#bindings = bindings;
+    this.#declaresValue = declaredNamesOf(model.declarations);
     for (const node of model.declarations)
       if ("name" in node) cached(this.#byName, node.name.text, () => []).push(node);
     this.#cases = new Set(
@@ -108,10 +109,6 @@ export class Qualifier {
   }
 
   // Names
-
-  #declaresValue(name: string): boolean {
-    return cached(this.#isValue, name, () => declares(this.#model.declarations, name));
-  }
 
   #declared<Kind extends Declaration["kind"]>(name: string, kind: Kind) {
     return this.#byName.get(name)?.find((node): node is Declaration & { kind: Kind } => node.kind === kind);
@@ -264,12 +261,6 @@ export class Qualifier {
       case "invoke":
       case "respond":
         return { history: this.#qualified(node.history) };
-      case "start":
-        return node.owner ? undefined : { timer: this.#value(node.timer) };
-      case "stop":
-        return !node.owner && this.#declared(node.name.text, "field")?.timer
-          ? { name: this.#value(node.name) }
-          : undefined;
       case "name":
         return this.#nameExpression(node, this.#value);
       case "is":
@@ -281,6 +272,7 @@ export class Qualifier {
       case "call":
         return "call" in node ? this.#procedureCall(node.call) : this.#functionCall(node);
       default:
+        // A name that stays plain cannot mean anything of the includer, so at worst it is reported as unknown.
         return undefined;
     }
   }

@@ -1,7 +1,7 @@
 /** Determines, from the syntax alone, which declarations of theories a unit depends on, directly or not. */
 import { cached } from "../../../base/support/index.ts";
 import { type Declaration, type Expression, type MessageValue, nodesIn, type Unit } from "../../syntax/tree.ts";
-import { declares, exportersOf, mentionedIn, visibleTheories } from "./exports.ts";
+import { declares, exportersOf, importerAt, mentionedIn, visibleTheories } from "./exports.ts";
 import { settingName } from "./settings.ts";
 
 const known = new WeakMap<Unit, ReadonlyMap<Declaration, Unit>>();
@@ -39,7 +39,9 @@ export function collectImports(
   const followNames = (unit: Unit, node: Declaration, replaced: readonly string[]): void => {
     for (const name of namesUsedBy(node)) {
       if (unit.kind === "theory") use(unit, declaring(name), replaced);
-      for (const theory of exportersOf(unit, name)) use(theory, declaring(name));
+      // A declaration of a component can also contain text of the includer.
+      for (const importer of new Set([unit, importerAt(unit, name, node.span)]))
+        for (const theory of exportersOf(importer, name)) use(theory, declaring(name));
     }
     for (const part of nodesIn(node) as readonly (Expression | Declaration)[]) {
       if (part.kind !== "field" || !("object" in part) || part.object.kind !== "name") continue;

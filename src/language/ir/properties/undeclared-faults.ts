@@ -2,12 +2,13 @@
  * Warns if a property is conditional on a fault that the model never has, as `not up(p) leadsto up(p)` is without
  * `fault crash`. Such a condition is a constant, so the search takes it for one that a parameter disables on purpose.
  */
-import type { Unit } from "../../syntax/tree.ts";
+import type { Setting, Unit } from "../../syntax/tree.ts";
 import type { Model } from "../model/model.ts";
 import { conjunctsOf } from "../model/parts.ts";
 import { allCodeIn } from "../model/traversal.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import type { Program } from "../program/program.ts";
 import { type FaultKind, faultKinds, settingName } from "../program/settings.ts";
 
 /** The faults that the model or any of its configurations mentions, even with a budget of 0. */
@@ -16,6 +17,27 @@ export function declaredFaults(unit: Unit, names: Names): readonly FaultKind[] {
   return faultKinds.filter(
     (fault) => names.faults.has(fault) || settings.some((setting) => settingName(setting).startsWith(`${fault}.`)),
   );
+}
+
+/** Notes the faults that a component has on its own, but not in `unit`, which does not inherit them. */
+export function noteOmittedFaults(context: Context, program: Program, unit: Unit, names: Names): void {
+  const isOff = (setting: Setting): boolean =>
+    settingName(setting) === "total" && setting.value.kind === "integer" && setting.value.value === 0;
+  for (const node of unit.declarations) {
+    if (node.kind !== "include") continue;
+    const omitted = (program.models.get(node.model.text)?.declarations ?? []).flatMap((one) =>
+      one.kind === "fault" && !names.faults.has(one.fault.text) && !one.settings?.some(isOff)
+        ? `\`fault ${one.fault.text}\``
+        : [],
+    );
+    if (omitted.length > 0)
+      context.warn({
+        rule: "omitted-fault",
+        span: node.name.span,
+        message: `\`${node.name.text}\` is checked without ${omitted.join(" and ")} of ${node.model.text}`,
+        hint: "faults are not inherited; declare those that the whole system must tolerate",
+      });
+  }
 }
 
 export function warnOfUndeclaredFaults(context: Context, unit: Unit, names: Names, model: Model): void {

@@ -240,6 +240,17 @@ const edits: Group = {
   ],
 };
 
+const includes: Group = {
+  places: {
+    includer: `model C param K = 1 type T = 0..K state v: T = 0 process Q as q { action a { v := K } }
+      object O { state s: Bool = False op get() { } } history h: O by Q\n---\nmodel M\nHERE`,
+  },
+  samples: [
+    "include C as X with { K = 2, T = 0..3 } state y: X.T = 0 fair weak X.Q.a",
+    "include C as X action b { invoke X.h.get() by X.q }",
+  ],
+};
+
 const files: Group = {
   places: { file: "model B process P as p { durable y: Bool = True action a { } }\n---\nHERE" },
   samples: [
@@ -255,6 +266,7 @@ const conditions: Group = {
 
 export const groups: Readonly<Record<string, Group>> = {
   declarations,
+  includes,
   networks,
   events,
   steps,

@@ -320,6 +320,7 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
     doc,
     span,
   }),
+  fc.record({ kind: kind("include"), model: name, name, settings: optional(settings), doc, span }),
   fc.record({ kind: kind("history"), name, object: name, by: name, settings: optional(settings), doc, span }),
   fc.record({
     kind: kind("check"),
