@@ -6,6 +6,10 @@
 import { expect, it } from "vitest";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { createGenerator } from "../../../../../src/checker/search/walks/generator.ts";
+import type { Model } from "../../../../../src/language/ir/index.ts";
+import { NothingCompared } from "../../../../comparisons.ts";
+import { compareRemoval } from "../../../../fuzz/dead-data/compare.ts";
+import { compareSearches } from "../../../../fuzz/partial-order/compare.ts";
 import { modelOf } from "../../../language/ir/program.ts";
 import { check } from "../../search/liveness/check.ts";
 
@@ -72,6 +76,13 @@ function partsOf(seed: number): { readonly spec: string; readonly implementation
   return { spec, implementation, user: user.join("\n") };
 }
 
+function refinementOf(seed: number): Model {
+  const { spec, implementation } = partsOf(seed);
+  return modelOf(`model Spec ${messages}\n${callers}\n${spec}
+        model Implementation ${messages}\n${callers}\n${implementation}
+        refines Spec with { Front.phase = worker.phase, Front.due = worker.due }`);
+}
+
 /** The reachable states of a written-out system, reduced to what it shares with its specification. */
 function viewsOf(component: string, user: string): ReadonlySet<string> {
   const machine = createMachine(modelOf(`model Flat ${messages}\n${user}\n${component}`));
@@ -93,9 +104,7 @@ export function substitutionTest(seeds: readonly number[]): void {
     const counts = { refining: 0, harmful: 0 };
     for (const seed of seeds) {
       const { spec, implementation, user } = partsOf(seed);
-      const model = modelOf(`model Spec ${messages}\n${callers}\n${spec}
-        model Implementation ${messages}\n${callers}\n${implementation}
-        refines Spec with { Front.phase = worker.phase, Front.due = worker.due }`);
+      const model = refinementOf(seed);
       const verdictOf = async (engine: "compiled" | "interpreter") =>
         (await check(model, { engine, continue: false })).verdict.properties[0]!.verdict;
       const verdict = await verdictOf("compiled");
@@ -109,5 +118,16 @@ export function substitutionTest(seeds: readonly number[]): void {
     }
     expect(counts.refining).toBeGreaterThanOrEqual(seeds.length / 4);
     expect(counts.harmful).toBeGreaterThanOrEqual(seeds.length / 8);
+  });
+}
+
+export function reductionTest(seeds: readonly number[]): void {
+  it("the reductions keep the verdict of a refinement with messages", async () => {
+    let decided = 0;
+    for (const seed of seeds) {
+      decided += Number((await compareSearches(refinementOf(seed), false)).isDecided);
+      await compareRemoval(refinementOf(seed), seed).catch((error) => expect(error).toBeInstanceOf(NothingCompared));
+    }
+    expect(decided).toBeGreaterThan(seeds.length / 2);
   });
 }
