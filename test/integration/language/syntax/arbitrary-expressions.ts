@@ -213,6 +213,8 @@ const { any } = fc.letrec<{ any: Expression }>((tie) => {
     }),
   );
   const constant = <T extends string>(kind: T) => fc.constant(kind);
+  // A handler has no fields: in `P.on X.Vote`, the message is `X.Vote`.
+  const owner = sub.map(suffixed).filter((one) => one.kind !== "field" || !one.on);
   const composite = fc.oneof(
     binary as fc.Arbitrary<Expression>,
     unary,
@@ -291,8 +293,8 @@ const { any } = fc.letrec<{ any: Expression }>((tie) => {
     }),
     fc.record({ kind: constant("sequence"), items: list(0), span }),
     fc.record({ kind: constant("sequenceOf"), value: open, comprehension, span }),
-    fc.record({ kind: constant("field"), object: sub.map(suffixed), field: word, on: fc.constant(false), span }),
-    fc.record({ kind: constant("field"), object: sub.map(suffixed), field: name, on: fc.constant(true), span }),
+    fc.record({ kind: constant("field"), object: owner, field: word, on: fc.constant(false), span }),
+    fc.record({ kind: constant("field"), object: owner, field: name, on: fc.constant(true), span }),
     fc.record({ kind: constant("index"), object: sub.map(suffixed), index: open, span }),
     fc.record({ kind: constant("call"), callee: sub.map(suffixed), arguments: list(0), span }),
     fc.record({ kind: fc.constant("with" as const), object: sub.map(suffixed), settings, span }),
