@@ -4,8 +4,8 @@
  */
 import { createRandom } from "../simulation/index.ts";
 import { type Call, Calls } from "./calls.ts";
-import type { RunStep } from "./driver.ts";
 import { areFaultsOver, hasFault } from "./faults.ts";
+import type { MadeCall } from "./orders.ts";
 import { keepsPosition, type Move, type Position, type Positions } from "./positions.ts";
 
 /** A call with an unknown outcome, and whether the model may have enabled it. */
@@ -27,7 +27,7 @@ export class Recovery {
   }
 
   /** If all faults are over, returns a call that was lost during or after the last one, and not answered in that way since. */
-  lostCallOf(steps: readonly RunStep[]): LostCall | undefined {
+  lostCallOf(steps: readonly { readonly made: readonly MadeCall[]; readonly from: Position }[]): LostCall | undefined {
     const lastFault = steps.findLastIndex(hasFault);
     if (lastFault < 0 || !areFaultsOver(steps)) return undefined;
     let lost: readonly LostCall[] = [];

@@ -1,6 +1,6 @@
-/** Runs `substitution.suite.ts` on a few generated components, and on many more as a slow test. */
+/** Runs `substitution.ts` on a few generated components, and on many more as a slow test. */
 import { describe } from "vitest";
-import { reductionTest, substitutionTest } from "./substitution.suite.ts";
+import { reductionTest, substitutionTest } from "./substitution.ts";
 
 const seedsFrom = (first: number, length: number) => Array.from({ length }, (_, at) => first + at);
 
