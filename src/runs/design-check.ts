@@ -3,13 +3,7 @@
  * Lock-step itself runs without them, and without the ghosts that they read.
  */
 import { explainFinding } from "../checker/counterexample/index.ts";
-import {
-  type CheckerSupervisor,
-  checkInvariants,
-  fairRefinements,
-  isListed,
-  type Job,
-} from "../checker/driver/index.ts";
+import { type CheckerSupervisor, checkInvariants, fairRefinements, type Job } from "../checker/driver/index.ts";
 import { createMachine, isEvaluatorLimit } from "../checker/interpreter/index.ts";
 import { isCutStep } from "../conformance/compare/index.ts";
 import type { Protocol, SharedSettings } from "../conformance/protocol/definition/index.ts";
@@ -41,7 +35,7 @@ export function validateUnchecked({ model }: Job, protocol: SharedSettings): str
   if (unchecked === "all" || bundledOriginalOf(protocol)) return undefined;
   if (!Array.isArray(unchecked)) return '`unchecked` must be a list of names of properties, or "all"';
   const names = [...declaredProperties(model).map(({ name }) => name), ...(model.excluded?.names ?? [])];
-  const unknown = unchecked.find((one) => !names.some((name) => isListed(name, [one])));
+  const unknown = unchecked.find((one) => !names.includes(one));
   if (unknown === undefined) return undefined;
   return `\`unchecked\`: ${model.name} has no property ${unknown}; it has ${names.join(", ") || "none"}`;
 }
@@ -89,7 +83,7 @@ export async function withDesignCheck(
 export function designScopeOf(job: Job, { unchecked = [] }: Pick<Protocol, "unchecked">): DesignScope {
   const { model } = job;
   const { expected } = selectProperties(job, unchecked);
-  const listed = declaredProperties(model).filter(({ name }) => unchecked === "all" || isListed(name, unchecked));
+  const listed = declaredProperties(model).filter(({ name }) => unchecked === "all" || unchecked.includes(name));
   const ignored = [...listed.map(({ name }) => name), ...expected, ...(model.excluded?.names ?? [])];
   const { evaluated, unevaluated } = logProperties(model, ignored);
   return {
@@ -110,8 +104,8 @@ export function selectProperties(
   unchecked: NonNullable<Protocol["unchecked"]>,
 ): Omit<DesignResult, "mayBeUnfinished"> & { readonly model: Model } {
   const names = declaredProperties(whole).map(({ name }) => name);
-  const expected = names.filter((name) => isListed(name, expectedViolations(configuration) ?? []));
-  const listed = names.filter((name) => unchecked === "all" || isListed(name, unchecked));
+  const expected = names.filter((name) => (expectedViolations(configuration) ?? []).includes(name));
+  const listed = names.filter((name) => unchecked === "all" || unchecked.includes(name));
   const isWanted = ({ name }: { readonly name: string }) =>
     names.includes(name) && !expected.includes(name) && !listed.includes(name);
   const parts = whole.behaviours.properties

@@ -102,9 +102,11 @@ export const spanKey = ({ source, start, end }: Span): string => `${source.path}
 /** All identifier-like words in `text`, including those in comments and strings. */
 export const wordsOfText = (text: string): readonly string[] => text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu) ?? [];
 
+const dottedWords = /[\p{L}_][\p{L}\p{M}\p{Nd}_]*(?:\.[\p{L}_][\p{L}\p{M}\p{Nd}_]*)*/gu;
+
 /** The words in `text`, and the qualified names that they may form: `Log.Peers.size` also gives `Log.Peers` and itself. */
 export function namesInText(text: string): readonly string[] {
-  const paths = text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*(?:\.[\p{L}_][\p{L}\p{M}\p{Nd}_]*)*/gu) ?? [];
+  const paths = text.match(dottedWords) ?? [];
   return paths.flatMap((path) =>
     path.split(".").flatMap((word, at, words) => (at === 0 ? word : [word, words.slice(0, at + 1).join(".")])),
   );
@@ -113,6 +115,23 @@ export function namesInText(text: string): readonly string[] {
 /** The names to which the text at `span`, or a part of it, may refer. In the component `Log`, `Slots` is `Log.Slots`. */
 export const namesAt = (span: Span, text: string = spanText(span)): readonly string[] =>
   namesInText(text).map((name) => span.component?.names.get(name) ?? name);
+
+/**
+ * The text at `span` as the includer would write it: in the component `Log`, `next < Slots` is `Log.next < Log.Slots`.
+ * `others` are full names that `Component.names` lacks, such as those of cases.
+ */
+export function qualifiedText(span: Span, others: readonly string[] = []): string {
+  const { component, source } = span;
+  if (!component) return spanText(span);
+  const fullName = (name: string) => component.names.get(name) ?? others.find((one) => one.endsWith(`.${name}`));
+  return spanText(span).replace(dottedWords, (path, at: number) => {
+    const [before, after] = [source.text.slice(0, span.start + at), source.text.slice(span.start + at + path.length)];
+    const isLabel = after.startsWith(":") && /[{,]$/.test(before.trimEnd());
+    if (isLabel || (before.endsWith(".") && !before.endsWith(".."))) return path;
+    const name = namesInText(path).findLast((one) => `${path}.`.startsWith(`${one}.`) && fullName(one));
+    return name ? fullName(name) + path.slice(name.length) : path;
+  });
+}
 
 /** `line 4`, or `line 4 of log.spec in Data` in the text of a component. */
 export function linePlace({ source, start, component }: Span): string {

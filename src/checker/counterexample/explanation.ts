@@ -345,7 +345,7 @@ function headingFields(
   property: Property | TemporalProperty,
   what: string,
 ): Pick<Explanation, "title" | "span" | "cites"> {
-  const theory = property.theory === undefined || property.name.includes(".") ? "" : ` of ${property.theory}`;
+  const theory = property.theory === undefined ? "" : ` of ${property.theory}`;
   return { title: `${property.kind} ${property.name}${theory} ${what}`, span: property.span, cites: property.cites };
 }
 

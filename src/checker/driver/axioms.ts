@@ -14,7 +14,7 @@ import type { CheckerSupervisor } from "./environment.ts";
 import type { JobResult } from "./job-result.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { warningsAfterSearch } from "./search-warnings.ts";
-import { checksProperty, isListed, type Job } from "./selection.ts";
+import { checksProperty, type Job } from "./selection.ts";
 
 /** The verdict for one axiom in one model. */
 export type AxiomVerdict =
@@ -170,7 +170,7 @@ function excusesOf(theory: string, job: Job, verdict: Verdict, isTestedElsewhere
   return [...model.properties, ...model.behaviours.properties]
     .filter((one) => one.theory === theory || isTestedElsewhere)
     .map(({ name }) => name)
-    .filter((name) => isListed(name, expectedViolations(configuration) ?? []) && !holdsIn(verdict, name));
+    .filter((name) => (expectedViolations(configuration) ?? []).includes(name) && !holdsIn(verdict, name));
 }
 
 function axiomVerdictOf(

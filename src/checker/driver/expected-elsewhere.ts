@@ -2,7 +2,7 @@
 import { configurations, expectedViolations, type Model } from "../../language/ir/index.ts";
 import { capacityOf, type RaisedJobs, settingOf } from "./cut-sizes.ts";
 import { type Size, sizesOf } from "./neighbours.ts";
-import { isJob, isListed, type Job, selectModel } from "./selection.ts";
+import { isJob, type Job, selectModel } from "./selection.ts";
 
 /** Of a family, only so many members are compared, from the last. */
 const maxMembers = 16;
@@ -21,7 +21,7 @@ export function sizeExpectedToViolate(
   const program = job.program();
   const unit = program.models.get(job.model.name)!;
   const others = configurations(unit).flatMap((other) => {
-    if (!isListed(property, expectedViolations(other) ?? [])) return [];
+    if (!(expectedViolations(other) ?? []).includes(property)) return [];
     const choice = { all: false, only: [], settings: [], families: true };
     const [check] = selectModel(job.path, program, unit, other.name, choice).value ?? [];
     if (!check) return [];

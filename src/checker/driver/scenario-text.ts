@@ -10,7 +10,7 @@ import {
 } from "../../language/ir/index.ts";
 import type { Setting } from "../../language/syntax/index.ts";
 import { type Finding, isWitness, oneLine } from "../counterexample/index.ts";
-import { givenSettings, isListed, type Job } from "./selection.ts";
+import { givenSettings, type Job } from "./selection.ts";
 
 export const configurationsOf = ({ program, model }: Job): readonly Configuration[] =>
   configurations(program().models.get(model.name)!);
@@ -53,7 +53,7 @@ export function scenarioFor(
   const expected = expectedViolations(configuration) ?? [];
   // The steps of a lasso do not show its violation, and so would not excuse others: only a `checks` clause does that.
   const excusesOthers = configuration.checks?.every((one) => expected.includes(one)) ?? finding.kind !== "liveness";
-  const isExpected = isListed(property, expected) && excusesOthers;
+  const isExpected = expected.includes(property) && excusesOthers;
   if (finding.kind === "error" || isWitness(finding) || isExpected)
     return { heading: scenarioHeading(name, job), declarations: "" };
   const unit = job.program().models.get(model.name)!;

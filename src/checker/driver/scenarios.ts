@@ -6,7 +6,7 @@ import type { Setting } from "../../language/syntax/index.ts";
 import { type RunResult, runScenario, type ScenarioViolation, type Verdict } from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { scenarioHeading } from "./scenario-text.ts";
-import { checksProperty, isJob, isListed, type Job, override, selectModel } from "./selection.ts";
+import { checksProperty, isJob, type Job, override, selectModel } from "./selection.ts";
 import { withFindings } from "./walks-at-limit.ts";
 
 const hasSettingsOf = (job: Job, { configuration, settings }: Scenario): boolean =>
@@ -55,7 +55,7 @@ export function judgeScenario(
   const isExpected = ({ kind, name }: ScenarioViolation): boolean =>
     kind === "deadlock"
       ? configuration.outcomes.some((outcome) => outcome.kind === "deadlocks")
-      : isListed(name, expectedViolations(configuration) ?? []);
+      : (expectedViolations(configuration) ?? []).includes(name);
   const violations = (result.violations ?? []).filter(({ kind }) => kind !== "error");
   // As in its search, a configuration without `checks` counts no other property once it has an expected violation.
   if (!configuration.checks && violations.some(isExpected)) return result;
@@ -78,7 +78,7 @@ export function judgeScenario(
 
 /** Runs the scenarios of a job. One with other settings gets no traces, since they would not fit `machine`. */
 export function runScenariosOf(job: Job, machine: Machine): readonly RunResult[] {
-  const counts = (property: string): boolean => !job.isNarrowedByUser || isListed(property, job.wanted!);
+  const counts = (property: string): boolean => !job.isNarrowedByUser || job.wanted!.includes(property);
   return job.scenarios.flatMap((scenario): readonly RunResult[] => {
     const { name, span } = scenario;
     const withAllClaims = (): RunResult => {

@@ -1,4 +1,5 @@
 /** Compares two configurations of a model by the sizes that determine the cost of compiling it and of each state. */
+import { spanKey } from "../../base/source/index.ts";
 import { allCodeIn, cardinality, defaultSampleAbove, type Model } from "../../language/ir/index.ts";
 
 /** By declaration or by position in the source. */
@@ -20,7 +21,7 @@ export function staticSizesOf(model: Model): StaticSizes {
   // Initial choices, parameters, picks, loops and quantifiers all range over sets.
   for (const code of allCodeIn([actions, formulas, variables.map(({ initial }) => initial.value)]))
     if ("type" in code && code.type.kind === "set")
-      add(`set ${code.span.source.path} ${code.span.start} ${code.span.end}`, cardinality(code.type.item));
+      add(`set ${spanKey(code.span)} ${code.span.component?.name}`, cardinality(code.type.item));
   return sizes;
 }
 

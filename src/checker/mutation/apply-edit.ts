@@ -28,8 +28,11 @@ function rewritten<T>(tree: T, rewrite: Rewriter): T {
 
 export function withEdit(program: Program, model: Unit, edit: Edit): Program {
   const edited = [model, ...visibleTheories(model)];
-  const inPlace: Rewriter = (node) => (node !== edit.node ? undefined : edit.replacement ? [edit.replacement] : []);
-  const rewrite = (edit.define && inCopyOf(edit.define, edited, inPlace)) || inPlace;
+  const edits = [edit, ...(edit.copies ?? [])];
+  const replacements = new Map(edits.map(({ node, replacement }) => [node, replacement ? [replacement] : []]));
+  const inPlace: Rewriter = (node) => replacements.get(node);
+  const defines = edits.flatMap(({ define }) => define ?? []);
+  const rewrite = (defines.length > 0 && inCopyOf(defines, edited, inPlace)) || inPlace;
   const copies = new Map<Unit, Unit>();
   const copyOf = (unit: Unit): Unit => copies.get(unit) ?? unit;
   for (const unit of [...program.theories.values(), ...program.models.values()]) {
@@ -54,15 +57,15 @@ export function withEdit(program: Program, model: Unit, edit: Edit): Program {
  * A property that shared an edited define would agree with the bug. So the rules get their own copy of it, and of the
  * defines that use it. Returns undefined if only rules use the define. The first of `units` is the model.
  */
-function inCopyOf(define: DefineDeclaration, units: readonly Unit[], edit: Rewriter): Rewriter | undefined {
+function inCopyOf(edited: readonly DefineDeclaration[], units: readonly Unit[], edit: Rewriter): Rewriter | undefined {
   const members = units.flatMap(membersOf);
   const observers = observersIn(units[0]!);
-  const uses = (part: unknown): boolean => definesUsedBy(codeIn(part), units).has(define);
+  const uses = (part: unknown): boolean => [...definesUsedBy(codeIn(part), units)].some((one) => edited.includes(one));
   const isRefining = members.some(({ kind }) => kind === "refines");
   if (!isRefining && !uses([...observers, ...members.filter((one) => !isRule(one) && one.kind !== "define")]))
     return undefined;
   const defines = members.filter((one) => one.kind === "define");
-  const affected = defines.filter((one) => one === define || uses(one.value));
+  const affected = defines.filter((one) => edited.includes(one) || uses(one.value));
   const isCopied = (name: string): boolean => affected.some((one) => one.name.text === name);
   const copied = defines.filter(({ name }) => isCopied(name.text));
   const nameOfCopy = (name: string): string => `${name}__edited`;

@@ -1,6 +1,6 @@
 /** Lists the edits of a model's rules. Bounds, ghosts, assertions and histories only observe the model, and have none. */
-import { type Span, spanText } from "../../base/source/index.ts";
-import { shorten } from "../../base/support/index.ts";
+import { type Span, spanKey, spanText } from "../../base/source/index.ts";
+import { groupBy, shorten } from "../../base/support/index.ts";
 import {
   type BinaryOperator,
   type Declaration,
@@ -37,6 +37,8 @@ export interface Edit {
   readonly replacement: object | undefined;
   /** The define that has the node, if any. */
   readonly define?: DefineDeclaration;
+  /** The same edit in the other components that include this text. A bug in the text would be in all of them. */
+  readonly copies?: readonly Edit[];
 }
 
 type Change = Omit<Edit, "owner">;
@@ -200,7 +202,15 @@ export function editsOf(unit: Unit, theories: readonly Unit[]): readonly Edit[] 
     }
   };
   const imported = theories.flatMap(({ declarations }) => declarations.filter(({ kind }) => kind === "define"));
-  return [...unit.declarations, ...imported].flatMap((declaration) => inDeclaration(declaration));
+  const all = [...unit.declarations, ...imported].flatMap((declaration) => inDeclaration(declaration));
+  const alike = groupBy(all, (edit) =>
+    edit.span.component ? `${edit.kind} ${spanKey(edit.span)} ${edit.text}` : edit,
+  );
+  return [...alike.values()].map((edits) => ({
+    ...edits[0]!,
+    owner: edits.map(({ owner }) => owner).join(" and "),
+    copies: edits.slice(1),
+  }));
 }
 
 /** Whether a crash or restart fault is declared, other than for other types of process. */

@@ -55,8 +55,8 @@ export class WeakProperties {
       ]);
       for (const property of [...model.properties, ...model.behaviours.properties]) {
         const formula = formulas.get(spanKey(property.span));
-        // A lemma is written for all sizes, and an axiom for all models of its theory.
-        if ("isLemma" in property || property.theory) continue;
+        // A lemma is written for all sizes, an axiom for all models of its theory, and a component for all includers.
+        if ("isLemma" in property || property.theory || property.span.component) continue;
         if (!formula || property.kind === "reachable" || property.kind === "possible") continue;
         const isTautology = valueWithAnyParameters(formula) === true;
         if (!isTautology && fixedValue(formula) !== undefined) continue;

@@ -2,7 +2,8 @@
 import type { ClauseText } from "./clause-text.ts";
 import type { Relation } from "./relation.ts";
 
-const capitalized = (word: string): string => word.replace(/(?:^|_+)(.?)/g, (_, first: string) => first.toUpperCase());
+const capitalized = (word: string): string =>
+  word.replace(/(?:^|[_.]+)(.?)/g, (_, first: string) => first.toUpperCase());
 
 export const nameOfLaw = ({ subject, isEquality }: NonNullable<Relation["law"]>): string =>
   `${capitalized(subject)}${isEquality ? "AccountedFor" : "Bounded"}`;
@@ -44,7 +45,7 @@ function phraseOf(formula: string, bound: ReadonlySet<string>, isPremise: boolea
   const noun = (term: string) => nounOf(term, bound);
   const not = formula.startsWith("¬") !== /[≠∉]/.test(formula) ? "Not" : "";
   const text = formula.replace(/^¬?\(?([∃∀] [^:]*: )?/, "");
-  const [, test, message] = /\b(sent|inFlight|copies)\((\w+)/.exec(text) ?? [];
+  const [, test, message] = /\b(sent|inFlight|copies)\((?:\w+\.)*(\w+)/.exec(text) ?? [];
   if (text.startsWith("isQuorum")) return `${message ?? noun(text.replace(/^.* where |^isQuorum/, ""))}Quorum`;
   if (/^¬?\(∀/.test(formula)) return `${message ?? noun(formula.split(":")[0]!)}Bounded`;
   if (message) return `${test === "copies" ? "Single" : not && "No"}${message}`;

@@ -52,7 +52,7 @@ export class Names {
   variables(): (type: { readonly name: string }, preferred?: string) => string {
     const used = new Set(this.#visible);
     return (type, preferred = "") => {
-      const initial = /^(?:\d+\.\.Max)?([a-z])\w*$/i.exec(type.name)?.[1]?.toLowerCase() ?? "i";
+      const initial = /^(?:\d+\.\.(?:\w+\.)*Max|(?:\w+\.)*)([a-z])\w*$/i.exec(type.name)?.[1]?.toLowerCase() ?? "i";
       const near = initial === "n" ? "mkj" : alphabet.slice(alphabet.indexOf(initial) + 1);
       let name = [...preferred, initial, ...near, ...alphabet].find((letter) => !used.has(letter));
       for (let count = 1; !name || used.has(name); count++) name = `${initial}_${count}`;

@@ -1,5 +1,5 @@
 /** Takes relations from a model's code: its definitions, the indices of members, and comparisons that calculate. */
-import { spanText } from "../../base/source/index.ts";
+import { qualifiedText, spanText } from "../../base/source/index.ts";
 import {
   allCodeIn,
   type Code,
@@ -150,12 +150,18 @@ export function patternOf(whole: Expr, owner: Pattern, sorts: Sorts): Pattern | 
 
 /** The text of `whole` on one line, with other texts in place of some of its parts. */
 export function edited(whole: Expr, texts: ReadonlyMap<Expr, string>): string {
-  const { start } = whole.span;
-  return [...texts]
-    .sort(([a], [b]) => b.span.start - a.span.start)
-    .reduce(
-      (text, [{ span }, by]) => text.slice(0, span.start - start) + by + text.slice(span.end - start),
-      spanText(whole.span),
-    )
-    .replace(/\s*(\/\/.*)?\n\s*/g, " ");
+  const values = allCodeIn(whole).flatMap(valuesNamedBy);
+  let [text, start] = ["", whole.span.start];
+  for (const [{ span }, by] of [...texts].sort(([a], [b]) => a.span.start - b.span.start)) {
+    text += qualifiedText({ ...whole.span, start, end: span.start }, values) + by;
+    start = span.end;
+  }
+  return (text + qualifiedText({ ...whole.span, start }, values)).replace(/\s*(\/\/.*)?\n\s*/g, " ");
+}
+
+/** The full names of the members, cases and messages that the text of `code` may have. */
+function valuesNamedBy(code: Code): readonly string[] {
+  if (code.kind === "member") return [code.name];
+  if (code.kind === "sent") return [code.message.name];
+  return "type" in code && code.type.kind === "variant" ? code.type.cases.map(({ name }) => name) : [];
 }

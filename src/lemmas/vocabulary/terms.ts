@@ -1,5 +1,5 @@
 /** Takes terms from a model's code: members such as `q1` and `Supplier[leg]`, and numbers such as `current + 1`. */
-import { spanText } from "../../base/source/index.ts";
+import { qualifiedText } from "../../base/source/index.ts";
 import { distinct } from "../../base/support/index.ts";
 import { allCodeIn, type Code, canFail, type Expr, type Model, showSize, type Type } from "../../language/ir/index.ts";
 import { about, fixed, formulaOf, type Pattern, type Relation, type Sorts } from "../clauses/index.ts";
@@ -14,7 +14,7 @@ export function relationsOfTerms(model: Model, sorts: Sorts): readonly Relation[
 
 function namedMember(code: Code, sorts: Sorts): Relation | undefined {
   // Generated code names members too, even interchangeable ones.
-  if (code.kind !== "member" || spanText(code.span) !== code.name) return undefined;
+  if (code.kind !== "member" || qualifiedText(code.span, [code.name]) !== code.name) return undefined;
   const sort = sorts.of(code.type);
   return sort && functionOf(fixed(code.name), sort);
 }

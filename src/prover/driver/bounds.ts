@@ -4,7 +4,7 @@
  * does any bound: an endless run may exceed them all. A network's capacity is no such bound, since a proof never relies
  * on it.
  */
-import { type Diagnostic, namesAt, spanText } from "../../base/source/index.ts";
+import { type Diagnostic, namesAt, qualifiedText } from "../../base/source/index.ts";
 import { distinct } from "../../base/support/index.ts";
 import { oneLine } from "../../checker/counterexample/index.ts";
 import {
@@ -113,7 +113,7 @@ function unliftedBoundsOf(model: Model): readonly Expr[] {
     else fixed.push(shown);
     order = next ?? order;
   }
-  return distinct(fixed, ({ span }) => `${span.source.path} ${span.start}`);
+  return distinct(fixed, ({ span }) => `${span.source.path} ${span.start} ${span.component?.name}`);
 }
 
 /**
@@ -156,8 +156,8 @@ function fixedBoundWarning(bound: Expr, sizes: Sizes): Diagnostic {
   return {
     rule: "fixed-bound",
     span: bound.span,
-    message: `no size is known to go beyond the bound \`${oneLine(spanText(bound.span))}\``,
-    gist: `it stops at the fixed bound \`${oneLine(spanText(bound.span))}\``,
+    message: `no size is known to go beyond the bound \`${oneLine(qualifiedText(bound.span))}\``,
+    gist: `it stops at the fixed bound \`${oneLine(qualifiedText(bound.span))}\``,
     hint: forced
       ? `\`${forced.name}\` is not arbitrary, because ${forced.reason}; give the bound a parameter of its own, or set \`${forced.name}\` in the \`proof\``
       : "make its limit a `param` of its own that has no upper limit, so that the proof covers every value; if the real system has this limit, write it as a guard",

@@ -1,7 +1,6 @@
 /** Decides which claims a proof is asked for, and which of the model's properties it leaves out. */
 import { closest, type Diagnostic, type Phase, type Span } from "../../base/source/index.ts";
 import { conditionsOf } from "../../checker/counterexample/index.ts";
-import { isListed } from "../../checker/driver/index.ts";
 import {
   isAboutAllBehaviours,
   type Model,
@@ -83,12 +82,12 @@ export function claimsOf(
     ({ name, unprovable }) => unprovable || !provable.some((one) => one.name === name),
   );
   const names = [...provable, ...omissions].map(({ name }) => name).filter((name) => !name.includes(" "));
-  const unknown = only.filter((wanted) => !names.some((name) => isListed(name, [wanted])));
+  const unknown = only.filter((wanted) => !names.includes(wanted));
   if (unknown.length > 0) return { diagnostics: unknown.map((name) => unknownClaim(name, names, model)) };
   const among = <Item extends { readonly name: string }>(items: readonly Item[], wanted: readonly string[]) =>
-    items.filter(({ name }) => !name.includes(" ") && isListed(name, wanted));
+    items.filter(({ name }) => !name.includes(" ") && wanted.includes(name));
   const listed = proves?.map(({ name }) => name) ?? (checks && [...checks, noModelError]);
-  const configured = provable.filter((claim) => !listed || isAuxiliary(claim) || isListed(claim.name, listed));
+  const configured = provable.filter((claim) => !listed || isAuxiliary(claim) || listed.includes(claim.name));
   const requested = only.length > 0 ? among(provable, only) : configured;
   const refused = among(omissions, only.length > 0 ? only : proves ? listed! : []);
   const fullNames = (wanted: readonly string[]) =>
@@ -100,7 +99,7 @@ export function claimsOf(
   // Lemmas serve the proof of a temporal property, or of what `checks` lists, so they do not make up for leaving that out.
   const hasTemporal = model.behaviours.properties.some(isAboutAllBehaviours);
   const isGoal = (claim: Claim): boolean =>
-    isAuxiliary(claim) ? (checks ? isListed(claim.name, checks) : !hasTemporal) : claim.kind !== "no model error";
+    isAuxiliary(claim) ? (checks ? checks.includes(claim.name) : !hasTemporal) : claim.kind !== "no model error";
   const lacksGoal = only.length === 0 && !proves && !requested.some(isGoal);
   const value = {
     provable,

@@ -9,7 +9,6 @@ import {
   checksProperty,
   defaultRequest,
   isJob,
-  isListed,
   type Job,
   type JobRequest,
   type JobResult,
@@ -61,7 +60,7 @@ export async function runDefaultCheck(proof: ProofJob, parent: CheckerSupervisor
   const named = claims
     .filter(({ kind }) => kind !== "no model error" && kind !== "loop invariant")
     .map(({ name }) => name)
-    .filter((name) => !configuration.checks || isListed(name, configuration.checks));
+    .filter((name) => !configuration.checks || configuration.checks.includes(name));
   const only = options.only.length > 0 ? named : [];
   const settings = options.settings.filter((one) => !liftsFaultLimit(one));
   const without = (cause: Pick<DefaultCheck, "omitted" | "limit">): Phase<DefaultCheck> => {

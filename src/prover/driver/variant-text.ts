@@ -1,5 +1,5 @@
 /** Writes the file of a variant that adds lemmas to a model, with a `proof` and a `check` that repeat a job's settings. */
-import { spanText } from "../../base/source/index.ts";
+import { qualifiedText, spanText } from "../../base/source/index.ts";
 import { override } from "../../checker/driver/index.ts";
 import {
   configurations,
@@ -138,6 +138,6 @@ const replacedDefaults = (job: ProofJob): readonly string[] =>
   job.unit.declarations.flatMap((node) => {
     if (node.kind !== "param") return [];
     const setting = job.settings.find((one) => settingName(one) === node.name.text && isArbitrary(one, job));
-    const type = node.type ? `: ${spanText(node.type.span)}` : "";
+    const type = node.type ? `: ${qualifiedText(node.type.span)}` : "";
     return setting ? `replace param ${node.name.text}${type} = ${spanText(setting.value.span)}` : [];
   });

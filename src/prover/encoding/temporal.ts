@@ -1,5 +1,5 @@
 /** Translates a temporal property to a formula in negation normal form, whose quantifiers are not expanded. */
-import { spanText } from "../../base/source/index.ts";
+import { qualifiedText } from "../../base/source/index.ts";
 import { allCodeIn, type Binder, type Expr, isStateRead, isTemporal, type Local } from "../../language/ir/index.ts";
 import { all, and, andThen, any, not, type Term, True, whenever } from "../logic/index.ts";
 import { contains } from "./collections.ts";
@@ -71,7 +71,7 @@ export function negationOf(property: Expr, evaluator: Evaluator): Formula {
     if (countsCopies(domain)) refuse("`copies` in the domain of a temporal quantifier", domain.span);
     const shape = evaluator.types.inferred(local.type);
     const member = (item: Value) =>
-      atomOf(domain, scope, `${local.name} ∈ ${spanText(domain.span)}`, (frame) =>
+      atomOf(domain, scope, `${local.name} ∈ ${qualifiedText(domain.span)}`, (frame) =>
         andThen(fits(item, shape), () => contains(evaluator.collection(domain, frame), item)),
       );
     const at = (item: Value) => quantified(kind, rest, (state) => withLocal(scope(state), local, item), body);
@@ -89,7 +89,7 @@ export function negationOf(property: Expr, evaluator: Evaluator): Formula {
     const choice = (test: Expr, then: Formula, otherwise: Formula) =>
       both(either(opposite(test), then), either(same(test), otherwise));
     if (!isTemporal(expr)) {
-      const text = spanText(expr.span);
+      const text = qualifiedText(expr.span);
       if (isTrue) return atomOf(expr, scope, text, (frame) => evaluator.term(expr, frame));
       return atomOf(expr, scope, `¬(${text})`, (frame) => not(evaluator.term(expr, frame)));
     }
@@ -104,7 +104,7 @@ export function negationOf(property: Expr, evaluator: Evaluator): Formula {
       if (!given.every(isRigid)) refuse("a temporal definition with an argument that can change", expr.span);
       const inner: Scope = (state) => evaluator.enter(expr.define, expr.arguments, expr.self, scope(state));
       // These atoms only require the arguments to have values.
-      const values = given.map((one) => atomOf(one, scope, spanText(one.span), () => True));
+      const values = given.map((one) => atomOf(one, scope, qualifiedText(one.span), () => True));
       return { kind: "and", parts: [...values, translate(expr.define.body, isTrue, inner)] };
     }
     if (expr.kind !== "logic" && expr.kind !== "temporal")

@@ -45,5 +45,5 @@ function nameOf(finding: Finding): string {
   if (finding.kind === "deadlock") return "deadlocks";
   if (finding.kind === "error") return finding.failure.kind === "assertion" ? "failsAssertion" : "beforeModelError";
   const { name } = finding.property;
-  return `${isWitness(finding) ? "reaches" : "violates"}${name.slice(name.lastIndexOf(".") + 1)}`;
+  return `${isWitness(finding) ? "reaches" : "violates"}${name.replaceAll(".", "")}`;
 }

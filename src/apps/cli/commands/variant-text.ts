@@ -9,9 +9,18 @@ import type { Unit } from "../../../language/syntax/index.ts";
 
 /** Returns the expanded text of `unit`, without its doc comment. `derivation` describes the edits to the base. */
 export function variantText(unit: Unit, { base, slots }: Derivation): string {
+  if (slots.some(changesComponent))
+    return `${textOf(unit.span)}\n\n// ${unit.name.text} is shown as written, because only a variant can change a part of a component.\n`;
+  const written = slots.filter(({ now }) => !now.some(isCopied));
   const cites = unit.cites.map(({ span }) => `  ${textOf(span)}\n`).join("");
-  return `model ${unit.name.text}  // ${base}, with changes\n${cites}\n${passagesText(slots)}\n`;
+  return `model ${unit.name.text}  // ${base}, with changes\n${cites}\n${passagesText(written)}\n`;
 }
+
+/** Whether an `include` has added the part. The `include` is printed in its place. */
+const isCopied = ({ span }: ModelPart): boolean => span.component !== undefined;
+
+const changesComponent = ({ now, before, within }: DeclarationSlot): boolean =>
+  before.some(({ parts }) => parts.some(isCopied)) || (within !== undefined && now.some(isCopied));
 
 const textOf = ({ source, start, end }: Span): string => source.text.slice(start, end);
 

@@ -76,8 +76,13 @@ function namesAtHole(program: Program, fragment: Unit): readonly Completion[] {
       (one) => isScenario(fragment) || !one.role.startsWith("member") || !isInterchangeable(typeOf(one)),
     ) ?? [];
   const offered = fieldsAtHole(facts, source) ?? [...caseSymbols(expected), ...all.filter(fits), ...all];
+  // After `Data.`, the symbol of `Data.s[1..N]` is named `s`.
+  const membersOf = (symbol: SpecSymbol) =>
+    memberNames(typeOf(symbol))
+      .slice(0, maxMembers)
+      .map((name) => name.split(".").slice(-symbol.name.split(".").length).join("."));
   return offered.flatMap((symbol) =>
-    (symbol.role === "members" ? memberNames(typeOf(symbol)).slice(0, maxMembers) : [symbol.name]).map((label) => {
+    (symbol.role === "members" ? membersOf(symbol) : [symbol.name]).map((label) => {
       const { code, doc } = describeSymbol(symbol, facts, label);
       return { label, kind: kindOfRole[symbol.role], detail: code.replace(/\n.*/s, " …"), doc };
     }),

@@ -6,6 +6,7 @@
 import { encloses, type Span, spanText } from "../../../base/source/index.ts";
 import type { Field, LoweringListener, Type } from "../../../language/ir/index.ts";
 import type { Expression, HistoryDeclaration, MappingDeclaration, Name } from "../../../language/syntax/index.ts";
+import { lastWordOf, lastWordSpanOf } from "./qualified-names.ts";
 import { locationKey, RenameSets } from "./rename-sets.ts";
 
 export class TypeFacts implements LoweringListener {
@@ -59,8 +60,10 @@ export class TypeFacts implements LoweringListener {
 
   case(span: Span, owner: Type): void {
     keepFirst(this.owners, span, owner);
-    const found = owner.kind === "variant" ? owner.cases.find(({ name }) => name === spanText(span)) : undefined;
-    if (found?.span) this.ties.tie(locationKey(span), locationKey(found.span));
+    const word = lastWordSpanOf(span);
+    const cases = owner.kind === "variant" ? owner.cases : [];
+    const found = cases.find(({ name }) => lastWordOf(name) === spanText(word));
+    if (found?.span) this.ties.tie(locationKey(word), locationKey(found.span));
   }
 
   unified(one: Type, other: Type): void {

@@ -174,6 +174,7 @@ const keywords = `
   fault # fault crash { total: 1 } # Declares a fault that the environment can inject, and its budget.
   fair weak # fair weak action # Weak fairness: an action that stays enabled is eventually taken.
   strong # fair strong action # Strong fairness: an action that is enabled infinitely often is eventually taken.
+  include # include Model as X with { Param = e } # Adds a copy of another model as a component. Its names are X.name.
   satisfies # satisfies Theory with { symbol = e } # The theory's axioms become properties of this model.
   refines # refines Model with { x = e } # Every step maps to a step of that model, or leaves its state unchanged.
   only # only { Axiom, … } # Claims only these axioms.

@@ -2,7 +2,14 @@
  * Type-checks the declaration being typed by grafting it onto a previously analyzed tree. This lets `∀ p ∈ Node: p.`
  * offer fields immediately, although that text was never analyzed.
  */
-import { configurations, defaultConfiguration, lower, type Program } from "../../../language/ir/index.ts";
+import {
+  componentsIn,
+  configurations,
+  defaultConfiguration,
+  joinQualifiedNames,
+  lower,
+  type Program,
+} from "../../../language/ir/index.ts";
 import type {
   Declaration,
   Edit,
@@ -16,10 +23,11 @@ import { TypeFacts } from "./facts.ts";
 import { UnitResolver } from "./resolve-unit.ts";
 import { skeletonOf } from "./skeleton.ts";
 
-/** Resolves the names in `fragment`. */
-export function graft(program: Program, fragment: Unit) {
-  const { source } = fragment.span;
-  const known = program.units.find(({ name }) => name.text === fragment.name.text) ?? program.units.at(-1)!;
+/** Resolves the names in a fragment. */
+export function graft(program: Program, written: Unit) {
+  const { source } = written.span;
+  const known = program.units.find(({ name }) => name.text === written.name.text) ?? program.units.at(-1)!;
+  const fragment = joinQualifiedNames(componentsIn(known.declarations), written);
   const checks = fragment.declarations.filter((node) => node.kind === "check");
   const typed = [...fragment.declarations, ...(fragment.variant?.edits ?? [])];
   const whole = { ...known, declarations: merged(known.declarations, [...typed, ...checks.flatMap(familyConditions)]) };

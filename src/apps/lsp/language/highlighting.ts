@@ -1,6 +1,7 @@
 /** Classifies tokens for syntax highlighting. Most keywords can also be names, so this needs the syntax tree. */
 import type { Span } from "../../../base/source/index.ts";
 import { type Lexeme, lexemesOf, parse } from "../../../language/syntax/index.ts";
+import { wordSpansOf } from "./qualified-names.ts";
 import type { ClassifiedToken } from "./types.ts";
 
 /** Classifies by syntax only, so every identifier has the kind `name`. */
@@ -13,7 +14,7 @@ export function nameSpansIn(tree: unknown, spans: Span[] = []): readonly Span[] 
   if (typeof tree !== "object" || tree === null) return spans;
   const { text, name, span, ...parts } = tree as Record<string, unknown>;
   const isTuplePattern = Array.isArray(parts.parts);
-  if (typeof (text ?? name) === "string" && !isTuplePattern) spans.push(span as Span);
+  if (typeof (text ?? name) === "string" && !isTuplePattern) spans.push(...wordSpansOf(span as Span));
   else for (const part of [name, ...Object.values(parts)]) nameSpansIn(part, spans);
   return spans;
 }

@@ -21,6 +21,7 @@ import type {
 } from "../../../language/syntax/index.ts";
 import type { TypeFacts } from "./facts.ts";
 import { builtIn } from "./glossary.ts";
+import { lastWordOf, lastWordSpanOf, wordSpansOf } from "./qualified-names.ts";
 import { locationKey } from "./rename-sets.ts";
 import {
   actionsAmong,
@@ -65,6 +66,11 @@ export class ExpressionResolver {
   protected readonly top: LexicalScope;
   protected readonly messages: SpecSymbols;
   protected readonly types: SpecSymbols;
+  /**
+   * Set in the declarations that an `include` has copied. Their names are tied in the component's own text: a process
+   * that `with` binds is not renamed with the includer's.
+   */
+  protected isCopied = false;
 
   constructor(
     protected readonly program: Program,
@@ -95,20 +101,34 @@ export class ExpressionResolver {
         ...imported.filter(({ role }) => role !== "type"),
         ...builtIn.functions,
         ...theories.filter(({ parts }) => parts.length > 0),
+        ...withRole(this.symbols, "include"),
       ],
     };
   }
 
   protected declare(symbol: SpecSymbol): SpecSymbol {
-    this.occurrences.push({ span: symbol.span!, symbol, declares: true, candidates: [], facts: this.facts });
+    this.#record(symbol.span!, symbol, [], true);
     return symbol;
   }
 
-  protected refer({ text, span }: Name, candidates: SpecSymbols): SpecSymbol | undefined {
+  /** An occurrence is one word, so its symbol has no component in its name. */
+  #record(span: Span, found: SpecSymbol | undefined, candidates: SpecSymbols, declares = false): void {
+    if (this.isCopied) return;
+    const symbol = found?.name.includes(".") ? { ...found, name: lastWordOf(found.name) } : found;
+    this.occurrences.push({ span, symbol, declares, candidates, facts: this.facts });
+    if (symbol && !declares) this.tie(span, symbol);
+  }
+
+  /** `owner` has the symbols of the model that declares the components in a name such as `Data.Slots`. */
+  protected refer({ text, span }: Name, candidates: SpecSymbols, owner = this.symbols): SpecSymbol | undefined {
     const symbol =
       candidates.find(({ name, role }) => name === text && role !== "members") ?? this.#member(text, candidates);
-    this.occurrences.push({ span, symbol, declares: false, candidates, facts: this.facts });
-    if (symbol) this.tie(span, symbol);
+    const [words, spans] = [text.split("."), text.includes(".") ? wordSpansOf(span) : [span]];
+    for (const [at, word] of spans.entries()) {
+      const prefix = [...words.slice(0, at), ""].join(".");
+      const meant = at === spans.length - 1 ? symbol : symbolNamed(owner, prefix + words[at], "include");
+      this.#record(word, meant, prefix ? partsAfter(prefix, candidates) : candidates);
+    }
     return symbol;
   }
 
@@ -116,12 +136,13 @@ export class ExpressionResolver {
   protected referToAll(name: Name, candidates: SpecSymbols): SpecSymbols {
     this.refer(name, candidates);
     const all = candidates.filter((one) => one.name === name.text);
-    for (const symbol of all) this.tie(name.span, symbol);
+    for (const symbol of all) this.tie(lastWordSpanOf(name.span), symbol);
     return all;
   }
 
   protected tie(location: Span, { span, role }: SpecSymbol): void {
-    if (span) this.facts.ties.tie(locationKey(location, role === "field"), locationKey(span, role === "field"));
+    if (span && !this.isCopied)
+      this.facts.ties.tie(locationKey(location, role === "field"), locationKey(span, role === "field"));
   }
 
   /** `s4` resolves to a member of `s[1..N]` even if it exists only in another configuration. */
@@ -392,6 +413,9 @@ export class ExpressionResolver {
     }
   }
 }
+
+const partsAfter = (prefix: string, symbols: SpecSymbols): SpecSymbols =>
+  symbols.flatMap((one) => (one.name.startsWith(prefix) ? { ...one, name: one.name.slice(prefix.length) } : []));
 
 const notYetGiven = (fields: SpecSymbols, own: Name, given: readonly { readonly name: Name }[]): SpecSymbols =>
   fields.filter((field) => !given.some(({ name }) => name !== own && name.text === field.name));

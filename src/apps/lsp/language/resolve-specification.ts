@@ -7,6 +7,7 @@ import {
   type Expression,
   type FairDeclaration,
   type HistoryDeclaration,
+  type IncludeDeclaration,
   type MappingDeclaration,
   type Name,
   namesIn,
@@ -19,6 +20,7 @@ import {
   type Unit,
 } from "../../../language/syntax/index.ts";
 import { builtIn } from "./glossary.ts";
+import { joinedName } from "./qualified-names.ts";
 import type { LexicalScope } from "./resolve-expressions.ts";
 import { StatementResolver } from "./resolve-statements.ts";
 import {
@@ -99,14 +101,27 @@ export class SpecificationResolver extends StatementResolver {
     return units.get(name.text);
   }
 
+  protected include({ model, settings = [] }: IncludeDeclaration): void {
+    const theirs = symbolsOfUnit(this.otherUnit(model, "from"));
+    for (const setting of settings) {
+      const names = namesOf(setting);
+      if (names.length > 0) this.refer(joinedName(names), withRole(theirs, "param", "type", "process"), theirs);
+      this.expressions(this.top, setting.value);
+    }
+  }
+
   protected mapping(node: MappingDeclaration): void {
     const other = this.otherUnit(node.target, node.kind);
     const theirs = symbolsOfUnit(other);
     for (const name of [...(node.only ?? []), ...node.except.map(({ axiom }) => axiom)])
       this.refer(name, withRole(theirs, "property"));
     const scope = this.binders(this.top, node.binders);
-    for (const { name, part, value } of node.mapping) {
-      const symbol = this.refer(name, withRole(theirs, "type", "process", "variable", "timer", "param"));
+    for (const entry of node.mapping) {
+      const isQualified = entry.part && symbolNamed(theirs, entry.name.text, "include");
+      const { name, part, value } = isQualified
+        ? { ...entry, name: joinedName([entry.name, entry.part!]), part: undefined }
+        : entry;
+      const symbol = this.refer(name, withRole(theirs, "type", "process", "variable", "timer", "param"), theirs);
       if (part) this.refer(part, withRole(symbol?.parts, "variable", "timer"));
       const said = node.mapping.find((one) => one.name.text === name.text && !one.part)?.value;
       const process = symbolNamed(this.symbols, said?.kind === "name" ? said.name : name.text, "process");
@@ -235,7 +250,10 @@ export class SpecificationResolver extends StatementResolver {
     for (const setting of settings) {
       const [first, second] = namesOf(setting);
       const theories = withRole(this.top.values, "theory");
-      if (first && second && theories.some(({ name }) => name === first.text)) {
+      if (second && symbolNamed(this.symbols, first?.text, "include")) {
+        this.#set(this.refer(joinedName(namesOf(setting)), parameters), setting);
+        this.expressions(this.top, setting.value);
+      } else if (first && second && theories.some(({ name }) => name === first.text)) {
         this.#set(this.refer(second, withRole(this.refer(first, theories)?.parts, "param")), setting);
         this.expressions(this.top, setting.value);
       } else if (first && second) this.fault(first, [setting]);

@@ -47,9 +47,17 @@ export class UnitResolver extends SpecificationResolver {
   }
 
   #declarations(scope: LexicalScope, nodes: readonly Declaration[]): void {
-    for (const node of nodes) this.#declaration(scope, node);
+    const { isCopied } = this;
+    // Copied code is resolved too, because the includer's `after` can use its locals.
+    for (const node of nodes) {
+      this.isCopied = node.span.component !== undefined;
+      this.#declaration(scope, node);
+    }
+    this.isCopied = false;
     for (const node of nodes)
-      if (node.kind === "after" || node.kind === "loop invariant") this.#attached(scope, node, nodes);
+      if ((node.kind === "after" || node.kind === "loop invariant") && !node.span.component)
+        this.#attached(scope, node, nodes);
+    this.isCopied = isCopied;
   }
 
   /** Resolves `node` in the scope of its target, which must already be resolved. */
@@ -158,6 +166,7 @@ export class UnitResolver extends SpecificationResolver {
         this.mapping(node);
         break;
       case "include":
+        this.include(node);
         break;
       case "history":
         this.history(node);

@@ -2,8 +2,18 @@
 import { type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
 import { targetsOf } from "../../../language/ir/index.ts";
 import type { Declaration, Unit } from "../../../language/syntax/index.ts";
+import { lastWordOf } from "./qualified-names.ts";
 
-const always = new Set<Declaration["kind"]>(["param", "assume", "type", "message", "network", "field", "fault"]);
+const always = new Set<Declaration["kind"]>([
+  "include",
+  "param",
+  "assume",
+  "type",
+  "message",
+  "network",
+  "field",
+  "fault",
+]);
 const ifMentioned = new Set<Declaration["kind"]>(["define", "procedure", "history", "object"]);
 
 export function skeletonOf(unit: Unit, isWanted: (node: Declaration) => boolean): Unit {
@@ -15,7 +25,7 @@ export function skeletonOf(unit: Unit, isWanted: (node: Declaration) => boolean)
   // The set grows during the iteration.
   for (const node of kept) {
     const words = wordsIn(node.kind === "process" ? node.range?.span : node.span);
-    for (const other of optional) if ("name" in other && words.has(other.name.text)) kept.add(other);
+    for (const other of optional) if ("name" in other && words.has(lastWordOf(other.name.text))) kept.add(other);
     if (node.kind === "after" || node.kind === "loop invariant")
       for (const other of all) if (targetsOf(node, [other]).length > 0) kept.add(other);
   }

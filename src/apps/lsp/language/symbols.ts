@@ -12,12 +12,14 @@ import {
   type Unit,
 } from "../../../language/syntax/index.ts";
 import { fieldsOfType } from "./facts.ts";
+import { lastWordSpanOf } from "./qualified-names.ts";
 import type { SymbolKind } from "./types.ts";
 
 /** Maps the language's symbol roles to the kinds shown in editors. `members` is the `s` of `s[1..3]`. */
 export const kindOfRole = {
   model: "unit",
   theory: "unit",
+  include: "unit",
   param: "parameter",
   type: "type",
   object: "type",
@@ -68,7 +70,7 @@ export type SpecSymbols = readonly SpecSymbol[];
 export const symbolAt = ({ text, span }: Name, role: SymbolRole, more?: Partial<SpecSymbol>): SpecSymbol => ({
   name: text,
   role,
-  span,
+  span: text.includes(".") ? lastWordSpanOf(span) : span,
   ...more,
 });
 
@@ -112,8 +114,6 @@ export function declaredSymbol(node: Declaration): SpecSymbols {
       const operations = node.operations.map((op) => symbolAt(op.name, "op", { node: op }));
       return own("object", { parts: [...node.fields.flatMap(declaredSymbol), ...operations] });
     }
-    case "include":
-      return [];
     default:
       return own(node.kind);
   }

@@ -227,7 +227,8 @@ class Editor {
   #add(slots: DeclarationSlot[], part: ModelPart, owner: string): void {
     const name = partName(part);
     const known = name === undefined ? undefined : findNamed(slots, name, kindOf(part))[0];
-    if (!known) slots.push(slotOf(part));
+    // A scenario may be named like its check.
+    if (!known || (isOwn(part) && isOwn(known.part) && kindOf(part) !== kindOf(known.part))) slots.push(slotOf(part));
     // A task with only new steps looks like a new task, so reopen it if it exists. Making it `shared` requires
     // `replace`.
     else if ("kind" in part && part.kind === "task" && !part.shared && kindOf(known.part) === "task")

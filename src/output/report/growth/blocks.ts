@@ -37,8 +37,6 @@ function nameOf({ raised }: GrowthTrial, { configuration }: Job): string {
 
 function blockText(name: string, { settings, wanted }: Job): string {
   const values = settings.map(({ span }) => spanText(span).replace(/\s*[=:]\s*/, " = "));
-  // `checks` names an axiom without its theory.
-  const properties = new Set(wanted?.map((property) => property.slice(property.lastIndexOf(".") + 1)));
-  const checks = wanted ? ` checks ${[...properties].join(", ")}` : "";
+  const checks = wanted ? ` checks ${[...new Set(wanted)].join(", ")}` : "";
   return `check ${name} { ${values.join(", ")} }${checks} expect holds`;
 }

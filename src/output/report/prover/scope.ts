@@ -1,5 +1,5 @@
 /** Describes the systems and runs that a proof covers, in plain words. */
-import { spanText, wordsOfText } from "../../../base/source/index.ts";
+import { namesInText, qualifiedText } from "../../../base/source/index.ts";
 import { oneLine } from "../../../checker/counterexample/index.ts";
 import {
   allCodeIn,
@@ -59,8 +59,8 @@ export function scopeOf(job: ProofJob): ProofScope {
   const arbitrary = parameters.filter(({ kind }) => kind === "arbitrary").map(({ name }) => name);
   // A structured value is shown as it is written, as in `param Ids = 1..N`.
   const varies = (shown: string) =>
-    parameters.some(({ name, kind }) => kind !== "fixed" && wordsOfText(shown).includes(name));
-  const fixedBounds = job.fixedBounds.map(({ span }) => oneLine(spanText(span)));
+    parameters.some(({ name, kind }) => kind !== "fixed" && namesInText(shown).includes(name));
+  const fixedBounds = job.fixedBounds.map(({ span }) => oneLine(qualifiedText(span)));
   const { actions, constraints } = boundsOnProgress(model);
   const bounded = new Set([...actions.map(({ name }) => name), ...(constraints.length > 0 ? ["the state"] : [])]);
   const stay = bounded.size > 1 ? "stay" : "stays";
@@ -186,9 +186,9 @@ function boundsOf({ actions, constraints }: Model): readonly string[] {
   const cuts = allCodeIn(actions).filter((code) => code.kind === "require" && code.cuts);
   return [
     ...new Set([
-      ...actions.flatMap(({ bound }) => (bound ? `bound ${oneLine(spanText(bound.span))}` : [])),
-      ...constraints.map(({ span }) => `constraint ${oneLine(spanText(span))}`),
-      ...cuts.map(({ span }) => `${oneLine(spanText(span))} has a value left`),
+      ...actions.flatMap(({ bound }) => (bound ? `bound ${oneLine(qualifiedText(bound.span))}` : [])),
+      ...constraints.map(({ span }) => `constraint ${oneLine(qualifiedText(span))}`),
+      ...cuts.map(({ span }) => `${oneLine(qualifiedText(span))} has a value left`),
     ]),
   ];
 }

@@ -299,3 +299,21 @@ describe("the server survives", () => {
     await agent.client.ping();
   });
 });
+
+it("suggests edits of an includer with qualified names, and none of its component", async () => {
+  write("gate.spec", "model Gate\nstate isOpen: Bool = False\naction open when not isOpen { isOpen := True }\n");
+  write(
+    "hall.spec",
+    `use "./gate.spec"
+model Hall
+include Gate as A
+include Gate as B
+state inside: Bool = False
+action enter when A.isOpen { inside := True }
+invariant Safe: inside => B.isOpen
+`,
+  );
+  const { suggestions } = await agent.ask("check", { path: "hall.spec", ...patient });
+  expect(JSON.stringify(suggestions)).toContain("B.isOpen");
+  expect(JSON.stringify(suggestions)).not.toContain("gate.spec");
+});
