@@ -67,6 +67,18 @@ describe("the standalone report", () => {
     rmSync(folder, { recursive: true });
   });
 
+  it("shows the qualified names of a component, and its file", async () => {
+    writeFileSync(
+      join(folder, "gate.spec"),
+      "model Gate\nstate isOpen: Bool = False\naction open { isOpen := True }\ninvariant Shut: not isOpen\n",
+    );
+    writeFileSync(join(folder, "hall.spec"), 'use "./gate.spec"\nmodel Hall\ninclude Gate as Front\n');
+    await open(checked(join(folder, "hall.spec")));
+    await page.getByText("Front.Shut").first().waitFor();
+    const text = await page.locator("body").innerText();
+    for (const shown of ["Front.open", "Front.isOpen", "gate.spec:4", "invariant Shut"]) expect(text).toContain(shown);
+  });
+
   it("shows whole statements beside their transactions and waits at 1366×768", { tags: "slow" }, async () => {
     const sql = `select id, customer_id, status, captured_cents from orders where id = 1 and status in ('pending', 'paid') for update`;
     const change = "payments[order_id 1].captured_cents: 0 → 4999";
