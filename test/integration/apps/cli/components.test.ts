@@ -131,11 +131,13 @@ it("checks a log in Lockstep's format", async () => {
         trace: "lockstep/1",
         model: "Voters",
         constants: { "A.Clients": 2 },
-        nodes: ["A.server", "A.c1", "A.c2"],
+        nodes: ["A.server", "A.c1", "A.c2", "Model.server", "Model.c1", "own"],
         logged,
+        order: ["lines"],
       },
-      { node: "A.c2", action: "ask", set: { phase: "A.Asked" } },
-      { node: "A.server", action: "on A.Ask", set: { voted } },
+      { node: "A.c2", i: 1, action: "ask", set: { phase: "A.Asked" } },
+      { node: "A.server", i: 1, action: "on A.Ask", set: { voted } },
+      { end: { "A.c2": 1, "A.server": 1 } },
     ];
     return write(`${voted}.jsonl`, lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
   };

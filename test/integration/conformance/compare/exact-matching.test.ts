@@ -67,7 +67,7 @@ process Box as box {
 
   it("lets the code stop at the model's bounds, although a simulation raises them", async () => {
     expect((await lockstep(shelf, { Box: sized })).cut).toBe(4);
-    await simulate({ model: shelf, processes: { Box: sized } }, { seeds: 2 });
+    await simulate({ model: shelf, grow: ["Most"], processes: { Box: sized } }, { seeds: 2 });
   });
 
   it.each([

@@ -44,12 +44,17 @@ describe.each(checks)("%s", (_, check) => {
 
   it.each([
     ["`stop` throws", (s) => (s.isBroken = true)],
-    ["an error is unhandled later", () => setTimeout(() => process.emit("uncaughtException", new Error("busy")), 5)],
-  ])("names `overlap: false` if after an overlap %s", { tags: "clock", timeout: 60_000 }, async (_, damage) => {
+    ["an error is unhandled in a later run", (s, late) => (late.cause ??= s)],
+  ])("names `overlap: false` if after an overlap %s", { timeout: 60_000 }, async (_, damage) => {
+    const late = {};
     const listeners = process.rawListeners("uncaughtException");
     process.removeAllListeners("uncaughtException");
     const alone = (handler) => async (s) => {
-      if (s.isBusy) damage(s);
+      if (late.cause && late.cause !== s) {
+        late.cause = undefined;
+        process.emit("uncaughtException", new Error("busy"));
+      }
+      if (s.isBusy) damage(s, late);
       s.isBusy = true;
       await setImmediate();
       s.isBusy = false;
@@ -64,6 +69,7 @@ describe.each(checks)("%s", (_, check) => {
     try {
       const { text } = await rejectionOf(check(definitionOf(model, system)));
       expect(text).toContain("`overlap: false`");
+      late.cause = undefined;
       await check(definitionOf(model, { ...system, overlap: false }));
     } finally {
       for (const listener of listeners) process.on("uncaughtException", listener);

@@ -59,6 +59,7 @@ describe("the settings of faults", () => {
     knows: "{k2}",
     memory: "1",
     active: "False",
+    partial: "True",
     "loss.of": "Ask",
     "duplication.of": "Ask",
     "partition.atOnce": "0",

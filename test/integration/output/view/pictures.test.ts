@@ -158,7 +158,7 @@ test("Mermaid output escapes special characters and stays within Mermaid's size 
 test("a log shows the alternative steps, and the values of a property that it violates", async () => {
   const files = filesOf("test/fixtures/golden/conformance.story");
   const lastOf = async (log: string) =>
-    (await drawn(`conform lock.spec ${log}`, files)).results[0]!.runs[0]!.steps.at(-1)!;
+    (await drawn(`conform lock.spec ${log} --grow MostRounds`, files)).results[0]!.runs[0]!.steps.at(-1)!;
   expect((await lastOf("wrong.jsonl")).alternatives?.instead).toEqual(["c1 ask", "c2 ask"]);
   const model = files.get("lock.spec")!;
   files.set("lock.spec", `${model}invariant Free: server.holder = None`);

@@ -39,22 +39,25 @@ function check(length: number, received: readonly number[] = []) {
     ...Array.from({ length }, (_, at) => append(at)),
     ...received.map((slot) => ({ action: "on Note", msg: { received: note(slot) } })),
   ];
-  return checkEvents(model, logged, events);
+  return checkEvents(model, ["MaxLog"], logged, events);
 }
 
 /** Checks the events of `n1`, and counts how often the log is read. */
-function checkEvents(model: string, logged: object, events: readonly object[]) {
+function checkEvents(model: string, grow: readonly string[], logged: object, events: readonly object[]) {
   const lines = [
-    { trace: "lockstep/1", model: "Journal", constants: {}, nodes: ["n1"], logged, order: ["lines"] },
+    { trace: "lockstep/2", model: "Journal", constants: {}, grow, nodes: ["n1"], logged, order: ["lines"] },
     ...events.map((event, at) => ({ node: "n1", i: at + 1, action: null, ...event })),
     { end: { n1: events.length } },
   ];
   const request = requestOf(model, lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
   let readings = 0;
-  const open = () => {
+  // A look at the first bytes, for the encoding, is no reading.
+  function* open() {
+    const [bytes] = request.open();
+    yield bytes.subarray(0, 16);
     readings++;
-    return request.open();
-  };
+    yield bytes.subarray(16);
+  }
   const outcome = conform({ ...request, open });
   if (outcome.kind !== "held") throw new Error(verdictOf(outcome));
   const { path, fitted } = outcome.conformance;
@@ -92,7 +95,7 @@ process Node as n[1..1] {
       const id = `id${at % count}`;
       return { action: "add", args: { id }, set: stateOf && { ids: stateOf(id, at) } };
     });
-    return checkEvents(model, logged, events);
+    return checkEvents(model, ["Ids", "Most"], logged, events);
   }
 
   it.each<[string, string, (id: string, at: number) => unknown]>([
