@@ -577,7 +577,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
   /**
    * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
-   * in the model is then a rule. Without this list, a guess gives a warning.
+   * in the model is then a rule. Without this list, a run that exceeds a size is inconclusive.
    */
   readonly grow?: readonly string[];
   /**
@@ -757,7 +757,7 @@ export interface SearchExtent {
     readonly network: number;
   }[];
   /**
-   * The model's `reachable` claims, by whether the code reached them. A claim that reads ghost variables may remain
+   * The model's `reachable` claims, by whether the code reached them. A claim that reads ghosts or uses `old` may remain
    * undecided. Absent for a replay, and if a violation or a limit stopped the search.
    */
   readonly reachable?: {
@@ -1253,7 +1253,7 @@ export interface Options {
   };
   /**
    * The model's parameters that may take larger values to fit a run, such as `["MaxTerm", "MaxLog"]`. Every other number
-   * in the model is then a rule. By default, they are guessed.
+   * in the model is then a rule. Without it, a run that exceeds a size is undecided.
    */
   readonly grow?: readonly string[];
   /**
