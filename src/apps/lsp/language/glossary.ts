@@ -197,7 +197,6 @@ const keywords = `
   initially # initially P # Restricts the initial states to those that satisfy P.
   object op # object O { state … op f(x: T): U { … } } # The sequential specification of the object that clients use.
   history by # history h: Object by Client # Records the operations that these clients perform on the object.
-  include # include M as X with { N = 2 } # Adds the declarations of the model M, with names such as X.name.
   invoke # invoke h.op(x) # Records the invocation of an operation.
   respond # respond h with e # Records the response to the client's pending operation.
   check # check name { N = 3 } expect holds # A configuration and its expected verdict.
