@@ -33,6 +33,11 @@ export interface Component {
   readonly model: string;
   /** The full names of the parameters, types, processes, variables and definitions, by the names in its text. */
   readonly names: ReadonlyMap<string, string>;
+  /**
+   * The cases that have several full names, because `with` replaces one of the types that declare them. After
+   * `Answer = Reply`, `X.Yes` is also the `Yes` of `Reply`.
+   */
+  readonly sharedCases: ReadonlyMap<string, readonly string[]>;
   /** The name in the `include`. */
   readonly span: Span;
 }

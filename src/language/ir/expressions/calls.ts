@@ -35,7 +35,7 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   }
   const { name } = callee;
   const names = scope.names.seenBy(name, callee.span);
-  const own = names.defineOf(callee.isTopLevel ? undefined : scope.self, name);
+  const own = callee.isBound ? undefined : names.defineOf(scope.self, name);
   const isExpectedCase =
     expected?.kind === "variant" &&
     expected.cases.some((one) => one.name === name) &&

@@ -22,7 +22,7 @@ import { checkCommonType, condition, expression, itemList, lowerPair, mismatch, 
 import { foldExpression, letExpression } from "./locals.ts";
 import { mapLiteral } from "./map-literals.ts";
 import { sentExpression } from "./messages.ts";
-import { nameExpression, scopeIn } from "./name-expressions.ts";
+import { nameExpression, typeLevelName } from "./name-expressions.ts";
 import { binaryExpression, unaryExpression } from "./operators.ts";
 import { caseOf, lowerMatch } from "./patterns.ts";
 import { typeValues } from "./type-values.ts";
@@ -38,7 +38,7 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
     case "boolean":
       return literalOf(node.value, span);
     case "name":
-      return nameExpression(context, node.isTopLevel ? scopeIn(scope, scope.names) : scope, node.name, span, expected);
+      return (node.isBound ? typeLevelName : nameExpression)(context, scope, node.name, span, expected);
     case "unary":
       return unaryExpression(context, scope, node);
     case "binary":

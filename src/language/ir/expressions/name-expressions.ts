@@ -18,6 +18,7 @@ import { bool, never, type Type, type VariantType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { findLocal, localNames, readGhost, reportRestrictedRead, type Scope } from "../names/scope.ts";
+import { caseNamesAt } from "../program/component-names.ts";
 import { defineExpression } from "./defines.ts";
 import { howToShare } from "./sharing.ts";
 
@@ -47,9 +48,16 @@ export function nameExpression(context: Context, scope: Scope, name: string, spa
   if (constant !== undefined) return literalOf(constant, span, names.formulas.get(name));
   const structured = names.structured.get(name);
   if (structured) return withSpan(context, structured, span);
+  if (name === "round" && names.hidden.round && !names.members.has(name))
+    return variableExpression(context, scope, names.hidden.round, span);
+  return typeLevelName(context, scope, name, span, expected);
+}
+
+/** Resolves a name that a type or process declares, or else an imported one. No variable or definition hides it. */
+export function typeLevelName(context: Context, scope: Scope, name: string, span: Span, expected?: Type): Expr {
+  const names = scope.names.seenBy(name, span);
   const member = names.members.get(name);
   if (member) return memberExpression(context, scope, name, member, span);
-  if (name === "round" && names.hidden.round) return variableExpression(context, scope, names.hidden.round, span);
   const constructed = nullaryCase(context, scope, name, span, expected);
   if (constructed) return constructed;
   const type = typeOf(scope, name, span);
@@ -218,14 +226,15 @@ export function findCase(
   span: Span,
   expected?: Type,
 ): { type: VariantType; index: number } | "ambiguous" | undefined {
-  const indexIn = (type: VariantType) => type.cases.findIndex((one) => one.name === name);
+  const meanings = caseNamesAt(name, span);
+  const indexIn = (type: VariantType) => type.cases.findIndex((one) => meanings.includes(one.name));
   const at = (type: VariantType) => {
     context.listener?.case(span, type);
     return { type, index: indexIn(type) };
   };
   if (expected?.kind === "variant" && indexIn(expected) >= 0 && scope.names.mayBeCase(name, span)) return at(expected);
   const { cases, imports } = scope.names.seenBy(name, span);
-  const candidates = cases.get(name) ?? imports.homeOf(name, span)?.cases.get(name) ?? [];
+  const candidates = meanings.flatMap((one) => cases.get(one) ?? imports.homeOf(one, span)?.cases.get(one) ?? []);
   const [only] = candidates;
   if (only && candidates.length === 1) return at(only);
   if (candidates.length === 0) return undefined;

@@ -1,6 +1,8 @@
 /** Syntactic tests for expressions whose type depends on the expected type. */
+
 import type { Expression } from "../../syntax/tree.ts";
 import type { Scope } from "../names/scope.ts";
+import { caseNamesAt } from "../program/component-names.ts";
 
 /** Whether `node` is `{a, b}`, which is a set unless a bag is expected, or builds a value around such a literal. */
 export function hasSetLiteral(node: Expression): boolean {
@@ -36,7 +38,8 @@ export function needsExpectedType(scope: Scope, node: Expression): boolean {
       return needsExpectedType(scope, node.inner);
     case "name": {
       if (node.name === "None") return true;
-      return !scope.names.isTaken(node.name, scope.self) && (scope.names.cases.get(node.name)?.length ?? 0) > 1;
+      const types = caseNamesAt(node.name, node.span).flatMap((name) => scope.names.cases.get(name) ?? []);
+      return !scope.names.isTaken(node.name, scope.self) && types.length > 1;
     }
     case "call":
       if (node.callee.kind === "name" && node.callee.name === "Some")

@@ -43,6 +43,10 @@ function joined(components: ReadonlySet<string>, node: Node): object {
 export const qualifiedAt = (name: string, { component }: Span): string =>
   component && !name.includes(".") ? `${component.name}.${name}` : name;
 
+/** The full names that the case `name` at `span` has in the types that declare it. */
+export const caseNamesAt = (name: string, { component }: Span): readonly string[] =>
+  component?.sharedCases.get(name) ?? [name];
+
 /** Adds the `include` to an error in a component, since its `with` is the likely cause. */
 export function withInclude(error: Diagnostic): Diagnostic {
   const component = error.span?.component;
@@ -51,7 +55,7 @@ export function withInclude(error: Diagnostic): Diagnostic {
   return { ...error, related: [...(error.related ?? []), include] };
 }
 
-const qualifiedWord = /[\p{L}_][\p{L}\p{M}\p{Nd}_]*(?:\.[\p{L}_][\p{L}\p{M}\p{Nd}_]*)*/gu;
+export const qualifiedWord = /[\p{L}_][\p{L}\p{M}\p{Nd}_]*(?:\.[\p{L}_][\p{L}\p{M}\p{Nd}_]*)*/gu;
 
 /** The full names that the words at `span` may refer to. `Log.Peers.size` may mean `Log`, `Log.Peers` or itself. */
 export function namesWrittenAt(span: Span, parameters: readonly Parameter[]): readonly string[] {

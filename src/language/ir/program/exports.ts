@@ -13,7 +13,7 @@ import {
 const declaredNames = new WeakMap<Declaration, readonly string[]>();
 
 /** The values and types that a declaration names. Numbered members are listed as their prefix and `#`. */
-const declaredBy = (node: Declaration): readonly string[] =>
+export const declaredBy = (node: Declaration): readonly string[] =>
   cached(declaredNames, node, () => {
     const own = /^(?:param|type|define|field|process)$/.test(node.kind) && "name" in node ? [node.name.text] : [];
     if (node.kind === "process") own.push(`${node.alias.text}${node.range ? "#" : ""}`);
@@ -31,16 +31,6 @@ export function declares(nodes: readonly Declaration[], name: string): boolean {
   const isNumbered = (prefix: string): boolean => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length));
   const matches = (one: string): boolean => (one.endsWith("#") ? isNumbered(one.slice(0, -1)) : one === name);
   return nodes.some((node) => declaredBy(node).some(matches));
-}
-
-/** `declares` for many names, in constant time for each. */
-export function declaredNamesOf(nodes: readonly Declaration[]): (name: string) => boolean {
-  const names = new Set(nodes.flatMap(declaredBy));
-  const isNumbered = (name: string): boolean => {
-    const prefix = name.slice(0, -1);
-    return /\d$/.test(name) && (names.has(`${prefix}#`) || isNumbered(prefix));
-  };
-  return (name) => names.has(name) || isNumbered(name);
 }
 
 /** The values and types that a part of the syntax tree refers to. */

@@ -21,7 +21,9 @@ import {
   type Unit,
 } from "../../syntax/tree.ts";
 import { noticeName } from "../model/connections.ts";
-import { declaredNamesOf, declares, exportersOf } from "./exports.ts";
+import { caseNamesAt } from "./component-names.ts";
+import { declaredBy, exportersOf } from "./exports.ts";
+import { memberPrefixesOf } from "./numbered-members.ts";
 import { unhiddenBuiltins } from "./unhidden-builtins.ts";
 
 /** A type or process of the includer. The names in `node` lack `prefix`, if it is that of another component. */
@@ -59,12 +61,16 @@ export class Qualifier {
   readonly #prefix: string;
   readonly #bindings: ReadonlyMap<Declaration, Binding>;
   readonly #component: Component;
-  /** The includer's names for the bound processes, and for the cases and members of what is bound. */
-  readonly #bound = new Map<string, string>();
+  /**
+   * The full names of the bound processes, and of the cases and listed members of what is bound. A case has several if
+   * several types declare it.
+   */
+  readonly #bound = new Map<string, string[]>();
   /** The includer's prefixes for those of numbered members. */
-  readonly #boundPrefixes = new Map<string, string>();
+  readonly #boundPrefixes = new Map<Name, string>();
   readonly #byName = new Map<string, Declaration[]>();
-  readonly #declaresValue: (name: string) => boolean;
+  readonly #values: ReadonlySet<string>;
+  readonly #memberPrefixes: (name: string) => readonly Name[];
   readonly #cases: ReadonlySet<string>;
   readonly #spans = new Map<Span, Span>();
   readonly #components = new Map<Component, Component>();
@@ -75,7 +81,8 @@ export class Qualifier {
     this.#model = model;
     this.#prefix = `${include.name.text}.`;
     this.#bindings = bindings;
-    this.#declaresValue = declaredNamesOf(model.declarations);
+    this.#values = new Set(model.declarations.flatMap(declaredBy));
+    this.#memberPrefixes = memberPrefixesOf(model.declarations);
     for (const node of model.declarations)
       if ("name" in node) cached(this.#byName, node.name.text, () => []).push(node);
     this.#cases = new Set(
@@ -85,20 +92,23 @@ export class Qualifier {
     );
     for (const [node, { target }] of bindings)
       if (target && (node.kind === "type" || node.kind === "process")) this.#bind(node, target);
-    const values = [...this.#byName.keys()].filter((name) => this.#declaresValue(name));
+    for (const name of new Set(model.declarations.filter((node) => !bindings.has(node)).flatMap(declaredBy)))
+      this.#bound.get(name)?.push(this.#prefix + name);
+    const values = [...this.#byName.keys()].filter((name) => this.#values.has(name));
     const names = new Map(values.map((name) => [name, this.#fullName(name)]));
-    this.#component = { name: include.name.text, model: model.name.text, names, span: include.name.span };
+    const { text, span } = include.name;
+    this.#component = { name: text, model: model.name.text, names, sharedCases: this.#sharedCases(), span };
   }
 
   /** Cases and listed members correspond by name, and numbered members by number. */
   #bind(node: Target["node"], { node: other, prefix }: Target): void {
     const [own, theirs] = [valuesOf(node), valuesOf(other)];
-    if (node.kind === "process") this.#bound.set(node.name.text, prefix + other.name.text);
-    if (own.numbered && theirs.numbered) this.#boundPrefixes.set(own.numbered.text, prefix + theirs.numbered.text);
-    const unbound = this.#model.declarations.filter((one) => !this.#bindings.has(one));
+    const add = (name: string, full: string) => cached(this.#bound, name, () => []).push(prefix + full);
+    if (node.kind === "process") add(node.name.text, other.name.text);
+    if (own.numbered && theirs.numbered) this.#boundPrefixes.set(own.numbered, prefix + theirs.numbered.text);
     for (const { text } of own.listed) {
       const same = theirs.listed.find((one) => node.kind === "process" || lastPart(one.text) === lastPart(text));
-      if (same && !declares(unbound, text)) this.#bound.set(text, prefix + same.text);
+      if (same) add(text, same.text);
     }
   }
 
@@ -114,12 +124,35 @@ export class Qualifier {
     return this.#byName.get(name)?.find((node): node is Declaration & { kind: Kind } => node.kind === kind);
   }
 
+  #declaresValue(name: string): boolean {
+    return this.#values.has(name) || this.#memberPrefixes(name).length > 0;
+  }
+
+  /** The includer's name for `name`, if that is its only meaning. */
   #boundName(name: string): string | undefined {
-    const known = this.#bound.get(name);
-    if (known) return known;
-    for (const [own, theirs] of this.#boundPrefixes)
-      if (name.startsWith(own) && /^\d+$/.test(name.slice(own.length))) return theirs + name.slice(own.length);
-    return undefined;
+    const meanings = new Set(
+      this.#bound.get(name) ??
+        this.#memberPrefixes(name).map((own) => {
+          const theirs = this.#boundPrefixes.get(own);
+          return theirs && theirs + name.slice(own.text.length);
+        }),
+    );
+    return meanings.size === 1 ? [...meanings][0] : undefined;
+  }
+
+  /** The cases with several full names in the model's own text, or in that of the nested component `inner`. */
+  #sharedCases(inner?: Component): Component["sharedCases"] {
+    const shared = new Map<string, readonly string[]>();
+    for (const name of [...this.#bound.keys(), ...(inner?.sharedCases.keys() ?? [])]) {
+      const before = inner?.sharedCases.get(name) ?? [name];
+      const after = new Set(before.flatMap((one) => this.#bound.get(one) ?? this.#importedOrQualified(one)));
+      if (before.length > 1 || after.size > 1) shared.set(this.#prefix + name, [...after]);
+    }
+    return shared;
+  }
+
+  #importedOrQualified(name: string): string {
+    return this.#values.has(name) ? this.#prefix + name : name;
   }
 
   #fullName(name: string): string {
@@ -141,6 +174,7 @@ export class Qualifier {
       name: this.#prefix + inner.name,
       model: inner.model,
       names: new Map([...inner.names].map(([written, name]) => [written, this.#fullName(name)])),
+      sharedCases: this.#sharedCases(inner),
       span: this.#span(inner.span),
     }));
   }
@@ -157,7 +191,7 @@ export class Qualifier {
     const { text, span } = name;
     if (!this.#isOwn(name) || !(text.includes(".") || this.#declaresValue(text)) || this.#isHidden(text))
       return this.#copy(name);
-    const bound = this.#boundName(text);
+    const bound = caseNamesAt(text, span).length === 1 && this.#boundName(text);
     return bound ? { text: bound, span: { ...span, component: undefined } } : this.#qualified(name);
   };
 
@@ -177,7 +211,7 @@ export class Qualifier {
 
   #nameExpression(node: NameExpression, rename: (name: Name) => Name): NameExpression {
     const { text, span } = rename({ text: node.name, span: node.span });
-    return { ...node, name: text, ...(!span.component && { isTopLevel: true }), span };
+    return { ...node, name: text, ...(!span.component && { isBound: true }), span };
   }
 
   // Trees

@@ -75,8 +75,8 @@ export type Expression =
   | {
       readonly kind: "name";
       readonly name: string;
-      /** Set by linking on a name of the includer in a component's text, which no local or field there hides. */
-      readonly isTopLevel?: true;
+      /** Set by linking on a process, member or case of the includer in a component's text. No other name hides it. */
+      readonly isBound?: true;
       readonly span: Span;
     }
   | {
