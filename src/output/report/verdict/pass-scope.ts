@@ -38,6 +38,10 @@ export function heldProperties({ job: { model }, verdict, cannotFail = [] }: Job
   };
 }
 
+/** The parameters that a verdict is about. */
+export const usedParameters = ({ parameters }: Model): readonly Parameter[] =>
+  parameters.filter(({ isUnused }) => !isUnused);
+
 /** A verdict lists at least this many parameters. */
 const minParameters = 6;
 
@@ -45,7 +49,7 @@ const minParameters = 6;
  * The parameters to list: all that set a size or that a configuration or the user has set, and others if there is room.
  */
 export function mainParameters({ model, settings }: Job): readonly Parameter[] {
-  const { parameters } = model;
+  const parameters = usedParameters(model);
   if (parameters.length <= minParameters + 1) return parameters;
   const names = new Set([...sizeParametersOf(model), ...settings.map(settingName)]);
   const main = new Set(parameters.filter(({ name }) => names.has(name)));

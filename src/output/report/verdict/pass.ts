@@ -13,7 +13,14 @@ import { collisionRiskTexts, cutText } from "../text/statistics.ts";
 import { crop, pad } from "../text/width.ts";
 import { conditionalClaims } from "./conditions.ts";
 import { exceptTexts } from "./growth-checks.ts";
-import { cutBoundTexts, environmentTexts, fullNetworkText, heldProperties, mainParameters } from "./pass-scope.ts";
+import {
+  cutBoundTexts,
+  environmentTexts,
+  fullNetworkText,
+  heldProperties,
+  mainParameters,
+  usedParameters,
+} from "./pass-scope.ts";
 import { unselectedConfigurations } from "./search-omissions.ts";
 import { passWording, statisticsText, visitedText } from "./verdict-line.ts";
 
@@ -48,9 +55,9 @@ export function passLines(result: JobResult, checks: readonly Checked[], options
 
 function headline(job: Job, checks: readonly Checked[], detail: PassOptions["detail"]): readonly string[] {
   const { name, model } = job;
-  const listed = detail === "full" ? model.parameters : mainParameters(job);
+  const listed = detail === "full" ? usedParameters(model) : mainParameters(job);
   const sizes = listed.map(({ name, shown }) => `${name}=${detail === "full" ? shown : crop(shown, maxItemWidth)}`);
-  const omitted = model.parameters.length - listed.length;
+  const omitted = usedParameters(model).length - listed.length;
   const { start, end } = passWording(name, checks);
   const pieces = [start, ...(sizes.length === 0 ? [] : ["for", ...separated(sizes)])];
   if (omitted > 0) pieces.push(`and ${plural(omitted, "more parameter")}`);
@@ -66,7 +73,7 @@ function rows(result: JobResult, { paint, width, detail, growCommand }: PassOpti
   const { model } = job;
   const { cut, cutBy, fullNetworks = [] } = verdict.statistics;
   const [room, isFull] = [width - margin, detail === "full"];
-  const isHintInHeadline = mainParameters(job).length < model.parameters.length;
+  const isHintInHeadline = mainParameters(job).length < usedParameters(model).length;
   /** Lists as many items as fit in `maxLines`, between `before` and `after`. */
   const list = (items: readonly string[], maxLines: number, before: string[] = [], after: string[] = []) => {
     if (items.length === 0) return [];

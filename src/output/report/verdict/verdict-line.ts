@@ -15,10 +15,10 @@ import type { Paint } from "../text/paint.ts";
 import { collisionRiskTexts, cutText, statesText } from "../text/statistics.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import { networkName } from "./network-name.ts";
-import { environmentTexts } from "./pass-scope.ts";
+import { environmentTexts, usedParameters } from "./pass-scope.ts";
 
-const parameterTexts = ({ parameters }: Model): readonly string[] =>
-  parameters.map(({ name, shown }) => `${name}=${shown}`);
+const parameterTexts = (model: Model): readonly string[] =>
+  usedParameters(model).map(({ name, shown }) => `${name}=${shown}`);
 
 function withCutSteps(bounds: readonly string[], { cut }: Pick<Statistics, "cut">): string {
   return [bounds.join(", "), cut === 0 ? "" : `(within bounds: ${cutText(cut)})`].filter(Boolean).join(" ");
