@@ -40,9 +40,13 @@ const isDeclarable = (word: string): boolean =>
 /** A model that includes that of `path` under each of `names`, with its faults and settings for `A`. */
 function includerOf(path: string, names: readonly string[], declare: (word: string) => string): Model {
   const unit = unitOf(path);
-  const faults = unit.declarations.flatMap(({ kind, span }) =>
-    kind === "fault" ? qualified(unit, spanText(span)) : [],
-  );
+  const processes = unit.declarations.flatMap((node) => (node.kind === "process" ? node.name.text : []));
+  const faults = unit.declarations.flatMap(({ kind, span }) => {
+    if (kind !== "fault") return [];
+    // Resets in two components at once are refused.
+    const text = spanText(span).replace(/^fault disconnect \{(?![^}]*\bof:)/, `$& of: {${processes.join(", ")}},`);
+    return qualified(unit, names.length > 1 ? text : spanText(span));
+  });
   const settings = qualified(unit, settingsTextOf(path));
   const ofOthers = names.slice(1).flatMap((name) =>
     settingsOf(settings).flatMap(({ span }) => {

@@ -9,22 +9,24 @@ import {
   type Statement,
   type Unit,
 } from "../../syntax/tree.ts";
-import { areConnected, isResettable, noticeName } from "../model/connections.ts";
+import { areConnected, isResettable, noticeName, ownerOfNetwork } from "../model/connections.ts";
 import type { Message, Network } from "../model/model.ts";
 import type { ProcessKind, ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import { nameList } from "../names/name-lists.ts";
 import type { Names } from "../names/names.ts";
 import { constantSize, recordedSize, resolveFields } from "../names/type-nodes.ts";
 import { type NamedNetwork, networksIn } from "../program/networks.ts";
 import { reportDuplicate } from "../program/reporter.ts";
-import type { Settings } from "../program/settings.ts";
+import type { FaultSettings, Settings } from "../program/settings.ts";
 import { operation } from "../program/size-expressions.ts";
 
 /** The default number of in-flight messages that a network can hold. */
 const defaultCapacity = 8;
 
 /** Declares the networks and messages of `unit`, and assigns each message to a network. */
-export function declareMessages(context: Context, unit: Unit, names: Names, capacities: Settings["capacities"]): void {
+export function declareMessages(context: Context, unit: Unit, names: Names, settings: Settings): void {
+  const { capacities, faults } = settings;
   const nodes = unit.declarations.filter((node): node is MessageDeclaration => node.kind === "message");
   const declared = networksIn(unit.declarations);
   for (const [id, node] of declared.entries())
@@ -70,12 +72,14 @@ export function declareMessages(context: Context, unit: Unit, names: Names, capa
     );
   }
   const notified = handlers.get(noticeName);
-  if (notified && !names.messages.has(noticeName)) declareNotice(context, unit, names, declared, notified);
+  if (notified && !names.messages.has(noticeName))
+    declareNotice(context, unit, names, declared, notified, faults.get("disconnect"));
 }
 
 /**
  * Declares the built-in message that `on disconnect` handles. It travels on the network that lists it in `carries`, or
- * else on the first `fifo` network, where it has a defined position among the other messages.
+ * else on the first `fifo` network, where it has a defined position among the other messages. With components, that
+ * is the first one of the component whose connections are reset.
  */
 function declareNotice(
   context: Context,
@@ -83,16 +87,26 @@ function declareNotice(
   names: Names,
   declared: readonly NetworkDeclaration[],
   notified: ReadonlySet<string>,
+  fault: FaultSettings | undefined,
 ): void {
   const { networks } = names;
   const { span } = unit.declarations
     .flatMap((node) => (node.kind === "process" ? node.body : []))
     .flatMap((code) => (code.kind === "handler" && code.event.kind === "message" ? code.event.message : []))
     .find(({ text }) => text === noticeName)!;
+  const of = fault?.values.get("of");
+  const affected = of && new Set(nameList(of).map(({ text }) => text));
+  const isAffected = ({ name }: ProcessKind): boolean => affected?.has(name) ?? true;
+  const incoming = [...names.messages.values()].filter(
+    ({ from, to }) =>
+      from.kinds.some(isAffected) && to.kinds.some((kind) => notified.has(kind.name) && isAffected(kind)),
+  );
+  const preferred = (all: readonly Network[]) =>
+    all.find(({ discipline }) => discipline === "fifo") ?? all.find(isResettable);
+  const used = preferred(networks.filter(({ id }) => incoming.some(({ network }) => network === id)));
   const carrier =
     networks[declared.findIndex(({ carries }) => carries.some(({ text }) => text === noticeName))] ??
-    networks.find(({ discipline }) => discipline === "fifo") ??
-    networks.find(isResettable);
+    preferred(networks.filter((one) => !used || ownerOfNetwork(one) === ownerOfNetwork(used)));
   if (!carrier || !isResettable(carrier)) {
     context.report("network-carries", span, "`on disconnect` needs a `fifo` or `unordered` network for its notices", {
       hint: "a `set` network, a synchronous network and handshakes have no connections to reset",

@@ -101,7 +101,7 @@ export function declare(
   }
   for (const { node, kind } of code) declareCode(context, names, node, kind);
   reportDuplicateSteps(context, unit, code);
-  declareMessages(context, unit, names, settings.capacities);
+  declareMessages(context, unit, names, settings);
   reportShadowedNames(context, unit, names);
   return { names, variables, processes, code, structured };
 }

@@ -11,13 +11,13 @@ import { showType } from "../model/relations.ts";
 import { cardinality } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import { named, nameList } from "../names/name-lists.ts";
 import type { Knowledge, Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
 import { constantSize, maxBitSetValues } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
 import { evaluateConstant } from "../program/constants.ts";
 import type { FaultSettings } from "../program/settings.ts";
-import { named, nameList } from "./name-lists.ts";
 
 /** The default number of values that the attacker can remember of a type that is too large for a bit set. */
 const defaultMemory = 12;

@@ -15,8 +15,8 @@ import {
   readOf,
   setType,
 } from "../model/builders.ts";
-import { areConnected, isResettable, noticeName } from "../model/connections.ts";
-import type { Binder, Expr, Stmt } from "../model/model.ts";
+import { areConnected, isResettable, noticeName, ownerOfNetwork } from "../model/connections.ts";
+import type { Binder, Expr, Message, Network, Stmt } from "../model/model.ts";
 import { bool, type ProcessKind, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
@@ -59,6 +59,7 @@ export function disconnect(
     return [];
   }
   if (names.hidden.observesResets) return observedDisconnect(context, names, plan);
+  if (notice) checkNoticeOrder(context, names, plan, notice, directions);
   const type = setType(plan.of);
   const local = context.local("ends", type);
   const ends = localOf(local, span);
@@ -94,6 +95,30 @@ export function disconnect(
       body: [...uses, ...discards, ...notices],
     }),
   ];
+}
+
+/** A model has one network for notices, so they cannot precede the later messages of a second component. */
+function checkNoticeOrder(
+  context: Context,
+  names: Names,
+  { span }: FaultPlan,
+  notice: Message,
+  directions: readonly Direction[],
+): void {
+  const carrier = names.networks[notice.network]!;
+  const others = names.networks.filter(
+    (one) => one.discipline === "fifo" && isResettable(one) && ownerOfNetwork(one) !== ownerOfNetwork(carrier),
+  );
+  const nameOf = ({ capacitySetting }: Network): string => capacitySetting.replace(/\.capacity$/, "");
+  for (const { sender, receiver } of directions) {
+    const other = notice.to.kinds.includes(receiver) && others.find(({ id }) => carries(names, id, sender, receiver));
+    if (!other) continue;
+    const message = `the notices for \`on disconnect\` of ${receiver.name} would not be ordered with its messages on \`${nameOf(other)}\`, because all notices use \`${nameOf(carrier)}\``;
+    context.report("network-carries", span, message, {
+      hint: "list in `of` only the processes that use one of these networks, and check the other resets in a separate configuration",
+    });
+    return;
+  }
 }
 
 /** Prepares for `observedDisconnect`. The notices get a network of their own, so that no message is ahead of them. */

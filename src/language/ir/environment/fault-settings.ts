@@ -6,11 +6,11 @@ import { comparison, domainOf, isIn } from "../model/builders.ts";
 import type { Expr } from "../model/model.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import { nameList } from "../names/name-lists.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
 import { type Constant, evaluateUnpinned } from "../program/constants.ts";
 import { type FaultKind, type FaultSetting, type FaultSettings, hasSetting } from "../program/settings.ts";
-import { nameList } from "./name-lists.ts";
 
 /** Removes from `given.values` the limits that are `any`, and the settings that others replace. */
 export function resolveSettings(context: Context, names: Names, kind: FaultKind, given: FaultSettings): void {

@@ -27,11 +27,11 @@ import { roomOf } from "../model/network-room.ts";
 import { highestIncarnation, incarnationFieldsOf, isTrackedReply, replyField, requestField } from "../model/replies.ts";
 import { bool, integer, type ProcessKind, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import { named, nameList } from "../names/name-lists.ts";
 import type { Names } from "../names/names.ts";
 import type { Scope } from "../names/scope.ts";
 import { evaluateConstant } from "../program/constants.ts";
 import { operation } from "../program/size-expressions.ts";
-import { named, nameList } from "./name-lists.ts";
 
 /** A crash or restart fault that drops replies. */
 export interface DroppingFault {

@@ -12,6 +12,10 @@ export const noticeName = "disconnect";
 export const isResettable = ({ discipline, handshake }: Network): boolean =>
   !handshake && (discipline === "fifo" || discipline === "unordered");
 
+/** The component that a network belongs to, followed by a dot. Empty for the model's own networks. */
+export const ownerOfNetwork = ({ capacitySetting }: Network): string =>
+  capacitySetting.replace(/network\d*\.capacity$/, "");
+
 /** Whether processes of these two types have a connection. */
 export function areConnected(
   { messages, networks }: Pick<Model, "messages" | "networks">,

@@ -1,7 +1,7 @@
 /** Reads the lists of names in a fault's settings. */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
-import type { Context } from "../names/context.ts";
+import type { Context } from "./context.ts";
 
 /** The names in `Server`, `{Server, Client}` or `Server ∪ Client`. */
 export function nameList(node: Expression): { readonly text: string; readonly span: Span }[] {
