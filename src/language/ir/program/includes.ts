@@ -168,7 +168,8 @@ export class Includes {
   }
 }
 
-const isTypeOrProcess = (node: Declaration): node is Target["node"] => node.kind === "type" || node.kind === "process";
+export const isTypeOrProcess = (node: Declaration): node is Target["node"] =>
+  node.kind === "type" || node.kind === "process";
 
 /** Lists the messages of each network, so that no network of a component carries those of another model. */
 function withListedMessages(declarations: readonly Declaration[]): readonly Declaration[] {

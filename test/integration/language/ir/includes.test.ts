@@ -207,6 +207,160 @@ describe("with", () => {
   ]);
 });
 
+describe("names that look like numbered members", () => {
+  const system = (component: string, rest: string, range = "1..2") =>
+    `model C param N = 2 type V = v[${range}] ordered state x: V = v2 ${component}
+    model M type W = w[1..2] ordered state w3: Bool = False include C as A with { V = W }
+    invariant Own: not w3 and A.x = w2 ${rest}`;
+  expectAll([
+    ...["1..2", "1..N"].flatMap((range): Row[] => [
+      [
+        `a variable beside v[${range}]`,
+        system("state v3: Bool = False action a { v3 := True }", "invariant Unset: not A.v3", range),
+        "",
+        12,
+        "Unset",
+      ],
+      [
+        `a field beside v[${range}]`,
+        system(
+          "process P as p { durable v3: Bool = False action a { v3 := True } }",
+          "invariant Unset: not A.p.v3",
+          range,
+        ),
+        "",
+        12,
+        "Unset",
+      ],
+    ]),
+    ...[
+      "invariant I: exists v3 in Bool: v3",
+      "invariant I: exists (v3, b) in {(True, True)}: v3 and b",
+      "invariant I: match Some(True) { Some(v3): v3, None: False }",
+      "define f(v3: Bool) = v3 invariant I: f(True)",
+      'action a { let v3 = True; assert v3, "captured" }',
+      "type U = v3 | v4 state u: U = v3 invariant I: u is v3",
+    ].map((text): Row => [text, system(text, "", "1..N"), "", 0]),
+    [
+      "another type with the prefix",
+      system("type U = v[3..4] ordered state u: U = v3", "invariant I: A.u = A.v3"),
+      "",
+      0,
+    ],
+    [
+      "a member that the includer's type lacks",
+      `model C type V = v[1..3] ordered state x: V = v3
+      model M type W = w[1..2] ordered define w3 = w1 include C as A with { V = W }`,
+      "",
+      150,
+      "`w3` is not declared",
+    ],
+  ]);
+});
+
+describe("a case of several types", () => {
+  const component = `model C type Answer = Yes | No | Maybe(n: 0..1) type Vote = Yes | Abstain | Maybe(n: 0..1)
+    state answer: Answer = No state vote: Vote = Abstain state last: Option<Answer> = None
+    action agree { answer := Yes; vote := Yes; last := Some(Yes) }
+    action doubt { answer := Maybe(1); vote := Maybe(1); last := None }
+    invariant Same: (answer is Yes) = (Yes = vote) and match last { Some(Yes): vote is Yes, _: answer != Yes }
+    invariant Doubt: match answer { Maybe(n): vote = Maybe(n), Yes: True, No: vote = Abstain }`;
+  const [my, ballot] = ["type My = No | Yes | Maybe(n: 0..1)", "type Ballot = Abstain | Maybe(n: 0..1) | Yes"];
+  expectAll(
+    [
+      `model M ${my} include C as A with { Answer = My } reachable R: A.answer = Yes and A.vote = A.Yes`,
+      `model M ${my} include C as A with { Answer = My, Vote = B.Vote } include C as B reachable R: A.vote = B.Yes`,
+      `model O ${my} include C as A with { Answer = My } model M include O as X reachable R: X.A.answer = X.Yes`,
+      `model O include C as A model M ${my} include O as X with { A.Answer = My } reachable R: X.A.answer = Yes`,
+      `model O ${my} include C as A with { Answer = My }
+      model M ${ballot} include O as X with { A.Vote = Ballot } reachable R: X.A.vote = Yes and X.A.answer = X.Yes`,
+    ].map((text): Row => [text, `${component} ${text}`, "", 0]),
+  );
+});
+
+describe("a replaced process", () => {
+  const system = (inComponent: string) => `model C param Clients = 2 param Size = Clients assume Clients > 0
+    process Client as c[1..Size] { } ${inComponent}
+    model M param Workers = 3 process Worker as w[1..Workers] { } include C as L with { Client = Worker }`;
+  it("leaves its size out of the verdict", async () => {
+    for (const args of ["", "--verbose"]) {
+      const { text } = await run(system(""), args);
+      expect(text).toContain("Workers=3");
+      expect(text).not.toMatch(/Clients|Size|more parameter/);
+    }
+  });
+  expectAll([["unless something else uses it", system("state n: 0..Size = 0"), "", 0, "L.Clients=2", "L.Size=2"]]);
+});
+
+describe("a missing entry of `with`", () => {
+  const system = (entries: string, code: string) => `model Queue type Job = symmetric j[1..2]
+    message Put { job: Job } from Client to Server message Got { job: Job } from Server to Client network set
+    process Server as server { on Put { reply Got { job: msg.job } } } process Client as c[1..2] { on Got { } }
+    model M type Job = symmetric job[1..2] include Queue as Q with { ${entries} }
+    process Worker as w[1..2] { durable last: Option<Job> = None ${code} }`;
+  const put = "action put(job in Job) { send Q.Put { job } to Q.server }";
+  const got = "on Q.Got { last := Some(msg.job) }";
+  expectAll([
+    ["none", system("Job = Job, Client = Worker", `${put} ${got}`), "", 0],
+    ["a sender", system("Job = Job", put), "", 150, "`with { Client = Worker }`"],
+    ["a receiver", system("Job = Job", got), "", 150, "`with { Client = Worker }`"],
+    ["a type that is sent", system("Client = Worker", `${put} on Q.Got { }`), "", 150, "`with { Job = Job }`"],
+    ["a type that is received", system("Client = Worker", got), "", 150, "`with { Job = Job }`"],
+  ]);
+});
+
+describe("omitted faults", () => {
+  const system = (
+    inner: string,
+    outer: string,
+  ) => `model C message Ping from Client to Server message Pong from Server to Client
+    network unordered capacity 1 overflow drop
+    process Server as server { on Ping { reply Pong } }
+    process Client as c { action ping { send Ping to server } on Pong { } } fault ${inner}
+    model M process W as w { action ping { send A.Ping to A.server } on A.Pong { } }
+    include C as A with { Client = W } fault ${outer}`;
+  it.each([
+    ["restart { of: Server }", "restart { of: W }", "`fault restart` (for A.Server)"],
+    ["restart { of: Server }", "restart { who: w }", "`fault restart` (for A.Server)"],
+    ["restart", "restart { of: A.Server }", "`fault restart` (for W)"],
+    ["loss", "loss { of: A.Ping }", "`fault loss` (for A.Pong)"],
+    ["restart { of: Server }", "restart", undefined],
+    ["restart { of: Client }", "restart { of: W }", undefined],
+    ["restart { who: server }", "restart { of: A.Server }", undefined],
+    ["restart { of: Server }", "restart { total: 0 }", undefined],
+    ["loss { of: Ping }", "loss { of: A.Ping }", undefined],
+  ])("%s in the component, %s in the includer", async (inner, outer, omitted) => {
+    const { code, text } = await run(system(inner, outer));
+    expect(code, text).toBe(0);
+    expect(/is checked without (.*) of C/.exec(text)?.[1]).toBe(omitted);
+  });
+});
+
+describe("`on disconnect`", () => {
+  // `Ordered` holds only if the notice arrives before what is sent after the reset.
+  const system = (
+    fault: string,
+  ) => `model C message Data { isLate: Bool } from Sender to Receiver network fifo capacity 4
+    process Sender as s { durable isSent: Bool = False on disconnect when not isSent { isSent := True; send Data { isLate: True } to r } }
+    process Receiver as r {
+      durable isReset: Bool = False durable isEarly: Bool = False
+      on disconnect { isReset := True } on Data { isEarly := not isReset }
+    }
+    invariant Ordered: not r.isEarly
+    model M include C as A include C as B fault disconnect { ${fault} total: 1 }`;
+  expectAll([
+    ...["A", "B"].map(
+      (name): Row => [
+        `in ${name}`,
+        `${system(`of: {${name}.Sender, ${name}.Receiver},`)} reachable R: ${name}.s.isSent`,
+        "",
+        0,
+      ],
+    ),
+    ["in both", system(""), "", 150, "would not be ordered with its messages on `B.network`"],
+  ]);
+});
+
 describe("variants", () =>
   expectAll([
     ["the base", variant, "", 0],
