@@ -14,6 +14,7 @@ import type {
   TypeDeclaration,
   Unit,
 } from "../../syntax/tree.ts";
+import { namesIn } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
 import { recordSize } from "../model/declared-sizes.ts";
 import { extentOfType } from "../model/extent.ts";
@@ -163,8 +164,14 @@ function declareProcesses(
       context.report(
         "refinement",
         chosen.span,
-        `${node.name.text} in ${unit.name.text} has ${members.length} members, but it is mapped to ${chosen.kind.name}, which has ${chosen.kind.members.length}`,
-        { hint: `set the parameters of ${unit.name.text} in the \`with\` clause` },
+        `${node.name.text} in ${unit.name.text} has ${members.length} ${members.length === 1 ? "member" : "members"}, but it is mapped to ${chosen.kind.name}, which has ${chosen.kind.members.length}`,
+        {
+          hint:
+            namesIn(node.range).length > 0
+              ? `set the parameters of ${unit.name.text} in the \`with\` clause`
+              : `the numbers must be equal: declare \`process ${node.name.text} as ${node.alias.text}[1..N]\` in ${unit.name.text}, with a \`param N\` in both models, or give the additional processes a type that ${unit.name.text} does not have`,
+          related: [{ span: node.name.span, message: "declared here" }],
+        },
       );
     const kind: ProcessKind = chosen?.kind ?? {
       name: node.name.text,

@@ -7,7 +7,7 @@ import type { Expression } from "../../syntax/tree.ts";
 import { comparison, conjunctionOf, domainOf, isIn, literalOf, localOf, negation, readOf } from "../model/builders.ts";
 import { canFail } from "../model/failing.ts";
 import type { Expr } from "../model/model.ts";
-import { bool, integer, type ProcessKind } from "../model/types.ts";
+import { bool, integer, type ProcessKind, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { readGhost, type Scope } from "../names/scope.ts";
@@ -30,8 +30,23 @@ function withoutFault(context: Context, fault: FaultKind, value: boolean, span: 
   return answer;
 }
 
+/** Records that `answer` is the result of the query `name` about `subjects`, or without them, about any process. */
+function asked(context: Context, name: string, subjects: readonly Expr[] | undefined, answer: Expr): Expr {
+  // A generic definition is lowered once for each type of argument.
+  const earlier = context.faultQueries.get(answer.span)?.about ?? [];
+  const about = subjects && [...earlier, ...subjects.flatMap(({ type }) => processesIn(type))];
+  context.faultQueries.set(answer.span, { name, about });
+  return answer;
+}
+
+const processesIn = (type: Type): readonly ProcessKind[] =>
+  type.kind === "process" ? type.kinds : "item" in type ? processesIn(type.item) : [];
+
 /** Whether `process` is up, paused or Byzantine. This is a constant if no fault can change it. */
-export function membership(
+export const membership: typeof membershipTest = (context, scope, what, process, span) =>
+  asked(context, what, [process], membershipTest(context, scope, what, process, span));
+
+function membershipTest(
   context: Context,
   scope: Scope,
   what: "up" | "paused" | "byzantine",
@@ -89,7 +104,7 @@ export function incarnation(context: Context, scope: Scope, node: Extract<Expres
     },
     literalOf(0, span),
   );
-  return afterEvaluating(context, [process], number);
+  return asked(context, "incarnation", [process], afterEvaluating(context, [process], number));
 }
 
 /** `result`, unless evaluating one of `operands` is a model error. */
@@ -122,11 +137,21 @@ export function correct(context: Context, scope: Scope, process: Expr, span: Spa
  * q. A collection or an option stands for any of its processes.
  */
 export function partitioned(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
-  const { span } = node;
-  const { side } = queryFault(context, scope, "partition");
   const [first, second] = node.arguments.map((argument) => expression(context, scope, argument));
   reportExtraArguments(context, node, 2);
   for (const argument of [first, second]) if (argument) checkIsProcess(context, argument);
+  const answer = partitionTest(context, scope, first, second, node.span);
+  return asked(context, "partitioned", first && second && [first, second], answer);
+}
+
+function partitionTest(
+  context: Context,
+  scope: Scope,
+  first: Expr | undefined,
+  second: Expr | undefined,
+  span: Span,
+): Expr {
+  const { side } = queryFault(context, scope, "partition");
   if (!side) return afterEvaluating(context, [first, second], withoutFault(context, "partition", false, span));
   const cutOff = readOf(side.variable, undefined, span);
   const none: Expr = { kind: "set", items: [], type: side.variable.type, span };

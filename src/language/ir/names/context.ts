@@ -8,7 +8,7 @@ import type { Expression, Unit } from "../../syntax/tree.ts";
 import type { Expr, Local } from "../model/model.ts";
 import { compatible, widen } from "../model/relations.ts";
 import { boundedPartsOf } from "../model/type-facts.ts";
-import { never, type Type } from "../model/types.ts";
+import { never, type ProcessKind, type Type } from "../model/types.ts";
 import { Reporter } from "../program/reporter.ts";
 import type { FaultKind, Settings } from "../program/settings.ts";
 import type { SizeRecorder } from "../program/size-recorder.ts";
@@ -58,6 +58,17 @@ export class Context extends Reporter {
   readonly bindings = new Map<number, Binding>();
   /** The constants that stand for a query, such as `up(p)`, about a fault that cannot occur. */
   readonly absentFaults = new WeakMap<object, FaultKind>();
+  /**
+   * The queries about faults, with the process types that they may be about. Without `about`, that is any. The key is
+   * the location, which the copies of an expression keep.
+   */
+  readonly faultQueries = new Map<Span, { readonly name: string; readonly about?: readonly ProcessKind[] }>();
+  /** The callers of the models that this one refines, each with the words that introduce it in an error. */
+  readonly callers = new Map<ProcessKind, string>();
+  /** The names of the messages that this model shares with a specification, which it refines or includes. */
+  specifiedMessages: ReadonlySet<string> = new Set();
+  /** The names of the processes of a refined model that a system may replace, whatever its settings are here. */
+  replaceableIn: (specification: Unit) => readonly string[] = () => [];
   editProperty: PropertyEditor | undefined;
   /** The initial values and parameters whose extra keys are dropped. */
   readonly trimmedMaps: Expr[] = [];

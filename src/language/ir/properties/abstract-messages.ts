@@ -37,16 +37,21 @@ const keepsEverything = (network: Network | undefined): boolean =>
 const areSame = (one: Type, other: Type): boolean => includes(one, other) && includes(other, one);
 
 function problemOf(names: Names, abstract: Model, message: Message, own: Message | undefined): Problem | undefined {
-  const hint = `declare \`network set carries ${message.name}\` in both models, without a capacity`;
+  const hint = setHint(message);
   if (!keepsEverything(abstract.networks[message.network]))
     return { text: "which it does not keep on an unlimited `network set`", hint };
   if (!own) return { text: "but this model has none of that name", hint: "copy its declaration into this model" };
-  if (!keepsEverything(names.networks[own.network]))
-    return { text: "which this model does not keep on an unlimited `network set`", hint };
-  return faultProblemOf(names, own) ?? declarationProblemOf(message, own);
+  return deliveryProblemOf(names, own) ?? declarationProblemOf(message, own);
 }
 
-function faultProblemOf({ hidden: { attacker, byzantine } }: Names, own: Message): Problem | undefined {
+const setHint = ({ name }: Message): string =>
+  `declare \`network set carries ${name}\` in both models, without a capacity`;
+
+/** Why the network would not hold exactly the envelopes of `own` that can be received. */
+export function deliveryProblemOf({ networks, hidden }: Names, own: Message): Problem | undefined {
+  const { attacker, byzantine } = hidden;
+  if (!keepsEverything(networks[own.network]))
+    return { text: "which this model does not keep on an unlimited `network set`", hint: setHint(own) };
   if (own.fields.some(({ isGenerated }) => isGenerated))
     return { text: "to which `dropsReplies` adds a field here", hint: "list only other replies in `dropsReplies`" };
   if (attacker?.messages.includes(own))

@@ -11,6 +11,7 @@ import { cardinality } from "../model/type-facts.ts";
 import type { ProcessKind, Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { type OtherSide, observationsIn, writtenCodeOf } from "./observations.ts";
 
 export function isCaller({ variables, actions, messages }: Model, kind: ProcessKind): boolean {
   const own = actions.filter(({ process, kind: form }) => process === kind && form !== "restart");
@@ -21,7 +22,7 @@ export function isCaller({ variables, actions, messages }: Model, kind: ProcessK
   );
 }
 
-const sentBy = (messages: readonly Message[], kind: ProcessKind): readonly Message[] =>
+export const sentBy = (messages: readonly Message[], kind: ProcessKind): readonly Message[] =>
   messages.filter(({ from }) => from.kinds.includes(kind));
 
 /** Whether `sender` can send `message` in every state, with any fields, to any one receiver. A `bound` may limit that. */
@@ -55,17 +56,33 @@ function onlySends(body: readonly Stmt[], chosen: readonly Binder[], message: Me
 
 /**
  * Reports what would keep the refining model from replacing `abstract` for the users that its callers stand for.
- * `span` is in the `refines`.
+ * `span` is in the `refines`. `replaceable` has the processes that count as callers at any size.
  */
-export function checkCallers(context: Context, names: Names, abstract: Model, span: Span): void {
+export function checkCallers(
+  context: Context,
+  names: Names,
+  abstract: Model,
+  replaceable: readonly ProcessKind[],
+  span: Span,
+): void {
   const report = (text: string, hint: string, at: Span): void =>
     context.report("refinement", span, text, { hint, related: [{ span: at, message: "declared here" }] });
   // A process that only receives may just as well be a server whose work is done by actions outside it.
   const callers = abstract.processes.filter(
-    (kind) => sentBy(abstract.messages, kind).length > 0 && isCaller(abstract, kind),
+    (kind) => replaceable.includes(kind) || (sentBy(abstract.messages, kind).length > 0 && isCaller(abstract, kind)),
   );
   for (const kind of callers) {
     const subject = `${kind.name} stands for any user of ${abstract.name}`;
+    context.callers.set(kind, subject);
+    for (const { process, urgent, rounds, span: at } of names.actions) {
+      const blocking = process === kind && urgent ? at : rounds?.find((one) => one.process === kind)?.span;
+      if (blocking)
+        report(
+          `${subject}, but here ${rounds ? "rounds wait" : "time waits"} for it`,
+          `a user may act at any moment or never; remove ${rounds ? "its `on round`" : "`urgent`"}`,
+          blocking,
+        );
+    }
     for (const message of names.messages.values()) {
       const { name } = message;
       const sends = names.senders.get(name)?.has(kind);
@@ -94,4 +111,23 @@ export function checkCallers(context: Context, names: Names, abstract: Model, sp
       "replace its timers and urgent actions by actions that can happen at any moment",
       timed.span,
     );
+}
+
+/** Reports where the rest of `model`, or its mapping, learns more about a caller than the messages that it has sent. */
+export function checkObservedCallers(context: Context, model: Model): void {
+  for (const [caller, subject] of context.callers) {
+    const isOwn = ({ process }: { readonly process?: ProcessKind }): boolean => process === caller;
+    const other: OtherSide = { hasProcess: (kind) => kind === caller, hasVariable: isOwn, hasAction: isOwn };
+    const code = [
+      writtenCodeOf(model.actions.filter((one) => !isOwn(one))),
+      model.variables.flatMap((one) => (isOwn(one) ? [] : one.initial.value)),
+      model.initially,
+      model.properties.flatMap(({ abstraction, formula }) => (abstraction ? formula : [])),
+    ];
+    // Ghost updates count, because the mapping can read ghosts.
+    for (const { what, span, hint } of observationsIn(context, code, other, ({ kind }) => kind === "assert"))
+      context.report("refinement", span, `${subject}, so the implementation cannot ${what}`, {
+        hint: hint ?? "a real user has other fields and actions; only its messages are the same",
+      });
+  }
 }

@@ -1,73 +1,286 @@
 /**
  * Checks the includes of specifications: models with messages that another model refines. A check of the includer says
- * something about that implementation only if the includer behaves like a caller (see `callers.ts`).
+ * something about that implementation only if the includer behaves like a caller (see `callers.ts`), and leaves the
+ * specification every step that it has in the refinement, where it has no faults.
  */
+import type { Phase, Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
-import type { IncludeDeclaration, Unit } from "../../syntax/tree.ts";
-import type { Model, Variable } from "../model/model.ts";
-import { type Code, calledBodyOf, childrenOf, codeOf, observesOnly } from "../model/traversal.ts";
+import type { Declaration, IncludeDeclaration, Unit } from "../../syntax/tree.ts";
+import type { TypeSubstitution } from "../declarations/declare.ts";
+import type { Action, Model, Variable } from "../model/model.ts";
+import { allCodeIn, observesOnly } from "../model/traversal.ts";
+import type { ProcessKind, ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
 import { isPartOf } from "../program/includes.ts";
 import type { Program } from "../program/program.ts";
 import { settingName } from "../program/settings.ts";
-import { isCaller } from "./callers.ts";
+import { deliveryProblemOf } from "./abstract-messages.ts";
+import { isCaller, sentBy } from "./callers.ts";
+import { type OtherSide, observationsIn, writtenCodeOf } from "./observations.ts";
 
-const knownNonCallers = new WeakMap<Unit, readonly string[]>();
+/** Lowers another model with its defaults, and with these options of `lower`. */
+export type LowerAlone = (
+  unit: Unit,
+  options: { readonly given?: TypeSubstitution; readonly replaced?: readonly string[] },
+) => Phase<Model>;
 
-/** `model` is the lowered `unit`. `lowerAlone` lowers another model with its defaults. */
+interface StandIn extends OtherSide {
+  readonly node: IncludeDeclaration;
+  /** The specification, lowered on its own. */
+  readonly alone: Model;
+  /** The processes of `alone` that the includer replaces. */
+  readonly replaced: readonly ProcessKind[];
+  /** `text` continues "Spec stands in for Implementation". */
+  readonly report: (span: Span, text: string, hint: string) => void;
+}
+
+const refinements = new WeakMap<Program, readonly (readonly [target: string, implementation: Unit])[]>();
+
+/** The loaded models that refine the model with this name. */
+const implementationsOf = (program: Program, name: string): readonly Unit[] =>
+  cached(refinements, program, () =>
+    [...program.models.values()].flatMap((unit) =>
+      unit.declarations.flatMap((one) => (one.kind === "refines" ? [[one.target.text, unit] as const] : [])),
+    ),
+  ).flatMap(([target, unit]) => (target === name ? [unit] : []));
+
+const specifications = new WeakMap<Unit, Model | undefined>();
+
+/** The steps of a model with messages, at its default sizes. */
+const loweredSpecification = (unit: Unit, lowerAlone: LowerAlone): Model | undefined =>
+  cached(specifications, unit, () =>
+    unit.declarations.some(({ kind }) => kind === "message")
+      ? lowerAlone(unit, { given: { types: new Map(), kinds: new Map() } }).value
+      : undefined,
+  );
+
+/**
+ * The names of the callers that send a message. A system and an implementation both judge them at the default sizes.
+ * Otherwise `send Put { key: 1 }` could make a caller for the system, but not for a refinement with two keys.
+ */
+export function callersOf(specification: Unit, lowerAlone: LowerAlone): readonly string[] {
+  const alone = loweredSpecification(specification, lowerAlone);
+  const callers = alone?.processes.filter((kind) => sentBy(alone.messages, kind).length > 0 && isCaller(alone, kind));
+  return callers?.map(({ name }) => name) ?? [];
+}
+
+/** The names in `unit` of the messages of the models that it refines, and of its stand-ins. */
+export function specifiedMessagesOf(program: Program, { declarations }: Unit): ReadonlySet<string> {
+  const messagesOf = (model: string, prefix: string): readonly string[] =>
+    program.models.get(model)?.declarations.flatMap((one) => (one.kind === "message" ? prefix + one.name.text : [])) ??
+    [];
+  return new Set(
+    declarations.flatMap((node) => {
+      if (node.kind === "refines") return messagesOf(node.target.text, "");
+      const isStandIn = node.kind === "include" && implementationsOf(program, node.model.text).length > 0;
+      return isStandIn ? messagesOf(node.model.text, `${node.name.text}.`) : [];
+    }),
+  );
+}
+
+/** `model` is the lowered `unit`. */
 export function checkStandIns(
   context: Context,
-  { models }: Program,
+  program: Program,
   unit: Unit,
+  names: Names,
   model: Model,
-  lowerAlone: (unit: Unit) => Model | undefined,
+  lowerAlone: LowerAlone,
 ): void {
   for (const node of unit.declarations) {
-    if (node.kind !== "include" || node.span.component) continue;
-    const { text } = node.model;
-    const specification = models.get(text);
-    const implementation = [...models.values()].find(({ declarations }) =>
-      declarations.some((one) => one.kind === "refines" && one.target.text === text),
-    );
-    if (!implementation || !specification?.declarations.some(({ kind }) => kind === "message")) continue;
-    const reason = `${text} stands in for ${implementation.name.text}`;
-    const nonCallers = cached(knownNonCallers, specification, () => {
-      const alone = lowerAlone(specification);
-      return alone?.processes.flatMap((kind) => (isCaller(alone, kind) ? [] : kind.name)) ?? [];
-    });
-    for (const setting of node.settings ?? []) {
-      const name = settingName(setting);
-      if (nonCallers.includes(name))
-        context.report("refinement", setting.span, `${reason}, which is checked only with what ${name} does there`, {
-          hint: `make ${name} stand for any user: give it no fields, and for each of its messages an action without a guard that only sends it, with any fields to any receiver`,
-        });
-    }
-    reportAccesses(context, model, node, reason);
+    if (node.kind !== "include") continue;
+    const specification = program.models.get(node.model.text);
+    const implementations = implementationsOf(program, node.model.text);
+    const alone = specification && implementations[0] && loweredSpecification(specification, lowerAlone);
+    if (!alone) continue;
+    const prefix = `${node.name.text}.`;
+    const reason = `${alone.name} stands in for ${implementations[0]!.name.text}`;
+    const standIn: StandIn = {
+      node,
+      alone,
+      replaced: alone.processes.filter(({ name }) => !model.processes.some((one) => one.name === prefix + name)),
+      hasProcess: ({ name }) => name.startsWith(prefix),
+      hasVariable: ({ process, name }) => (process?.name ?? name).startsWith(prefix),
+      hasAction: ({ process, name }) => (process?.name ?? name).startsWith(prefix),
+      report: (span, text, hint) => context.report("refinement", span, `${reason}, ${text}`, { hint }),
+    };
+    const before = context.diagnostics.length;
+    const checks = [
+      () => checkReplaced(standIn, implementations, lowerAlone),
+      () => checkUnedited(standIn, unit, model),
+      () => checkFaults(standIn, model),
+      () => checkMessages(standIn, names),
+      () => checkClocks(standIn, model),
+      () => checkCommonParts(standIn, program, unit, model),
+      () => checkObservations(context, standIn, model),
+    ];
+    // One mistake often breaks the later rules too.
+    for (const check of checks) if (context.diagnostics.length === before) check();
   }
 }
 
-/** Reports where the code of other processes depends on, or changes, a variable of the component. */
-function reportAccesses(context: Context, { actions }: Model, node: IncludeDeclaration, reason: string): void {
-  const { text } = node.name;
-  const isInside = (name: string | undefined) => name?.startsWith(`${text}.`);
-  const report = ({ name, process }: Variable, { span }: Code): void => {
-    if (isInside(process?.name ?? name))
-      context.report("refinement", span, `${reason}, so code outside \`${text}\` cannot use its \`${name}\``, {
-        hint: `ask ${text} with a message; only properties, assertions and ghost updates may read its variables`,
-      });
-  };
-  const seen = new Set<Code>();
-  const visit = (code: Code): void => {
-    if (seen.has(code)) return;
-    seen.add(code);
-    if (code.kind === "assign") report(code.place.root.variable, code);
-    if (code.kind === "read") report(code.variable, code);
-    if (!observesOnly(code)) [...childrenOf(code), ...calledBodyOf(code)].forEach(visit);
-  };
-  for (const { kind, process, parameters, guard, body, rounds, span } of actions)
-    if (writtenKinds.has(kind) && !isInside(process?.name) && !isPartOf(text, span))
-      codeOf([parameters, guard, rounds, body]).forEach(visit);
+function checkReplaced({ node, alone, replaced, report }: StandIn, units: readonly Unit[], lowerAlone: LowerAlone) {
+  const spanOf = (name: string): Span => node.settings?.find((one) => settingName(one) === name)?.span ?? node.span;
+  for (const kind of replaced) {
+    const { name } = kind;
+    if (!isCaller(alone, kind))
+      report(
+        spanOf(name),
+        `which is checked only with what ${name} does there`,
+        `make ${name} stand for any user: give it no fields, and for each of its messages an action without a guard that only sends it, with any fields to any receiver`,
+      );
+    // The implementation's own check cannot know that a process which only receives is meant as a caller.
+    else if (sentBy(alone.messages, kind).length === 0)
+      for (const unit of units)
+        for (const { rule, message, hint } of lowerAlone(unit, { replaced: [name] }).diagnostics)
+          if (rule === "refinement")
+            report(spanOf(name), `but in ${unit.name.text}, ${message.replace(" here ", " ")}`, hint ?? "");
+  }
 }
 
-/** The kinds of action that run code which the user wrote. */
-const writtenKinds: ReadonlySet<string> = new Set(["action", "step", "handler", "round", "restart"]);
+/** The name that a declaration declares, or attaches code to. */
+const subjectOf = (node: Declaration): string | undefined =>
+  node.kind === "after" ? node.target.name.text : "name" in node ? node.name?.text : undefined;
+
+/** Reports what a variant has changed in the specification, apart from its claims. */
+function checkUnedited({ node, alone, replaced, report }: StandIn, { declarations }: Unit, { actions }: Model): void {
+  const { text } = node.name;
+  const isClaim = ({ kind }: Declaration) => kind === "property" || kind === "loop invariant";
+  const edit = declarations
+    .filter((one) => one.kind !== "include" && subjectOf(one)?.startsWith(`${text}.`))
+    .flatMap((one): readonly Declaration[] => (one.kind === "process" ? one.body : [one]))
+    .find((one) => !isClaim(one) && !isPartOf(text, one.span));
+  const isKept = ({ process, span }: Action) =>
+    (process && replaced.includes(process)) ||
+    actions.some((one) => one.span.start === span.start && isPartOf(text, one.span));
+  const lost = alone.actions.find((one) => (one.kind === "action" || one.kind === "handler") && !isKept(one));
+  if (edit || lost)
+    report(
+      edit?.span ?? node.span,
+      `so a variant cannot ${edit ? `change \`${text}\`` : `remove its \`${lost!.name}\``}`,
+      `edit a variant of ${alone.name} instead, include that, and check that the implementation refines it`,
+    );
+}
+
+function checkFaults({ node, hasProcess, report }: StandIn, { faults, processes }: Model): void {
+  for (const { kind, of, members, span } of faults) {
+    const affected = processes.filter(
+      (one) => of.includes(one.name) && (!members || one.members.some((member) => members.includes(member))),
+    );
+    const inside = affected.find(hasProcess);
+    if (!inside) continue;
+    const others = affected.filter((one) => !hasProcess(one)).map(({ name }) => name);
+    const remedy = others.length > 0 ? `write \`of: {${others.join(", ")}}\`` : "remove it";
+    report(
+      span,
+      `so \`fault ${kind}\` cannot affect its ${inside.name}`,
+      `${remedy}, and declare the faults of \`${node.name.text}\` in the implementation; its messages can already be delayed for any time`,
+    );
+  }
+}
+
+function checkMessages({ node, alone, replaced, hasProcess, report }: StandIn, names: Names): void {
+  const callersIn = ({ kinds }: ProcessType) => kinds.filter((kind) => replaced.includes(kind));
+  const usersIn = ({ kinds }: ProcessType) => kinds.filter((kind) => !hasProcess(kind));
+  const ends: (readonly [ProcessType, ProcessType])[] = [];
+  for (const message of alone.messages) {
+    const own = names.messages.get(`${node.name.text}.${message.name}`);
+    if (!own) continue;
+    const problem = deliveryProblemOf(names, own);
+    if (problem) {
+      report(node.span, `and has the message ${own.name}, ${problem.text}`, problem.hint);
+      return;
+    }
+    ends.push([message.from, own.from], [message.to, own.to]);
+  }
+  const callers = new Set(ends.flatMap(([end]) => callersIn(end)));
+  const users = new Set(ends.flatMap(([, end]) => usersIn(end)));
+  const list = (kinds: ReadonlySet<ProcessKind>) => `{${[...kinds].map(({ name }) => name).join(", ")}}`;
+  if (callers.size !== users.size || ends.some(([there, here]) => callersIn(there).length !== usersIn(here).length))
+    report(
+      node.span,
+      `so its users ${list(users)} must replace its callers ${list(callers)} one for one`,
+      `write \`from\` and \`to\` in each message of ${alone.name}, and give it one caller for each process type that uses it`,
+    );
+}
+
+/** Time is common to a whole model, but an implementation need not tick when its specification does. */
+function checkClocks({ hasVariable, hasAction, report }: StandIn, { variables, actions }: Model): void {
+  const timed = (isInside: boolean) =>
+    variables.find((one) => one.role === "timer" && hasVariable(one) === isInside) ??
+    actions.find((one) => one.urgent && hasAction(one) === isInside);
+  const outside = timed(false);
+  if (outside && timed(true))
+    report(
+      outside.span,
+      "and depends on time, but a refinement does not keep two clocks in step",
+      "replace its timers and urgent actions by actions that can happen at any moment",
+    );
+}
+
+/** A model has one sequence of rounds and one attacker. They would link an implementation to the rest of the system. */
+function checkCommonParts({ node, report }: StandIn, program: Program, { declarations }: Unit, model: Model): void {
+  const { text } = node.name;
+  const isApart = ({ name }: IncludeDeclaration) =>
+    !`${name.text}.`.startsWith(`${text}.`) && !text.startsWith(`${name.text}.`);
+  const others = declarations.flatMap((one) =>
+    one.kind === "include" && isApart(one) ? implementationsOf(program, one.model.text) : [],
+  );
+  const hasRounds = (unit: Unit) =>
+    unit.declarations.some((one) => one.kind === "network" && one.discipline === "synchronous");
+  const hasAttacker = (unit: Unit) =>
+    unit.declarations.some((one) => one.kind === "fault" && one.fault.text === "attacker");
+  const hasOtherRounds = model.variables.some(({ role }) => role === "round") || others.some(hasRounds);
+  const hasOtherAttacker = model.attacker !== undefined || others.some(hasAttacker);
+  for (const unit of implementationsOf(program, node.model.text)) {
+    const common =
+      (hasOtherRounds && hasRounds(unit) && "rounds") || (hasOtherAttacker && hasAttacker(unit) && "attacker");
+    if (common)
+      report(
+        node.span,
+        `but ${unit.name.text} and the rest of the system would share their ${common}`,
+        `include ${unit.name.text} itself, so that they are checked together`,
+      );
+  }
+}
+
+function checkObservations(context: Context, standIn: StandIn, model: Model): void {
+  const { node, hasProcess, hasAction, hasVariable, report } = standIn;
+  const { text } = node.name;
+  const initialValuesOf = (variables: readonly Variable[]) => variables.map(({ initial }) => initial.value);
+  const isWritten = ({ role }: Variable) => role === "field" || role === "timer";
+  const fields = model.variables.filter(isWritten);
+  const ownFields = fields.filter((one) => !hasVariable(one));
+  const outside = [
+    writtenCodeOf(model.actions.filter((one) => !hasAction(one))),
+    initialValuesOf(ownFields.filter(({ storage }) => storage !== "ghost")),
+    model.initially.filter(({ span }) => !isPartOf(text, span)),
+  ];
+  const observers = [
+    outside,
+    initialValuesOf(ownFields),
+    model.properties.flatMap(({ kind, formula, span }) =>
+      kind === "reachable" || isPartOf(text, span) ? [] : formula,
+    ),
+  ];
+  const ghostWrites = allCodeIn(outside).filter(
+    (code) => code.kind === "assign" && hasVariable(code.place.root.variable),
+  );
+  const ofOutside = [
+    ...observationsIn(context, outside, standIn, observesOnly),
+    ...observationsIn(context, ghostWrites, standIn),
+    // The mapping gives the variables a meaning in the real system, but not the faults or the actions.
+    ...observationsIn(context, observers, { hasProcess, hasAction, hasVariable: () => false }),
+  ];
+  const inside = [writtenCodeOf(model.actions.filter(hasAction)), initialValuesOf(fields.filter(hasVariable))];
+  const ofInside = observationsIn(context, inside, {
+    hasProcess: (kind) => !hasProcess(kind),
+    hasAction: (action) => !hasAction(action),
+    hasVariable: () => false,
+  });
+  const advice = `ask ${text} with a message; only properties, assertions and ghost updates may read its variables`;
+  for (const { what, span, hint = advice } of new Map(ofOutside.map((one) => [one.span, one])).values())
+    report(span, `so code outside \`${text}\` cannot ${what}`, hint);
+  for (const { what, span, hint = advice } of ofInside) report(span, `so it cannot ${what}`, hint);
+}

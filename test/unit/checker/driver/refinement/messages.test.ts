@@ -226,7 +226,7 @@ invariant Written: sent(Cell.Stored) => isSet`;
       "cannot use its `Cell.cell`",
     ],
     ["reads it through a definition", system("action peek { done := isSet }"), "cannot use its `Cell.cell`"],
-    ["reads it at a restart", `${system("on restart { done := isSet }")}\nfault restart { total: 1 }`, "cannot use"],
+    ["reads it at a restart", `${system("on restart { done := isSet }")}\nfault restart { of: App }`, "cannot use"],
     ["writes it", system("action wipe { Cell.cell := None }"), "cannot use its `Cell.cell`"],
     ["replaces a process that is not a caller", system("", pair([restrict], [restrict])), "only with what Writer does"],
   ])("is refused if it %s", (_, text, message) => {
@@ -235,7 +235,7 @@ invariant Written: sent(Cell.Stored) => isSet`;
 
   it.each([
     ["only observes its variable", system('on Cell.Stored { seen := isSet; assert isSet, "stored" }')],
-    ["has faults", `${system("")}\nfault crash { total: 1 }`],
+    ["has faults", `${system("")}\nfault crash { of: App, total: 1 }`],
     ["reads a model that nothing refines", system("action peek { done := isSet }", spec)],
   ])("is accepted if it %s", (_, text) => {
     expect(diagnose(text)).toEqual([]);
