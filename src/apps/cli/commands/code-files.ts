@@ -21,7 +21,10 @@ export function readCodeFiles(
   const read = (path: string, isChecked: boolean) => {
     if (files.has(path) || files.size > maxFiles) return;
     const found = readSource(host, path);
-    if ("source" in found) files.set(path, { source: found.source, isChecked });
+    // A string in valid code may have a zero byte, but a binary file has one in its first line.
+    if ("source" in found && isChecked && /^[^\n"'`]*\0/.test(found.source.text))
+      diagnostics.push({ rule: "not-text", message: `\`${path}\` is not text`, hint: "save it as UTF-8" });
+    else if ("source" in found) files.set(path, { source: found.source, isChecked });
     else if (isChecked || hasCodeExtension(path)) diagnostics.push(found.diagnostic);
   };
   for (const given of paths) {
