@@ -33,14 +33,17 @@ export function utf8Blocks(open: ByteSource): Iterable<Uint8Array> {
   return decoder.encoding === "utf-8" ? blocksOf(open) : fromUtf16(open, decoder);
 }
 
-/**
- * UTF-8 that is appended to UTF-16 decodes without an error, into one line. Text has the bytes 09 to F7, so the file's
- * last character is then in this range. If more UTF-16 follows, the appended line end shows: `}\n` becomes U+0A7D.
- */
-const appendedEnd = /[\u0900-\uf7ff]$/;
-const appendedLineEnd = /[^\0-\xff\u0a00-\u0aff]{2}[\u0a00-\u0aff\u0d0a\u7d0a]/;
+const utf8Character = String.raw`(?:[\t\r\x1b -~]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3})`;
 
+/**
+ * UTF-8 decodes as UTF-16 without an error, so its bytes are searched for. An even number of them ends with LF in the
+ * second half of a character, or with the file. An odd number shifts the line ends that follow by one byte.
+ */
 function* fromUtf16(open: ByteSource, decoder: InstanceType<typeof TextDecoder>): Generator<Uint8Array> {
+  const [mark, lineEnd] = decoder.encoding === "utf-16le" ? ["\xff\xfe", "\n\0"] : ["\xfe\xff", "\0\n"];
+  // Two Chinese characters may look like four of ASCII, so a short text counts only at the start of a line.
+  const utf8Text = `(?:(?:${mark}|${lineEnd})\n{0,8}${utf8Character}{2}|${utf8Character}{10})${utf8Character}{0,8}(?:\n${utf8Character}{0,9}){0,8}`;
+  const lineEnds = new RegExp(`(?=${lineEnd})|(?=\n)(?<=${utf8Text})`, "g");
   let recent = "";
   const decode = (block?: Uint8Array): string => {
     try {
@@ -50,12 +53,16 @@ function* fromUtf16(open: ByteSource, decoder: InstanceType<typeof TextDecoder>)
     }
   };
   for (const block of blocksOf(open)) {
+    // An even number of bytes is dropped, which keeps the parity of offsets.
+    recent = recent.slice(Math.max(0, recent.length - 512) & ~1) + Reflect.apply(String.fromCharCode, null, block);
+    for (const { index } of recent.matchAll(lineEnds)) if (index % 2 === 1) throw notUtf16();
     const text = decode(block);
-    recent = recent.slice(-2) + text;
-    if (appendedLineEnd.test(recent)) throw notUtf16();
+    // This is a line end in the other byte order, and no character.
+    if (text.includes("\u0a00")) throw notUtf16();
     yield bytesOf(text);
   }
-  if (appendedEnd.test(recent + decode())) throw notUtf16();
+  decode();
+  if (new RegExp(`$(?<=${utf8Text})`).test(recent)) throw notUtf16();
 }
 
 const notUtf16 = (): InputError =>
@@ -77,9 +84,9 @@ export interface Line {
   readonly illegible?: true;
   /** If some bytes are invalid, a hash that tells them from others that give the same text. */
   readonly invalidBytes?: string;
+  /** The time at which Docker received the line. */
+  readonly time?: string;
 }
-
-export const notUtf8 = "this line is not UTF-8";
 
 export function decodeLine(bytes: Uint8Array, number: number, terminated: boolean): Line {
   const text = utf8.decode(bytes);
@@ -88,7 +95,11 @@ export function decodeLine(bytes: Uint8Array, number: number, terminated: boolea
     return { ...line, problem: "this line has NUL bytes: it is binary data, or in another encoding", illegible: true };
   // A valid line may have U+FFFD too. It then encodes to the same bytes.
   if (!text.includes("\ufffd") || endsWith(bytes, bytesOf(text))) return line;
-  return { ...line, problem: notUtf8, invalidBytes: hashBytes([bytes.filter((byte) => byte >= 0x80)]) };
+  return {
+    ...line,
+    problem: "this line is not UTF-8",
+    invalidBytes: hashBytes([bytes.filter((byte) => byte >= 0x80)]),
+  };
 }
 
 const endsWith = (bytes: Uint8Array, end: Uint8Array): boolean =>

@@ -12,8 +12,8 @@ const prefix = new RegExp(`^(?:${compose}|${kubectl})?(?:${timestamp})?\ufeff?`)
 /** A line may hold a whole array of records, each of which asks for the prefix. */
 export const maxPrefixLength = 2000;
 
-/** Captures the container, the stream, and `P` for a part of a line or `F` for its end. */
-export const runtimePrefix = new RegExp(`^(${compose}|${kubectl})?${time} (stdout|stderr) ([PF])(?: |$)`);
+/** Captures the container, the time, the stream, and `P` for a part of a line or `F` for its end. */
+export const runtimePrefix = new RegExp(`^(${compose}|${kubectl})?(${time}) (stdout|stderr) ([PF])(?: |$)`);
 
 const onlyTime = new RegExp(`^${time}$`);
 

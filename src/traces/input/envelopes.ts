@@ -1,6 +1,6 @@
 /** Reads the JSON records in which Docker's `json-file` driver and `journalctl -o json` give a program's output. */
 import { decodeLine, type Line } from "./decode.ts";
-import { isTimestamp, stripColours } from "./decoration.ts";
+import { stripColours } from "./decoration.ts";
 import { inputLimits } from "./limits.ts";
 import { isObject, type JsonObject, parseJson } from "./parse-json.ts";
 
@@ -27,18 +27,23 @@ export function journalMessage(record: JsonObject): Omit<Line, "number" | "termi
   return { ...line, text: stripColours(line.text) };
 }
 
-const mayBeEnvelope = (text: string): boolean =>
-  text.length < inputLimits.recordLength && (text.startsWith('{"log"') || text.includes("__CURSOR"));
+export function envelopeIn(text: string): JsonObject | undefined {
+  const parsed = text.length < inputLimits.recordLength ? parseJson(text) : undefined;
+  return parsed && "value" in parsed && isObject(parsed.value) && !parsed.duplicates ? parsed.value : undefined;
+}
 
-/** Returns the line that the program wrote, after Docker's time as `--timestamps` prints it. */
+/** The line after Docker's time, as `--timestamps` prints it. */
+export const withTime = (text: string, time?: string): string => (time === undefined ? text : `${time} ${text}`);
+
+/** Returns the line that the program wrote, after Docker's time. */
 export function withoutEnvelope(line: Line): Line {
-  const parsed = !line.illegible && mayBeEnvelope(line.text) ? parseJson(line.text) : undefined;
-  if (!parsed || "problem" in parsed || !isObject(parsed.value) || parsed.duplicates) return line;
-  const { MESSAGE, time } = parsed.value;
-  const message = journalMessage(parsed.value);
+  if (line.time !== undefined) return { ...line, text: withTime(line.text, line.time), time: undefined };
+  const record = !line.illegible && line.text.includes("__CURSOR") && envelopeIn(line.text);
+  if (!record) return line;
+  const message = journalMessage(record);
   if (message?.illegible) return { ...line, problem: message.problem, illegible: true };
-  const output = message?.text ?? dockerOutput(parsed.value) ?? MESSAGE;
+  const output = message?.text ?? record.MESSAGE;
   if (typeof output !== "string" || output.trimEnd().includes("\n")) return line;
-  const text = (isTimestamp(time) ? `${time} ` : "") + output.replace(/\r?\n$/, "");
+  const text = output.replace(/\r?\n$/, "");
   return { number: line.number, text, terminated: true, problem: line.problem ?? message?.problem };
 }

@@ -8,7 +8,7 @@ import type { Json } from "../../base/log/index.ts";
 import { BracketScanner, matchesAt } from "./brackets.ts";
 import type { Line } from "./decode.ts";
 import { stripColours, stripDecoration } from "./decoration.ts";
-import { journalMessage } from "./envelopes.ts";
+import { journalMessage, withTime } from "./envelopes.ts";
 import { appendedRecordAt } from "./fragments.ts";
 import { interpretRecord, type JsonFormat } from "./json-format.ts";
 import { type Ledger, skipReasons } from "./ledger.ts";
@@ -103,6 +103,8 @@ class RecordReader<T> {
   #hasPrefixes = false;
   /** True if an array opens on the first line. */
   #beginsWithArray = false;
+  /** A split line has the number of its last part. */
+  #firstLine = 0;
   #lastLine = 0;
   #lastInvalid: Line | undefined;
   /** The current line and the last line that contained a record, including their prefixes. */
@@ -115,9 +117,10 @@ class RecordReader<T> {
   }
 
   /** The fast path, for a line that is empty or exactly one object. Undefined for any other line. */
-  wholeLine({ number, text, problem }: Line): JsonEntry<T> | "skipped" | undefined {
+  wholeLine({ number, text, problem, time }: Line): JsonEntry<T> | "skipped" | undefined {
+    this.#firstLine ||= number;
     this.#lastLine = number;
-    this.#rawText = text;
+    this.#rawText = withTime(text, time);
     if (this.#record || this.#array || problem !== undefined) return undefined;
     if (text === "") {
       this.#ledger.skip(skipReasons.blank, number);
@@ -142,7 +145,7 @@ class RecordReader<T> {
       else yield this.#misencoded(line, problem!);
     } else if (hasText && this.#isText(line)) {
       if (this.#array) yield* this.#unclosedArray(`is not closed before the text at line ${number}`);
-      yield this.#textEntry(number, stripColours(raw.text));
+      yield this.#textEntry(raw, stripColours(raw.text));
     } else if (problem !== undefined && (line.illegible || this.#array || this.#isSuspect(text)))
       yield this.#misencoded(line, problem);
     else if (!line.terminated && this.#endsInPrefix(raw.text, text))
@@ -172,13 +175,13 @@ class RecordReader<T> {
     if (illegible || start < 0 || matchesAt(objectStart, text, start)) return false;
     return !(this.#array
       ? arrayPart.test(text)
-      : (number === 1 || this.#beginsWithArray) && objectArrayStart.test(text));
+      : (number === this.#firstLine || this.#beginsWithArray) && objectArrayStart.test(text));
   }
 
-  #textEntry(line: number, text: string): JsonEntry<T> {
+  #textEntry({ number: line, time }: Line, text: string): JsonEntry<T> {
     this.#ledger.use(line);
     const [value, invalidBytes] = [this.#format.interpretText!(text), this.#invalidBytesIn(line, line)];
-    return { line, text, value, embedded: false, loggedAt: undefined, raw: text, invalidBytes };
+    return { line, text, value, embedded: false, loggedAt: time, raw: withTime(text, time), invalidBytes };
   }
 
   #invalidBytesIn(first: number, last: number): string | undefined {
@@ -220,7 +223,7 @@ class RecordReader<T> {
   #readBracket({ text, number }: Line, at: number): boolean {
     if (!this.#array && matchesAt(arrayStart, text, at)) this.#array = { line: number, depth: 0, isEmpty: true };
     if (!this.#array || (text[at] !== "[" && text[at] !== "]")) return false;
-    this.#beginsWithArray ||= number === 1;
+    this.#beginsWithArray ||= number === this.#firstLine;
     this.#array.depth += text[at] === "[" ? 1 : -1;
     if (this.#array.depth > inputLimits.depth) throw tooDeep(this.#array.line);
     if (this.#array.depth === 0) this.#array = undefined;
@@ -270,7 +273,7 @@ class RecordReader<T> {
     if (rest.startsWith("[")) new BracketScanner(line.number).scan(rest, 0);
     if (this.#array?.isEmpty && !this.#format.interpretText) this.#array = undefined;
     if (this.#array) yield this.#damaged(line, "expected a JSON object or the `]` that closes the array");
-    else if (this.#format.interpretText && (isWholeLine || /\w/.test(rest))) yield this.#textEntry(line.number, rest);
+    else if (this.#format.interpretText && (isWholeLine || /\w/.test(rest))) yield this.#textEntry(line, rest);
     else if (
       this.#format.resembles(rest) ||
       (!isWholeLine && /^["\]}:]/.test(rest) && this.#format.resembles(line.text))

@@ -1,69 +1,101 @@
 /**
- * Joins the parts in which Kubernetes and Docker store a long line. They cut at a number of bytes, also inside a
- * character, and lines of the other stream may come between the parts.
+ * Restores a program's lines from the files of Kubernetes and Docker. They cut a long line at a number of bytes, also
+ * inside a character, and lines of the other stream may come between the parts.
  */
-import { bytesOf, concatBytes, decodeLine, type Line, notUtf8 } from "./decode.ts";
-import { runtimePrefix } from "./decoration.ts";
+import { bytesOf, concatBytes, decodeLine, type Line } from "./decode.ts";
+import { isTimestamp, runtimePrefix } from "./decoration.ts";
+import { dockerOutput, envelopeIn } from "./envelopes.ts";
 import { inputLimits, lineTooLong } from "./limits.ts";
 
-/** A line of a runtime's file: the program's output between `head` and `tail`. */
+/** A line of a runtime's file. `head` is the prefix of Kubernetes, which stays in the restored line. */
 interface Part {
   readonly stream: string;
   readonly isLast: boolean;
   readonly head: string;
-  readonly tail: string;
+  readonly time: string | undefined;
+  readonly content: Uint8Array;
 }
 
-const dockerHead = /^\{"log": ?"/;
-const dockerTail = /", ?"stream": ?"(stdout|stderr)"(?:\}$|, ?"(?:time|attrs)")/;
-/** Docker keeps the line end in the last part, and writes this escape sequence only for an invalid byte. */
-const dockerLineEnd = /\\n$(?<=[^\\](?:\\\\)*\\n)/;
-const dockerInvalidByte = /\\ufffd(?<=[^\\](?:\\\\)*\\ufffd)/;
+/** Docker writes this escape sequence only for an invalid byte. */
+const dockerInvalidByte = /\\ufffd(?<=[^\\](?:\\\\)*\\ufffd)/g;
+/** The parts of a line are written at once. After a longer pause, a part begins another line. */
+const maxPauseMilliseconds = 1000;
 
-function partOf(text: string): Part | undefined {
+function partOf({ text, problem, illegible }: Line, bytes: Uint8Array): Part | undefined {
   if (text[0] !== "{") {
-    const found = runtimePrefix.exec(text);
-    return found
-      ? { stream: `${found[1] ?? ""}${found[2]}`, isLast: found[3] === "F", head: found[0], tail: "" }
-      : undefined;
+    const [head, container = "", time, stream, tag] = runtimePrefix.exec(text) ?? [];
+    if (head === undefined) return undefined;
+    // A byte order mark may precede the head.
+    const content = new Uint8Array(bytes.subarray(bytes.indexOf(head.charCodeAt(0)) + head.length));
+    return { stream: container + stream, isLast: tag === "F", head: `${container}${time} ${stream} F `, time, content };
   }
-  const head = dockerHead.exec(text);
-  const tail = head && dockerTail.exec(text);
-  if (!tail || !text.endsWith("}")) return undefined;
-  const isLast = dockerLineEnd.test(text.slice(0, tail.index));
-  return { stream: `Docker ${tail[1]}`, isLast, head: head[0], tail: text.slice(tail.index) };
+  if (illegible || !text.includes('"stream"') || !text.includes('"log"')) return undefined;
+  // The lone surrogates U+DC80 to U+DCFF carry bytes through the JSON parser.
+  const json = problem ? Array.from(bytes, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)) : [text];
+  const record = envelopeIn(json.join("").replace(dockerInvalidByte, "\udcff"));
+  const log = record && dockerOutput(record);
+  if (log === undefined) return undefined;
+  const pieces = log.split(/([\udc80-\udcff])/u);
+  const content = concatBytes(pieces.map((one, at) => (at % 2 ? Uint8Array.of(one.charCodeAt(0)) : bytesOf(one))));
+  // Fluent Bit writes such records for Kubernetes too, with the tag instead of a line end.
+  const isLast = log.endsWith("\n") || (record!.logtag ?? record!._p) === "F";
+  const time = isTimestamp(record!.time) ? record!.time : undefined;
+  return { stream: `Docker ${record!.stream}`, isLast, head: "", time, content };
+}
+
+interface BegunLine {
+  readonly number: number;
+  readonly contents: Uint8Array[];
+  last: Part;
+  length: number;
 }
 
 export class SplitLines {
-  readonly #begun = new Map<string, { readonly first: Line; readonly contents: Uint8Array[]; length: number }>();
+  readonly #begun = new Map<string, BegunLine>();
+  #previous: Part | undefined;
 
-  /** Takes the next line of the file. Returns the whole line that it ends, if any. */
-  add(line: Line, bytes: Uint8Array): Line | undefined {
-    const part = partOf(line.text);
-    if (!part) return line;
-    const begun = this.#begun.get(part.stream) ?? { first: line, contents: [], length: 0 };
-    let whole = line;
-    if (!part.isLast || begun.first !== line) {
-      const [head, tail] = [bytesOf(part.head), bytesOf(part.tail)];
-      // A byte order mark may precede the head.
-      const start = bytes.indexOf(head[0]!) + head.length;
-      begun.contents.push(new Uint8Array(bytes.subarray(start, bytes.length - tail.length)));
-      begun.length += bytes.length - start - tail.length;
-      if (begun.length > inputLimits.lineLength) throw lineTooLong(begun.first.number);
-      if (!part.isLast) return void this.#begun.set(part.stream, begun);
-      this.#begun.delete(part.stream);
-      whole = decodeLine(concatBytes([head, ...begun.contents, tail]), line.number, line.terminated);
-    }
-    return part.tail !== "" && dockerInvalidByte.test(whole.text)
-      ? { problem: notUtf8, invalidBytes: "", ...whole }
-      : whole;
+  /** Takes the next line of the file. Returns the whole lines that it ends, or undefined if it is whole itself. */
+  add(line: Line, bytes: Uint8Array, isAfterReturn: boolean): readonly Line[] | undefined {
+    let part = partOf(line, bytes);
+    // For Kubernetes, a CR in a part is output like any other.
+    if (!part && isAfterReturn && this.#previous?.head && !this.#previous.isLast)
+      part = { ...this.#previous, content: concatBytes([Uint8Array.of(0x0d), bytes]) };
+    this.#previous = part;
+    if (!part || (part.head && part.isLast && !this.#begun.has(part.stream))) return undefined;
+    let begun = this.#begun.get(part.stream);
+    const isLate = begun && Math.abs(Date.parse(part.time!) - Date.parse(begun.last.time!)) > maxPauseMilliseconds;
+    const lost = isLate ? withoutLastPart(begun!, line.number) : [];
+    if (!begun || isLate) begun = { number: line.number, contents: [], last: part, length: 0 };
+    begun.contents.push(part.content);
+    begun.last = part;
+    begun.length += part.content.length;
+    if (begun.length > inputLimits.lineLength) throw lineTooLong(begun.number);
+    if (part.isLast) this.#begun.delete(part.stream);
+    else this.#begun.set(part.stream, begun);
+    return part.isLast ? [...lost, ...linesOf(begun, line.number, line.terminated || !part.head)] : lost;
   }
 
   /** Reports the lines whose last part is missing, at the file's last line. */
-  *unfinished(number: number): Generator<Line> {
-    for (const { first } of this.#begun.values()) {
-      const problem = `the file ends before the last part of the split line that begins at line ${first.number}`;
-      yield { number, text: first.text, terminated: true, problem, illegible: true };
-    }
+  unfinished(number: number): readonly Line[] {
+    return [...this.#begun.values()].flatMap((begun) => withoutLastPart(begun, number));
   }
+}
+
+/** The output may have line ends of its own. */
+function linesOf({ contents, last: { head, time } }: BegunLine, number: number, terminated: boolean): readonly Line[] {
+  const bytes = concatBytes([bytesOf(head), ...contents]);
+  const lines: Line[] = [];
+  for (let start = 0, end = 0; end <= bytes.length; end++) {
+    if (end < bytes.length && bytes[end] !== 0x0a && bytes[end] !== 0x0d) continue;
+    if (end > start || (end === bytes.length && lines.length === 0))
+      lines.push({ ...decodeLine(bytes.subarray(start, end), number, terminated), time: head ? undefined : time });
+    start = end + 1;
+  }
+  return lines;
+}
+
+function withoutLastPart(begun: BegunLine, number: number): readonly Line[] {
+  const lines = linesOf(begun, number, true);
+  const problem = `the last part of the split line that begins at line ${begun.number} is missing`;
+  return lines.with(-1, { ...lines.at(-1)!, problem, illegible: true });
 }

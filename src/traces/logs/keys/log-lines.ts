@@ -3,16 +3,12 @@
 import {
   type ByteSource,
   dockerOutput,
-  isObject,
   type JsonEntry,
   type JsonFormat,
   type JsonObject,
-  type JsonRecord,
   Ledger,
-  parseJson,
   readJson,
   readLines,
-  stripColours,
 } from "../../input/index.ts";
 
 export interface LogFile {
@@ -23,18 +19,17 @@ export interface LogFile {
 export type LogLine = JsonObject | string;
 
 const anyLine: JsonFormat<LogLine> = {
-  interpret: withoutDockerEnvelope,
+  interpret({ value, duplicates }) {
+    if (dockerOutput(value) !== undefined) return { problem: "a record of Docker must be alone on its line" };
+    if (duplicates) repeatedFields.set(value, [...duplicates.keys()]);
+    return { value };
+  },
   interpretText: (text) => text,
   resembles: () => false,
 };
 
 /** The names of the fields that occur several times in a record, with different values. */
 const repeatedFields = new WeakMap<JsonObject, readonly string[]>();
-
-function lineOf(value: JsonObject, duplicates: JsonRecord["duplicates"]): { readonly value: LogLine } {
-  if (duplicates) repeatedFields.set(value, [...duplicates.keys()]);
-  return { value };
-}
 
 /** Returns an equal line that calls `onRead` whenever a field is read that has several values in the log. */
 export function watchRepeatedFields(line: LogLine, onRead: (name: string) => void): LogLine {
@@ -57,20 +52,6 @@ export function watchFields(line: JsonObject, names: readonly string[], onRead: 
       },
     });
   return watched;
-}
-
-/** Docker's `json-file` driver wraps each line that a program writes. */
-function withoutDockerEnvelope({
-  value,
-  duplicates,
-}: JsonRecord): { readonly value: LogLine } | { readonly problem: string } {
-  const log = dockerOutput(value);
-  if (log === undefined) return lineOf(value, duplicates);
-  const parsed = log.startsWith("{") ? parseJson(log) : undefined;
-  if (parsed && "value" in parsed && isObject(parsed.value)) return lineOf(parsed.value, parsed.duplicates);
-  return log.startsWith('{"')
-    ? { problem: "the record in `log` is incomplete" }
-    : { value: stripColours(log).trimEnd() };
 }
 
 export const readLogLines = ({ open }: LogFile, ledger: Ledger): Iterable<JsonEntry<LogLine>> =>

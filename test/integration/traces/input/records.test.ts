@@ -38,6 +38,16 @@ describe("encodings", () => {
         );
   });
 
+  it.each(["UTF-16LE with a BOM", "UTF-16BE with a BOM"])("tell UTF-8 inside %s from Chinese", (name) => {
+    const encode = (text: string) => encodings[name]!(text);
+    const more = encode("done\n").subarray(2);
+    for (const text of ["pay\n", "order=B refund \n", "order=B refund\n", '{\n "order": "B"\n}\n', "Олег paid\r\n"]) {
+      const twice = Buffer.concat([encode("up\n"), Buffer.from(text), more, Buffer.from(text), more]);
+      for (const size of [1, 4096]) expect(() => read(twice, size), text).toThrow("another encoding");
+    }
+    expect(read(encode("警告 数据紊乱\n上一步 数据上传\nਪੰਜਾਬੀ ગુજરાત\n完成")).problems).toEqual([]);
+  });
+
   it("do not mistake other scripts in UTF-16 for a change", () => {
     const op = "订单已经上传 ありがとうございました上 “ਪੰਜਾਬੀ” ગુજરાતી 😊😊";
     expect(read(Buffer.from(`\ufeff${op}\n{"op":"${op}"}\nконец`, "utf16le")).values).toEqual([{ op }]);

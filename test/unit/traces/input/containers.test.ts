@@ -66,6 +66,38 @@ describe.each(Object.entries({ kubernetes, docker }))("a line that %s has split"
     expect([verdict, report]).toEqual(["unknown", expect.stringContaining("1 damaged line")]);
   });
 
+  it.each(["T10:00:00", "T08:00:05", "T07:00:00"])("is damaged if its next part comes at %s", (next) => {
+    const late = layout('{"op":1}', 99).map((line) => line.replace("T08:00:00", next));
+    expect(read(fileOf([layout("pay and more", 3)[0]!, ...late]))).toMatchObject({
+      values: [{ op: 1 }],
+      problems: [expect.stringContaining("begins at line 1 is missing")],
+    });
+  });
+
+  it("may have a CR in a part", () => {
+    for (let size = 1; size < 20; size++) {
+      const lines = [...layout("up"), ...layout('{"op":1}\r\r{"op":\r2}', size)];
+      expect(read(fileOf(lines))).toMatchObject({ values: [{ op: 1 }, { op: 2 }], problems: [] });
+    }
+    const afterText = [...layout("up"), ...layout("50%\rcreate", 4)];
+    expect([...readOutput(sourceOf(fileOf(afterText)))].at(-1)?.text).toMatch(/(?:^| )create$/);
+  });
+
+  it("is joined in a file that was converted to CRLF, and if its parts are milliseconds apart", () => {
+    const lines = layout('{"op":"abcdef"}', 4).map((line, at) => `${line.replace(":00.0", `:00.${at}`)}\r`);
+    expect(read(fileOf(lines))).toMatchObject({ values: [{ op: "abcdef" }], problems: [] });
+  });
+
+  it("may be an array that begins the log", async () => {
+    const lines = layout('[{"msg":"create"},{"msg":"pay"}]');
+    expect(await conform(lines, ({ msg }) => ({ action: msg }))).toMatchObject({ verdict: "accepted", events: 2 });
+  });
+
+  it("is matched against `noise` without its envelope", async () => {
+    const lines = [...layout("create", 99), layout("bye bye", 3)[0]!];
+    expect((await conform(lines, () => ({ action: "create" }), { noise: /^bye/ })).verdict).toBe("accepted");
+  });
+
   it("reaches a mapping whole", async () => {
     for (const format of [(action: string) => `order ${action}`, (msg: string) => JSON.stringify({ msg })]) {
       const check = (...actions: string[]) =>
@@ -105,6 +137,45 @@ it("gives a mapping the message of a journal entry as a string, and counts a mis
   expect((await conform([...lines, entry({ MESSAGE: null })], read)).verdict).toBe("unknown");
 });
 
+it.each([
+  '\x1b[32m{"msg":"ship"}\x1b[0m',
+  ' {"msg":"ship"}',
+  '\xef\xbb\xbf{"msg":"ship"}',
+  '\r{"msg":"ship"}',
+  '{\n "msg": "ship"\n}',
+  '{ "msg":"sh',
+  '{"msg":"pay"}{"msg":"ship"}',
+])("gives a mapping the same for %j in Docker's file as in a plain one", async (output) => {
+  const seen = async (lines: readonly string[]) => {
+    const given: unknown[] = [];
+    const { verdict } = await conform(lines, (line) => {
+      given.push(JSON.stringify(line));
+      return line.msg && { action: line.msg };
+    });
+    return { verdict, given };
+  };
+  const lines = ['{"msg":"create"}', ...output.split("\n")];
+  const reordered = lines.flatMap((line) =>
+    partsOf(`${line}\n`, 5).map((log) => JSON.stringify({ time, stream: "stdout", log })),
+  );
+  const plain = await seen(lines);
+  expect(await seen(lines.flatMap((line) => docker(line, 99)))).toEqual(plain);
+  expect(await seen(reordered)).toEqual(plain);
+});
+
+it("takes Fluent Bit's tag for a line end", () => {
+  const lines = Object.entries({ P: '{"op"', F: ":1}" }).map(([_p, log]) =>
+    JSON.stringify({ stream: "stdout", _p, log }),
+  );
+  expect(read(fileOf([...lines, ...lines]))).toMatchObject({ values: [{ op: 1 }, { op: 1 }], problems: [] });
+});
+
+it("gives a mapping Docker's time as the prefix", async () => {
+  const prefixes = new Set<string>();
+  await conform([...docker("up"), ...docker('{"a":1}')], (_line, { prefix }) => void prefixes.add(prefix));
+  expect([...prefixes]).toEqual([`${time} `]);
+});
+
 it("knows Docker's escape sequence for an invalid byte", () => {
   const problemOf = (log: string) => [...readOutput(sourceOf(`{"log":"${log}\\n","stream":"stdout"}\n`))][0]?.problem;
   expect(["\\ufffd", "\\\\ufffd", "\ufffd"].map(problemOf)).toEqual(["this line is not UTF-8", undefined, undefined]);
@@ -123,6 +194,9 @@ describe("invalid bytes in a service's log", () => {
     ["a key", records, ({ msg, user }) => ({ action: msg, key: user.name })],
     ["a value that is converted", indented, ({ msg, user }) => ({ action: msg, key: encodeURI(user.name) })],
     ["a key in text", texts, (line) => ({ action: line.split(" ")[0], key: line.split(" ")[2] })],
+    ["a key in a URL", texts, (line) => ({ action: line.split(" ")[0], key: new URL(line, "http://a").pathname })],
+    ["the record's text", records, ({ msg }, { text }) => ({ action: msg, key: encodeURI(text) })],
+    ["a field's name", [`{"${ivan}":1}`], (line) => ({ action: "create", key: encodeURI(Object.keys(line)[0]!) })],
     ["an id in text", texts, (line) => ({ action: line.split(" ")[0], id: line.split(" ")[2] })],
   ])("are damage in %s", async (_name, lines, read) => {
     const { verdict, report } = await conform(lines, read);
@@ -135,6 +209,17 @@ describe("invalid bytes in a service's log", () => {
     ["text", texts, (line) => ({ action: line.split(" ")[0], key: line.split(" ")[1] })],
   ])("do no harm in unused fields of %s", async (_name, lines, read) => {
     expect(await conform(lines, read)).toMatchObject({ verdict: "accepted", events: 2 });
+  });
+
+  it("do not make two keys equal that a mapping keeps for later lines", async () => {
+    let key = "";
+    const read: Mapping["read"] = (line) => {
+      if (!line.startsWith("user")) return { action: line, key };
+      key = encodeURI(line);
+      return undefined;
+    };
+    expect((await conform([`user ${ivan}`, "create", "pay"], read)).verdict).toBe("accepted");
+    expect((await conform([`user ${ivan}`, "create", `user ${oleg}`, "pay"], read)).verdict).toBe("rejected");
   });
 
   it("do not make two lines repeats of each other", async () => {
