@@ -4,13 +4,17 @@
  */
 import { canonical, type Datum, isList, isSet, wordOf } from "./datum.ts";
 import type { InvalidOperation, Operation } from "./operation.ts";
-import { meansFailure } from "./result-words.ts";
+import { isAnswer } from "./result-words.ts";
 
 export function validateDrain(operation: Operation): InvalidOperation | undefined {
   const { call, outcome, result, taggedResult } = operation;
   if (call.name !== "drain" || outcome !== "ok") return undefined;
-  if (taggedResult && meansFailure(wordOf(taggedResult.kind)))
-    return { operation, problem: "the result of this `drain` reports a failure", hint: "log it as `fail` or `info`" };
+  if (taggedResult && !isAnswer(wordOf(taggedResult.kind), "drain"))
+    return {
+      operation,
+      problem: "the result of this `drain` does not report success",
+      hint: "log it as `fail` or `info`",
+    };
   if (isList(result) && !result.includes(null) && !(isSet(result) && result.length > 1)) return undefined;
   const hint = "log the items as a vector, in the order in which they were dequeued";
   return { operation, problem: "the result of this `drain` is not a sequence of items", hint };

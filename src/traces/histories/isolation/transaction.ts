@@ -1,7 +1,7 @@
 /** Transactions in the form that the dependency graph needs, and the test for whether a history has that form. */
 import { canonical, type Datum, formatDatum, isFields, isList } from "../datum.ts";
 import type { Operation } from "../operation.ts";
-import { isNegativeStatus } from "../result-words.ts";
+import { isAnswer, isNegativeStatus } from "../result-words.ts";
 import type { Conventions } from "../sequential-object.ts";
 import { isTransaction, type MicroOperation, modeOf, repeatsInvocation } from "../transactions.ts";
 
@@ -79,7 +79,8 @@ function isPlain(operation: Operation, kind: Workload["kind"], ignoredFields: re
     value !== invoked && value !== null && !ignoredFields.includes(name);
   if (call.name !== "txn" || call.expected !== undefined || Object.entries(call.more ?? {}).some(isUnused))
     return false;
-  if (isNegativeStatus(operation.taggedResult?.kind) && !ignoredFields.includes("kind")) return false;
+  const tag = ignoredFields.includes("kind") ? "" : String(operation.taggedResult?.kind ?? "");
+  if (tag !== "" && (isNegativeStatus(tag) || !isAnswer(tag, "txn"))) return false;
   if (isList(invoked) && invoked.length === 0) return outcome !== "ok" || (isList(result) && result.length === 0);
   if (!isTransaction(invoked) || (outcome === "ok" && !repeatsInvocation(invoked, result))) return false;
   return microOperationsOf(operation).every((micro) => {

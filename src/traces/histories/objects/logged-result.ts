@@ -7,6 +7,7 @@ import { showType, type Type, type TypedOperation } from "../../../language/ir/i
 import { type Datum, type Fields, formatDatum, integerOf, isFields, isList, sameDatum } from "../datum.ts";
 import type { InvalidOperation, Operation, Problem } from "../operation.ts";
 import {
+  isAnswer,
   isMetadata,
   isPresenceFlag,
   isSuccessFlag,
@@ -170,6 +171,9 @@ export function meaningOfResult(
   const answer = returnedValue(logged, result, type, isFields(result) ? { ...context, uncheckedFields } : context);
   for (const field of uncheckedFields) context.uncheckedFields.add(field);
   if (answer !== undefined) return { answer };
+  const status = (isFields(result) && statusOf(logged, context)) || "";
+  if (!meansFailure(status) && !isAnswer(status, name))
+    return unclear("which is an unknown status", "an operation that did not take effect must be logged as `fail`");
   if (isOpen(type, context))
     return unclear(
       "which does not resemble the values that were written",
@@ -240,7 +244,7 @@ function successOf(logged: Operation, result: Datum, context: ResultContext): bo
   const isFlag = ([name, value]: Reply["payload"][number]) => typeof value === "boolean" && isValueField(name);
   const votes = [...flags, ...payload.filter(isFlag).map(([, value]) => value === true)];
   if (meansRefusal(tag) || isAbsent) votes.push(false);
-  else if (meansFailure(tag)) return undefined;
+  else if (!isAnswer(tag, logged.call.name)) return undefined;
   else if (votes.length === 0 && (meansSuccess(tag) || Object.keys(result).length === 0)) votes.push(true);
   const [vote] = votes;
   if (votes.some((other) => other !== vote)) return undefined;
@@ -287,13 +291,14 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
   if (!isFields(result)) return type.kind === "int" ? integerInText(result) : undefined;
 
   const { tag = "", flags, isAbsent, payload } = replyOf(result, context);
-  if (type.kind === "bool" && payload.length === 0 && !meansFailure(tag)) {
+  if (type.kind === "bool" && payload.length === 0 && isAnswer(tag, logged.call.name)) {
     const [only, another] = Object.values(result).filter((value) => typeof value === "boolean");
     if (another === undefined) return only;
   }
   if (isAbsent) ignorePayloadOfMiss(logged, payload, context);
   if (isAbsent) return fits(null) ? null : undefined;
-  if (flags.includes(false) || meansFailure(tag) || payload.some(([name]) => meansFailure(name))) return undefined;
+  if (flags.includes(false) || !isAnswer(tag, logged.call.name) || payload.some(([name]) => meansFailure(name)))
+    return undefined;
   const [field, another] = payload;
   if (field && !another && (isTagged || isValueField(field[0])) && fits(field[1])) return field[1];
   // Fall back to the result without its `kind`: the only other field, or a record.
