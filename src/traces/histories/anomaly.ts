@@ -81,8 +81,7 @@ export function anomalyOf(
   const first = new Set(deadEnds[0]?.order);
   const open = [...effect.keys()].filter((number) => {
     const overBefore = number < ended && (table.rank[number] ?? 0) < progress.reached;
-    const predecessor = table.predecessor[number] ?? -1;
-    if (predecessor >= 0 && !first.has(predecessor)) return false;
+    if (table.predecessors[number]?.some((before) => !first.has(before))) return false;
     return number !== failing && !first.has(number) && !overBefore && (begin[number] ?? 0) < limit;
   });
   const unplaced = [failing, ...open].map((number): OpenOperation => {

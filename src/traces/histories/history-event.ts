@@ -20,6 +20,7 @@ import { isTransaction, withReadPlaceholders } from "./transactions.ts";
 export interface HistoryEvent {
   readonly kind: "invoke" | "ok" | "fail" | "info";
   readonly client: string;
+  readonly isAnonymous?: boolean;
   /**
    * Distinguishes the operations of one client. Jepsen events have no id, because a process has one operation at a
    * time.
@@ -137,7 +138,10 @@ export class EventReader {
     };
     const completion = this.#traceEvent(returned, isPending ? "info" : "ok", "output");
     if (!("value" in invocation && "value" in completion)) return invocation;
-    return { value: { ...invocation.value, completion: completion.value, strayFields: completion.value.strayFields } };
+    const { strayFields } = completion.value;
+    return {
+      value: { ...invocation.value, completion: completion.value, strayFields, isAnonymous: record.client == null },
+    };
   }
 
   /** `standard` is the field in which the format has the result. */
@@ -334,6 +338,7 @@ const nameOf = (value: Datum | undefined): string | undefined =>
 export function withLoggedTime(event: HistoryEvent, loggedAt: Datum | undefined): HistoryEvent {
   if (loggedAt === undefined || event.from !== undefined) return event;
   const [from, to] = timesOf(loggedAt);
+  if (from === undefined && typeof loggedAt === "string") return { ...event, timeText: event.timeText ?? loggedAt };
   return { ...event, from, to };
 }
 

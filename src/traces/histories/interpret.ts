@@ -8,11 +8,11 @@ import type { Datum } from "./datum.ts";
 import { expandDrains, validateDrain } from "./drain.ts";
 import type { EventOptions } from "./history-event.ts";
 import { splitKeys } from "./independent-keys.ts";
-import { type Isolation, isolationLevels, isWeakIsolation } from "./isolation-levels.ts";
+import { type Isolation, isWeakIsolation } from "./isolation-levels.ts";
 import { withoutNilReads } from "./nil-reads.ts";
 import type { InvalidOperation, Operation } from "./operation.ts";
 import { type Conventions, isEffect, type SequentialObject, type Specification } from "./sequential-object.ts";
-import { inTimeOrder, withSequentialClients } from "./time-order.ts";
+import { inTimeOrder } from "./time-order.ts";
 import { normalizeTransactions, validateTransaction } from "./transactions.ts";
 import { unsupportedWorkload } from "./workloads.ts";
 
@@ -61,15 +61,10 @@ export function interpret(
 ): Outcome {
   let operations = logged;
   if (choices.clock) {
-    const { order } = isolationLevels[options.isolation ?? "strict-serializable"];
-    const ordered = inTimeOrder(
-      (order && withSequentialClients(operations)) || operations,
-      choices.clock,
-      options.checkpoint,
-    );
+    const ordered = inTimeOrder(operations, choices.clock, options.checkpoint);
     const hint = logged.some(({ isInterval }) => isInterval)
       ? "give each operation its times; if it never returned, omit `Return`"
-      : "`--order lines` ignores timestamps";
+      : "log numbers or ISO 8601 times, with a zone such as `+02:00`, not `CEST`; `--order lines` ignores timestamps";
     if ("problem" in ordered) return { misfits: [{ ...ordered, hint }] };
     operations = ordered;
   }

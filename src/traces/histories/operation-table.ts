@@ -7,6 +7,7 @@
  */
 import type { InvalidOperation, Operation } from "./operation.ts";
 import { type Effect, isEffect, type Narrowing, type SequentialObject } from "./sequential-object.ts";
+import { predecessorsOf } from "./sessions.ts";
 
 export interface OperationTable {
   readonly effects: readonly Effect[];
@@ -41,8 +42,8 @@ export interface OperationTable {
   /** For each completed operation: the only operation that can make it valid, or `noSource`, or `fromStart`. */
   readonly source: Int32Array;
   readonly hasSources: boolean;
-  /** For each completed operation: its predecessor in its chain (or -1), and whether it is in a chain. */
-  readonly predecessor: Int32Array;
+  /** For each completed operation: the result of `predecessorsOf`, and whether it has or is a predecessor. */
+  readonly predecessors: readonly (readonly number[] | undefined)[];
   readonly isChained: Uint8Array;
   readonly isViable?: Narrowing["isViable"];
   readonly dequeueIntervalOf?: Narrowing["dequeueIntervalOf"];
@@ -139,17 +140,13 @@ function arrange(
   };
 }
 
-function findChains(ended: readonly Entry[]): Pick<OperationTable, "predecessor" | "isChained"> {
-  const predecessor = new Int32Array(ended.length).fill(-1);
+function findChains(ended: readonly Entry[]): Pick<OperationTable, "predecessors" | "isChained"> {
+  const predecessors = predecessorsOf(ended.map(({ operation }) => operation));
   const isChained = new Uint8Array(ended.length);
-  const latest = new Map<number, number>();
-  for (const [at, { operation }] of ended.entries()) {
-    if (operation.chain === undefined || operation.outcome !== "ok") continue;
-    predecessor[at] = latest.get(operation.chain) ?? -1;
-    isChained[at] = 1;
-    latest.set(operation.chain, at);
-  }
-  return { predecessor, isChained };
+  predecessors.forEach((earlier, at) => {
+    if (earlier) for (const one of [at, ...earlier]) isChained[one] = 1;
+  });
+  return { predecessors, isChained };
 }
 
 function findSources(

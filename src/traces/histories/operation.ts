@@ -36,8 +36,8 @@ export interface Operation {
   readonly isJepsen?: boolean;
   /** True if one record holds the whole operation, so that only its times order it. */
   readonly isInterval?: boolean;
-  /** Set on such an operation if its client's intervals touch and never overlap, so that they are in order. */
-  readonly isSequential?: boolean;
+  /** True if that record names no client. `client` is then the same for operations of different clients. */
+  readonly isAnonymous?: boolean;
   readonly outcome: OperationOutcome;
   /**
    * The positions of the invocation and completion among all events of the history. `end` is `Infinity` if there is no
@@ -47,6 +47,8 @@ export interface Operation {
   readonly end: number;
   /** Completed operations with the same chain number take effect in the order in which they are listed, though they overlap. */
   readonly chain?: number;
+  /** Like `begin` and `end`, but only to compare the operations of one client, which equal times do not make overlap. */
+  readonly turn?: readonly [begin: number, end: number];
   /** The timestamps of its invocation and completion, and their `:index` in Jepsen's formats. */
   readonly beginTime?: Time;
   readonly endTime?: Time;

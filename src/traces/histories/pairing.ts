@@ -37,7 +37,7 @@ export class Pairing {
         firstLine: line,
         lastLine: undefined,
         ...(id === undefined && { isJepsen: true }),
-        ...(event.completion && { isInterval: true }),
+        ...(event.completion && { isInterval: true, isAnonymous: event.isAnonymous }),
         ...(event.from !== undefined && { beginTime: event.from }),
         ...(event.index !== undefined && { beginIndex: event.index }),
       };

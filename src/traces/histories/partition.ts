@@ -170,7 +170,9 @@ function verifyLinearization(order: readonly Operation[], table: OperationTable,
   }
   const positions = new Map(order.map((operation, at) => [operation, at]));
   const positionOf = (number: number) => positions.get(table.operations[number] as Operation) ?? -1;
-  const keepsChains = table.predecessor.every((before, at) => before < 0 || positionOf(before) < positionOf(at));
+  const keepsChains = table.predecessors.every(
+    (earlier, at) => !earlier?.some((one) => positionOf(one) > positionOf(at)),
+  );
   assert(keepsChains, "the linearization reverses two operations of a chain");
   const complete = table.operations.every((operation) => operation.outcome === "pending" || positions.has(operation));
   assert(complete && positions.size === order.length, "the linearization omits or repeats an operation");

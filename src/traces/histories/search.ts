@@ -340,10 +340,9 @@ export class LinearizationSearch {
     return false;
   }
 
-  /** Whether the operation's predecessor in its chain, if any, is linearized. */
+  /** Whether the operation's predecessors are linearized. */
   #isReady(operation: number): boolean {
-    const before = this.#table.predecessor[operation] ?? none;
-    return before === none || this.#linearized[before] === 1;
+    return this.#table.predecessors[operation]?.every((before) => this.#linearized[before] === 1) ?? true;
   }
 
   #isUsed(pending: number): boolean {

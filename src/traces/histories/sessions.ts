@@ -28,3 +28,30 @@ export function withSessionChains(operations: readonly Operation[]): readonly Op
   );
   return [...chained, ...operations.filter(({ outcome }) => outcome !== "ok")].sort((a, b) => a.begin - b.begin);
 }
+
+/** For each operation, the indexes of those that it directly follows by `chain` or `turn`, though they overlap it. */
+export function predecessorsOf(operations: readonly Operation[]): readonly (readonly number[] | undefined)[] {
+  const predecessors = new Array<number[] | undefined>(operations.length).fill(undefined);
+  const lastOfChain = new Map<number, number>();
+  const moments: { readonly position: number; readonly at: number }[] = [];
+  for (const [at, { chain, turn, outcome }] of operations.entries()) {
+    if (turn) moments.push({ position: turn[0], at }, { position: turn[1], at });
+    if (chain === undefined || outcome !== "ok") continue;
+    if (lastOfChain.has(chain)) predecessors[at] = [lastOfChain.get(chain)!];
+    lastOfChain.set(chain, at);
+  }
+  /** For each client, the completed operations that no other completed one follows. */
+  const latest = new Map<string, readonly number[]>();
+  for (const { position, at } of moments.sort((a, b) => a.position - b.position)) {
+    const { client, turn, begin } = operations[at]!;
+    const others = latest.get(client) ?? [];
+    if (position === turn![0]) {
+      const overlapped = others.filter((other) => operations[other]!.end > begin);
+      if (overlapped.length > 0) predecessors[at] = [...(predecessors[at] ?? []), ...overlapped];
+    } else {
+      const isBefore = (other: number) => operations[other]!.turn![1] < turn![0] || other === predecessors[at]?.[0];
+      latest.set(client, [...others.filter((other) => !isBefore(other)), at]);
+    }
+  }
+  return predecessors;
+}

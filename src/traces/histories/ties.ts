@@ -3,18 +3,20 @@ import { cached } from "../../base/support/index.ts";
 import { canonical } from "./datum.ts";
 import type { Operation } from "./operation.ts";
 
+const clientOf = (one: Operation): unknown => (one.isAnonymous ? one : one.client);
+
 /** The operations of some clients at one moment. */
 class Tally {
   #total = 0;
-  readonly #byClient = new Map<string, number>();
+  readonly #byClient = new Map<unknown, number>();
 
-  add({ client }: Operation): void {
+  add(one: Operation): void {
     this.#total += 1;
-    this.#byClient.set(client, (this.#byClient.get(client) ?? 0) + 1);
+    this.#byClient.set(clientOf(one), (this.#byClient.get(clientOf(one)) ?? 0) + 1);
   }
 
-  ofOtherClients({ client }: Operation): number {
-    return this.#total - (this.#byClient.get(client) ?? 0);
+  ofOtherClients(one: Operation): number {
+    return this.#total - (this.#byClient.get(clientOf(one)) ?? 0);
   }
 }
 

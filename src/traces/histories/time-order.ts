@@ -16,12 +16,12 @@ export interface TimeConflict {
 }
 
 /** Only the order between an invocation and a completion affects a verdict, so only that is compared. */
-class ClockCheck<Moment extends Time | string = Time> {
+class ClockCheck<Stamp extends Time | string = Time> {
   conflict: Omit<TimeConflict, "clock"> | undefined;
   /** The latest completion and the latest invocation so far. */
-  readonly #latest: ({ readonly time: Moment; readonly line: number } | undefined)[] = [];
+  readonly #latest: ({ readonly time: Stamp; readonly line: number } | undefined)[] = [];
 
-  add(isInvocation: boolean, from: Moment | undefined, to: Moment | undefined, line: number): void {
+  add(isInvocation: boolean, from: Stamp | undefined, to: Stamp | undefined, line: number): void {
     if (this.conflict || from === undefined || to === undefined) return;
     const [own, other] = [this.#latest[Number(isInvocation)], this.#latest[Number(!isInvocation)]];
     if (other && to < other.time) this.conflict = { line, earlierLine: other.line };
@@ -78,16 +78,24 @@ export const reversesSession = (operations: readonly Operation[], clock: Clock):
     }),
   );
 
+/** The invocation or completion of the operation `at`. `place` orders a client's moments that have the same time. */
+interface Moment {
+  readonly time: Time;
+  readonly at: number;
+  readonly isEnd: boolean;
+  readonly place: number;
+}
+
 /**
  * Renumbers the positions of the operations by a clock. An operation that completes at the time when another is invoked
- * overlaps it, unless both belong to one client and the lines show that it completed first.
+ * overlaps it, unless both belong to one client and it completed first, which their `turn` records.
  */
 export function inTimeOrder(
   operations: readonly Operation[],
   clock: Clock,
   checkpoint?: () => void,
 ): readonly Operation[] | InvalidOperation {
-  const moments: { readonly time: Time; readonly at: number; readonly isEnd: boolean }[] = [];
+  const moments: Moment[] = [];
   const beginOf = (operation: Operation) => (clock === "time" ? operation.beginTime : operation.beginIndex);
   const endOf = (operation: Operation) => (clock === "time" ? operation.endTime : operation.endIndex);
   for (const [at, operation] of operations.entries()) {
@@ -98,49 +106,26 @@ export function inTimeOrder(
       return { operation, problem: `this operation has no ${nouns[clock]}` };
     if (end < begin)
       return { operation, problem: `according to its ${nouns[clock]}, this operation completes before it is invoked` };
-    moments.push({ time: begin, at, isEnd: false });
-    if (operation.outcome !== "pending") moments.push({ time: end, at, isEnd: true });
+    // The lines of intervals show no order: 10–20 completes first, then comes 20–20, and then 20–30 is invoked.
+    const isSpan = operation.isInterval && begin < end;
+    moments.push({ time: begin, at, isEnd: false, place: isSpan ? Number.MAX_VALUE : operation.begin });
+    if (operation.outcome !== "pending")
+      moments.push({ time: end, at, isEnd: true, place: isSpan ? -1 : operation.end });
   }
-  moments.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : Number(a.isEnd) - Number(b.isEnd)));
+  const byTime = (a: Moment, b: Moment) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0);
+  moments.sort((a, b) => byTime(a, b) || a.place - b.place);
   const ordered = operations.map((operation) => {
     checkpoint?.();
     return { ...operation };
   });
+  if (moments.some((one, at) => !one.isEnd && moments[at - 1]?.isEnd && byTime(moments[at - 1]!, one) === 0)) {
+    for (const [position, { at, isEnd }] of moments.entries())
+      if (operations[at]!.outcome === "ok" && !operations[at]!.isAnonymous)
+        ordered[at]!.turn = [isEnd ? ordered[at]!.turn![0] : position, position];
+    moments.sort((a, b) => byTime(a, b) || Number(a.isEnd) - Number(b.isEnd));
+  }
   for (const [position, { at, isEnd }] of moments.entries()) ordered[at]![isEnd ? "end" : "begin"] = position;
-
-  const lastOfClient = new Map<string, number>();
-  for (const [at, operation] of operations.entries()) {
-    if (operation.outcome !== "ok" || (operation.isInterval && !operation.isSequential)) continue;
-    const before = lastOfClient.get(operation.client);
-    lastOfClient.set(operation.client, at);
-    if (before === undefined || operations[before]!.end > operation.begin) continue;
-    const [end, begin] = [endOf(operations[before]!)!, beginOf(operation)!];
-    if (end < begin || end > begin) continue;
-    ordered[before]!.chain ??= ordered[before]!.begin;
-    ordered[at]!.chain = ordered[before]!.chain;
-  }
   return ordered;
-}
-
-/**
- * For a history with one record per operation: lists the operations as if each client whose intervals do not overlap had
- * logged its events in order, so that `inTimeOrder` chains those that touch. Undefined if none touch.
- */
-export function withSequentialClients(operations: readonly Operation[]): readonly Operation[] | undefined {
-  if (!operations.every(({ isInterval }) => isInterval)) return undefined;
-  const compare = (a: Time = Number.POSITIVE_INFINITY, b: Time = Number.POSITIVE_INFINITY) =>
-    a < b ? -1 : a > b ? 1 : 0;
-  const listed = operations
-    .toSorted((a, b) => compare(a.beginTime, b.beginTime) || compare(a.endTime, b.endTime))
-    .map((one, at) => ({ ...one, begin: 2 * at, end: one.outcome === "pending" ? one.end : 2 * at + 1 }));
-  let hasTouching = false;
-  for (const session of sessionsOf(listed, (one) => one)) {
-    const gaps = session.slice(1).map((one, at) => compare(one.beginTime, session[at]!.endTime));
-    if (gaps.includes(-1) || !gaps.includes(0)) continue;
-    hasTouching = true;
-    for (const one of session) one.isSequential = true;
-  }
-  return hasTouching ? listed : undefined;
 }
 
 const nouns = { time: "timestamp", index: "`index`" } as const;
@@ -148,5 +133,10 @@ const nouns = { time: "timestamp", index: "`index`" } as const;
 /** Makes all operations concurrent, so that a linearization is any serial order. */
 export function withoutRealTime(operations: readonly Operation[]): readonly Operation[] {
   const lastBegin = operations.reduce((last, { begin }) => Math.max(last, begin), 0);
-  return operations.map((operation) => ({ ...operation, end: lastBegin + operation.end, chain: undefined }));
+  return operations.map((operation) => ({
+    ...operation,
+    end: lastBegin + operation.end,
+    chain: undefined,
+    turn: undefined,
+  }));
 }

@@ -1,7 +1,7 @@
 /** Derives the dependencies that hold in every version order, and the writes whose order the reads leave open. */
 import type { Datum } from "../datum.ts";
 import type { DependencyKind, IsolationLevel } from "../isolation-levels.ts";
-import { sessionsOf } from "../sessions.ts";
+import { predecessorsOf, sessionsOf } from "../sessions.ts";
 import { type Edge, Graph } from "./graph.ts";
 import type { Transaction } from "./transaction.ts";
 import type { KeyVersions, Version, Versions, Write } from "./versions.ts";
@@ -114,14 +114,8 @@ export class Dependencies {
       }
       if (now !== undefined) graph.add({ from: now, to: graph.start(transaction), kind: "link" });
     }
-    const lastOfChain = new Map<number, Transaction>();
-    for (const transaction of completed) {
-      const { chain } = transaction.operation;
-      if (chain === undefined) continue;
-      const before = lastOfChain.get(chain);
-      if (before) graph.add(graph.edge(kind, before, transaction));
-      lastOfChain.set(chain, transaction);
-    }
+    for (const [at, earlier] of predecessorsOf(completed.map(({ operation }) => operation)).entries())
+      for (const before of earlier ?? []) graph.add(graph.edge(kind, completed[before]!, completed[at]!));
   }
 }
 

@@ -60,3 +60,41 @@ it("counts as a comparison of all pairs does", () => {
     }),
   );
 });
+
+it("orders the operations of a client as a search of all orders does", async () => {
+  const shape = fc.record({
+    client: fc.nat(1),
+    start: fc.nat(3),
+    length: fc.nat(2),
+    isRead: fc.boolean(),
+    value: fc.nat(1),
+  });
+  type Shape = typeof shape extends fc.Arbitrary<infer One> ? One : never;
+  await fc.assert(
+    fc.asyncProperty(fc.array(shape, { minLength: 2, maxLength: 6, size: "max" }), async (all) => {
+      const precedes = (a: Shape, b: Shape) =>
+        a.start + a.length < b.start ||
+        (a.client === b.client &&
+          a.start + a.length === b.start &&
+          (a.length + b.length > 0 || all.indexOf(a) < all.indexOf(b)));
+      const hasOrder = (left: readonly Shape[], state: number): boolean =>
+        left.length === 0 ||
+        left.some((one) => {
+          const others = left.filter((other) => other !== one);
+          if (others.some((other) => precedes(other, one)) || (one.isRead && one.value !== state)) return false;
+          return hasOrder(others, one.value);
+        });
+      const lines = all.map(({ client, start, length, isRead, value }) =>
+        JSON.stringify({
+          ...{ ClientId: client, Call: start, Return: start + length },
+          ...(isRead ? { Input: "read", Output: value } : { Input: { op: "write", value } }),
+        }),
+      );
+      const { exit } = await runHistory(lines.join("\n"), ["--object", "register", "--initial", "0"]);
+      expect(exit === 12 ? "violated" : exit === 151 ? "error" : "linearizable").toBe(
+        hasOrder(all, 0) ? "linearizable" : "violated",
+      );
+    }),
+    { numRuns: 200 },
+  );
+});

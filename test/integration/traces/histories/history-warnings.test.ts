@@ -76,6 +76,18 @@ const cases: readonly (readonly [title: string, history: string, expected: numbe
   ["an unknown status", calls(put('{"status":"readonly"}')), 151],
   ["the same, accepted", calls(put('{"status":"readonly"}')), 0, "--ignore-result put"],
   ["the same, ignored", calls(put('{"status":"readonly"}')), 0, "--ignore-result put"],
+  ...["status", "type", "kind"].flatMap((tag) => {
+    const read = (word: string) => calls(put(), get("7", `{"${tag}":"${word}","value":1}`));
+    const cas = (word: string) =>
+      calls(put(), ['{"kind":"cas","key":7,"from":1,"to":2}', `{"${tag}":"${word}","ok":true}`]);
+    return [
+      [`a read with an unknown \`${tag}\``, read("throttled"), 151],
+      ["the same, ignored", read("throttled"), 0, `--ignore-field ${tag}`],
+      [`a read with a known \`${tag}\``, read("found"), 0],
+      [`a \`cas\` with an unknown \`${tag}\``, cas("throttled"), 151],
+      [`a \`cas\` with a known \`${tag}\``, cas("ok"), 0],
+    ] as const;
+  }),
   ["null among acknowledgements", calls(put('"OK"'), put("null")), 15],
   ["a refusal beside the result", renamed("acquired", calls(['{"kind":"acquire"}', "false"])), 15],
   ["an argument beside the call", calls(['{"kind":"add"},"amount":5']), 15],
@@ -114,6 +126,8 @@ const cases: readonly (readonly [title: string, history: string, expected: numbe
   ["a transaction that reports its commit", taggedWrite("committed"), 0],
   ["a transaction that reports its abort", taggedWrite("aborted"), 151],
   ["the same, at a weaker level", taggedWrite("aborted"), 151, "--isolation read-committed"],
+  ["a transaction with an unknown status", taggedWrite("throttled"), 151],
+  ["a drain with an unknown status", taggedDrain("throttled"), 151],
   ["a drain that reports success", taggedDrain("drained"), 0],
   ["a drain that reports an error", taggedDrain("error"), 151],
   ["a status that invocations also have", withStatus('"sent"', '"completed"'), 0],
@@ -138,7 +152,19 @@ const cases: readonly (readonly [title: string, history: string, expected: numbe
   ["a client that misses its own write at one instant", written + during(1, 20, 30, ...get("7")), 12],
   ["the same, in reverse lines", during(1, 20, 20, ...get("7")) + written, 12],
   ["the same, by another client", written + during(2, 20, 30, ...get("7")), 0],
-  ["the same, by a client with overlaps", written + written + during(1, 20, 30, ...get("7")), 0],
+  ["the same, by a client with overlaps", written + written + during(1, 20, 30, ...get("7")), 12],
+  [
+    "the same, with a later overlap",
+    written + [20, 40, 45].map((at) => during(1, at, at + 10, ...get("7", at > 20 ? "1" : "null"))).join(""),
+    12,
+  ],
+  ["the same, beside another read", written + during(1, 20, 25, ...get("7", "1")) + during(1, 20, 30, ...get("7")), 12],
+  ["a client that misses a write that it overlaps", written + during(1, 19, 30, ...get("7")), 0],
+  [
+    "touching intervals that name no client",
+    (written + during(1, 20, 30, ...get("7"))).replaceAll('"ClientId":1,', ""),
+    0,
+  ],
   ["a client that sees its own write at one instant", written + during(1, 20, 30, ...get("7", "1")), 0],
   ["a session that touches", appendThenRead, 12, "--isolation strong-session-snapshot-isolation"],
   ["the same, at a level without sessions", appendThenRead, 0, "--isolation serializable"],

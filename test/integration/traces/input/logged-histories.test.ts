@@ -33,6 +33,8 @@ describe("timestamps outside the operation", () => {
       "a zone after a space",
       (record, second) => `2025-03-01 1${5 - second}:00:0${second}.5 +0${5 - second}:00 [INF] ${json(record)}`,
     ],
+    ["GMT and an offset", (record, at) => `2025-03-01 1${5 - at}:00:0${at} GMT+0${5 - at}00 ${json(record)}`],
+    ["UTC or a word", (record, at) => `2025-03-01 08:00:0${at} ${at % 2 ? "UTC" : "PUT"} ${json(record)}`],
     ["text that starts like a zone", (record, second) => `2025-03-01 08:00:0${second} +0${second}ms ${json(record)}`],
     ["Docker's files", (record, second) => json({ log: `${json(record)}\n`, time: iso(second) })],
     ["pino's nestedKey", (record, second) => json({ level: 30, time: second, payload: record })],
@@ -49,6 +51,19 @@ describe("timestamps outside the operation", () => {
       expect((await run(readFirst, "--order", "time")).exit).toBe(exit);
     }
   });
+
+  it.each(["CEST", "[PST]", "GMT+2", "(+02:00)", "PM", "Europe/Berlin"])(
+    "do not order a history in %s",
+    async (zone) => {
+      const inZone = (read: number) =>
+        jepsen(read).map((record, at) => `2025-03-01 10:00:0${at} ${zone} ${json(record)}`);
+      expect(await run(inZone(1), "--order", "time")).toMatchObject({
+        exit: 151,
+        text: expect.stringContaining("`+02:00`"),
+      });
+      expect([(await run(inZone(2))).exit, (await run(inZone(1))).exit]).toEqual([0, 12]);
+    },
+  );
 });
 
 describe("an operation that cannot be read is not skipped", () => {
