@@ -13,30 +13,33 @@ interface Part {
   readonly isLast: boolean;
   readonly head: string;
   readonly time: string | undefined;
-  readonly content: Uint8Array;
+  /** Text only if it is one valid line with its line end, which need not be decoded again. */
+  readonly content: Uint8Array | string;
 }
 
 /** Docker writes this escape sequence only for an invalid byte. */
 const dockerInvalidByte = /\\ufffd(?<=[^\\](?:\\\\)*\\ufffd)/g;
+const plainLine = /^[^\r\n\0\ufeff\ud800-\udfff]*\n$/;
 /** The parts of a line are written at once. After a longer pause, a part begins another line. */
 const maxPauseMilliseconds = 1000;
 
-function partOf({ text, problem, illegible }: Line, bytes: Uint8Array): Part | undefined {
+function partOf({ text, problem, illegible }: Line, bytes: Uint8Array | undefined): Part | undefined {
   if (text[0] !== "{") {
     const [head, container = "", time, stream, tag] = runtimePrefix.exec(text) ?? [];
     if (head === undefined) return undefined;
     // A byte order mark may precede the head.
-    const content = new Uint8Array(bytes.subarray(bytes.indexOf(head.charCodeAt(0)) + head.length));
+    const all = bytes ?? bytesOf(text);
+    const content = new Uint8Array(all.subarray(all.indexOf(head.charCodeAt(0)) + head.length));
     return { stream: container + stream, isLast: tag === "F", head: `${container}${time} ${stream} F `, time, content };
   }
   if (illegible || !text.includes('"stream"') || !text.includes('"log"')) return undefined;
   // The lone surrogates U+DC80 to U+DCFF carry bytes through the JSON parser.
-  const json = problem ? Array.from(bytes, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)) : [text];
+  const json = problem ? Array.from(bytes!, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)) : [text];
   const record = envelopeIn(json.join("").replace(dockerInvalidByte, "\udcff"));
   const log = record && dockerOutput(record);
   if (log === undefined) return undefined;
-  const pieces = log.split(/([\udc80-\udcff])/u);
-  const content = concatBytes(pieces.map((one, at) => (at % 2 ? Uint8Array.of(one.charCodeAt(0)) : bytesOf(one))));
+  const bytesIn = (piece: string, at: number) => (at % 2 ? Uint8Array.of(piece.charCodeAt(0)) : bytesOf(piece));
+  const content = plainLine.test(log) ? log : concatBytes(log.split(/([\udc80-\udcff])/u).map(bytesIn));
   // Fluent Bit writes such records for Kubernetes too, with the tag instead of a line end.
   const isLast = log.endsWith("\n") || (record!.logtag ?? record!._p) === "F";
   const time = isTimestamp(record!.time) ? record!.time : undefined;
@@ -54,21 +57,27 @@ export class SplitLines {
   readonly #begun = new Map<string, BegunLine>();
   #previous: Part | undefined;
 
-  /** Takes the next line of the file. Returns the whole lines that it ends, or undefined if it is whole itself. */
-  add(line: Line, bytes: Uint8Array, isAfterReturn: boolean): readonly Line[] | undefined {
+  /**
+   * Takes the next line of the file, with its bytes unless it is valid. Returns the whole lines that it ends, or undefined
+   * if it is whole itself.
+   */
+  add(line: Line, bytes?: Uint8Array, isAfterReturn = false): readonly Line[] | undefined {
     let part = partOf(line, bytes);
     // For Kubernetes, a CR in a part is output like any other.
     if (!part && isAfterReturn && this.#previous?.head && !this.#previous.isLast)
-      part = { ...this.#previous, content: concatBytes([Uint8Array.of(0x0d), bytes]) };
+      part = { ...this.#previous, content: concatBytes([Uint8Array.of(0x0d), bytes ?? bytesOf(line.text)]) };
     this.#previous = part;
     if (!part || (part.head && part.isLast && !this.#begun.has(part.stream))) return undefined;
+    const { content, time } = part;
     let begun = this.#begun.get(part.stream);
-    const isLate = begun && Math.abs(Date.parse(part.time!) - Date.parse(begun.last.time!)) > maxPauseMilliseconds;
+    if (!begun && typeof content === "string")
+      return [{ number: line.number, text: content.slice(0, -1), terminated: true, time }];
+    const isLate = begun && Math.abs(Date.parse(time!) - Date.parse(begun.last.time!)) > maxPauseMilliseconds;
     const lost = isLate ? withoutLastPart(begun!, line.number) : [];
     if (!begun || isLate) begun = { number: line.number, contents: [], last: part, length: 0 };
-    begun.contents.push(part.content);
+    begun.contents.push(typeof content === "string" ? bytesOf(content) : content);
     begun.last = part;
-    begun.length += part.content.length;
+    begun.length += content.length;
     if (begun.length > inputLimits.lineLength) throw lineTooLong(begun.number);
     if (part.isLast) this.#begun.delete(part.stream);
     else this.#begun.set(part.stream, begun);
