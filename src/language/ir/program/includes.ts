@@ -22,6 +22,7 @@ import { cited } from "./variant-parts.ts";
 
 /** Each level of nesting can double the size of a model. */
 const maxDeclarations = 20_000;
+const tooManyDeclarations = "the model has more than 20,000 declarations";
 
 /** Whether `span` is in the text of the component `name`, or of one that it includes. */
 export const isPartOf = (name: string, { component }: Span): boolean =>
@@ -91,10 +92,11 @@ export class Includes {
 
   #canInclude(model: Unit, node: IncludeDeclaration): boolean {
     const { text, span } = node.model;
+    // The models above one that is too large would each reach the limit again.
+    if (this.#reporter.diagnostics.some(({ message }) => message.endsWith(tooManyDeclarations))) return false;
     const size = [...this.#models.values(), model].reduce((sum, { declarations }) => sum + declarations.length, 0);
     if (size > maxDeclarations) {
-      const limit = maxDeclarations.toLocaleString("en");
-      this.#reporter.report("include", span, `with \`${text}\`, the model has more than ${limit} declarations`, {
+      this.#reporter.report("include", span, `with \`${text}\`, ${tooManyDeclarations}`, {
         hint: "include fewer components; for many copies of one part, use a process with many members",
       });
       return false;
