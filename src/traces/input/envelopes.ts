@@ -2,7 +2,7 @@
 import { decodeLine, type Line } from "./decode.ts";
 import { stripColours } from "./decoration.ts";
 import { inputLimits } from "./limits.ts";
-import { isObject, type JsonObject, parseJson } from "./parse-json.ts";
+import type { JsonObject } from "./parse-json.ts";
 
 /** The output in a record of Docker, or undefined for another record. */
 export const dockerOutput = ({ log, stream }: JsonObject): string | undefined =>
@@ -27,9 +27,13 @@ export function journalMessage(record: JsonObject): Omit<Line, "number" | "termi
   return { ...line, text: stripColours(line.text) };
 }
 
+/** A runtime repeats no key and writes no large number, so the much faster `JSON.parse` loses nothing. */
 export function envelopeIn(text: string): JsonObject | undefined {
-  const parsed = text.length < inputLimits.recordLength ? parseJson(text) : undefined;
-  return parsed && "value" in parsed && isObject(parsed.value) && !parsed.duplicates ? parsed.value : undefined;
+  try {
+    return text[0] === "{" && text.length < inputLimits.recordLength ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** The line after Docker's time, as `--timestamps` prints it. */
