@@ -78,7 +78,7 @@ export function joinHeaders(all: readonly Part[]): Joined {
     args: always("args"),
     msg: always("msg"),
     pre: always("pre"),
-    faults: joinFaults(withEvents.map(({ header }) => header.logged.faults)),
+    faults: commonFaults(withEvents),
     ...(withEvents.some(({ header }) => header.logged.steps) ? { steps: true } : {}),
   };
   return {
@@ -107,10 +107,13 @@ function joinVariables(withEvents: readonly Part[]): Logged["variables"] {
   return lists.every(([, list]) => isEqual(list, first![1])) ? (first?.[1] ?? []) : Object.fromEntries(lists);
 }
 
-/** Intersects the fault guarantees, each of which is `true`, `false` or a list of kinds. */
-function joinFaults(all: readonly Logged["faults"][]): Logged["faults"] {
-  const lists = all.filter((faults) => typeof faults !== "boolean");
-  if (all.includes(false)) return false;
-  const [first, ...others] = lists;
-  return first ? first.filter((kind) => others.every((list) => list.includes(kind))) : true;
+/** A weaker guarantee for all nodes would let the search assume a fault of a node that logs all of its own. */
+function commonFaults([first, ...others]: readonly Part[]): Logged["faults"] {
+  const kindsOf = ({ header: { logged } }: Part) =>
+    typeof logged.faults === "boolean" ? logged.faults : logged.faults.toSorted();
+  const differing = others.find((one) => !isEqual(kindsOf(one), kindsOf(first!)));
+  if (!differing) return first!.header.logged.faults;
+  throw new Unmergeable(`the headers of \`${differing.path}\` and \`${first!.path}\` differ in \`logged.faults\``, {
+    hint: "it holds for the whole run, so give every file the same value",
+  });
 }

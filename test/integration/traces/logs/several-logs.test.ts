@@ -70,3 +70,25 @@ it("refuses a file that has lost a line", async () => {
     "`end` counts 1 events of n2",
   );
 });
+
+it("assumes no restart of a node because another file does not log faults", async () => {
+  const text = `model M
+    process Node as n[1..3] {
+      volatile isHeld: Bool = False
+      action acquire when not isHeld { isHeld := True }
+    }
+    fault crash { total: 1 }`;
+  const acquire = (node: string, i: number) => ({ node, i, action: "acquire", vc: { [node]: i } });
+  const fileOf = (node: string, faults: boolean, ...events: object[]) => ({
+    file: node,
+    lines: [{ ...header, logged: { ...logged, faults } }, ...events, { end: { [node]: events.length } }],
+  });
+  const check = (first: boolean, second: boolean) =>
+    conformResult({ file: "m.spec", text }, [
+      fileOf("n1", first, acquire("n1", 1), acquire("n1", 2)),
+      fileOf("n2", second, acquire("n2", 1)),
+    ]);
+  await expect(check(true, false)).rejects.toThrow("differ in `logged.faults`");
+  expect((await check(true, true)).verdict).toBe("rejected");
+  expect((await check(false, false)).verdict).toBe("accepted");
+});

@@ -21,3 +21,12 @@ it("keeps the declarations of every file", () => {
   for (const files of [parts, parts.toReversed()])
     expect(joinHeaders(files).header).toMatchObject({ requests: { a: ["wake"], b: ["pay", "ship"] }, ...declared });
 });
+
+it("refuses files that disagree on which faults are logged", () => {
+  const join = (...all: HeaderLine["logged"]["faults"][]) =>
+    joinHeaders(all.map((faults, at) => partOf("ab"[at]!, { logged: { ...logged, faults } }))).header.logged.faults;
+  expect(() => join(true, false)).toThrow("the headers of `b` and `a` differ in `logged.faults`");
+  expect(() => join(["crash"], ["crash", "restart"])).toThrow("differ in `logged.faults`");
+  expect(join(["crash", "restart"], ["restart", "crash"])).toEqual(["crash", "restart"]);
+  expect(join(false, false)).toBe(false);
+});
