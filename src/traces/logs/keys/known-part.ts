@@ -24,10 +24,12 @@ import {
 } from "../../../language/ir/index.ts";
 import { readsBeyondVariables, summaryOf, variablesOf } from "../../matching/index.ts";
 import { typesIn } from "../sizes/sized-types.ts";
+import { narrowed, type Ranges } from "./known-ranges.ts";
 
 /** What is known before a step, and which values are worth following. */
 export interface Knowledge {
   readonly unknown: ReadonlySet<Variable>;
+  readonly ranges?: Ranges | undefined;
   /** The parameters that have a value. */
   readonly given: readonly string[];
   /**
@@ -46,6 +48,7 @@ export interface KnownPart {
   readonly action: Action;
   /** The variables that are unknown after it. */
   readonly unknown: ReadonlySet<Variable>;
+  readonly ranges?: Ranges;
   /** The first domain with a size whose values are each tried. */
   readonly tried?: Expr | undefined;
   /** Set if the part stands for more ways than can be followed, so that it also allows impossible steps. */
@@ -95,18 +98,20 @@ export function coarsePartOf(action: Action, knowledge: Knowledge): KnownPart {
 class PartBuilder {
   readonly #knowledge: Knowledge;
   /** Returns which of some alternatives this way takes. */
-  readonly #choose: (count: number) => number;
+  #choose: (count: number) => number;
   readonly #unknown: Set<Variable>;
   readonly #unknownLocals = new Set<number>();
   /** The block to which statements are added. */
   #block: Stmt[] = [];
   #tried: Expr | undefined;
   #combinations = 1;
+  #ranges: Ranges;
 
   constructor(knowledge: Knowledge, choose: (count: number) => number) {
     this.#knowledge = knowledge;
     this.#choose = choose;
     this.#unknown = new Set(knowledge.unknown);
+    this.#ranges = knowledge.ranges ?? new Map();
   }
 
   /** Undefined if the part picks too many combinations of values. */
@@ -116,7 +121,8 @@ class PartBuilder {
     for (const one of open.filter((condition) => !this.#isKnown(condition))) this.#assume(one, true, one.span);
     this.#skip(action.rounds?.flatMap((handler) => handler.body) ?? []);
     this.#addAll(action.body);
-    return this.#combinations > maxWays ? undefined : { action: head, unknown: this.#unknown, tried: this.#tried };
+    if (this.#combinations > maxWays) return undefined;
+    return { action: head, unknown: this.#unknown, ranges: this.#ranges, tried: this.#tried };
   }
 
   /** The action with its known parameters and conditions, and with the block that is being built as its body. */
@@ -173,8 +179,10 @@ class PartBuilder {
   }
 
   #add(statement: Stmt): boolean {
-    if (this.#canRun(statement)) this.#block.push(statement);
-    else if (statement.kind === "let" || statement.kind === "setLocal") this.#bind(statement);
+    if (this.#canRun(statement)) {
+      this.#block.push(statement);
+      this.#forgetRanges([statement]);
+    } else if (statement.kind === "let" || statement.kind === "setLocal") this.#bind(statement);
     else if (statement.kind === "assign") this.#assign(statement);
     else if (statement.kind === "leave") return true;
     else if (statement.kind === "require" || statement.kind === "assert") {
@@ -182,7 +190,7 @@ class PartBuilder {
       for (const condition of conjunctsOf(statement.condition))
         if (this.#isKnown(condition)) this.#block.push({ ...statement, condition });
         else this.#assume(condition, true, condition.span);
-    } else if (this.#isInert(statement)) return false;
+    } else if (this.#isInert(statement)) this.#forgetRanges([statement]);
     else if (statement.kind === "if")
       return this.#addAll(this.#decide(statement.condition) ? statement.then : statement.otherwise);
     else if (statement.kind === "match") return this.#addAll(this.#armOf(statement.subject, statement.arms));
@@ -202,6 +210,7 @@ class PartBuilder {
    * variable, and any other makes the variable unknown. Returns whether they end with `return`.
    */
   #skip(statements: readonly Stmt[]): boolean {
+    this.#forgetRanges(statements);
     const nested = nestedIn(statements);
     for (const one of nested) if ("local" in one) this.#unknownLocals.add(one.local.id);
     const assignments = nested.filter((one) => one.kind === "assign");
@@ -223,6 +232,12 @@ class PartBuilder {
       this.#block.push({ ...statement, value });
       this.#unknown.delete(variable);
     } else this.#unknown.add(variable);
+    this.#forgetRanges([statement]);
+  }
+
+  #forgetRanges(statements: readonly Stmt[]): void {
+    const written = nestedIn(statements).flatMap((one) => (one.kind === "assign" ? one.place.root.variable : []));
+    this.#ranges = new Map([...this.#ranges].filter(([, { reads }]) => !reads.some((one) => written.includes(one))));
   }
 
   #bind(statement: Extract<Stmt, { readonly kind: "let" | "setLocal" }>): void {
@@ -283,6 +298,14 @@ class PartBuilder {
     if (this.#isKnown(condition)) {
       this.#block.push(requirementOf(condition, truth, required));
       return;
+    }
+    if (condition.kind === "compare") {
+      const ranges = narrowed(this.#ranges, condition, truth, this.#knowledge.grows);
+      if (!ranges) {
+        this.#block.push(requirementOf(truthOf(!truth, condition.span), truth, required));
+        // This way ends here, so its later choices need no parts.
+        this.#choose = () => 0;
+      } else if (!this.#knowledge.isRepeated) this.#ranges = ranges;
     }
     const inner = this.#unfolded(condition);
     if (inner) this.#assume(inner, truth, required);

@@ -51,6 +51,7 @@ import {
   readsUnknown,
   slotCountOf,
 } from "./known-part.ts";
+import type { Ranges } from "./known-ranges.ts";
 import { alwaysReplaces, neverRestores, requiredValuesOf } from "./required-values.ts";
 
 /**
@@ -63,6 +64,7 @@ type EventItem = Extract<Item, { readonly kind: "event" }>;
 
 interface Uncertainty {
   readonly unknown: ReadonlySet<Variable>;
+  readonly ranges?: Ranges | undefined;
   readonly doubt?: string | undefined;
 }
 
@@ -146,10 +148,11 @@ export class PartialStates {
     return !this.has(state) || !readsUnknown(formula, this.#uncertaintyOf(state).unknown);
   }
 
-  /** Names the unknown variables, and says whether there is a doubt. Together with `Machine.key`, it identifies a state. */
+  /** Names the unknown variables, their ranges and any doubt. Together with `Machine.key`, it identifies a state. */
   unknownKey(state: State): string {
-    const { unknown, doubt } = this.#uncertaintyOf(state);
-    return (doubt ? "?" : "") + this.#machine.model.variables.map((variable) => Number(unknown.has(variable))).join("");
+    const { unknown, ranges = [], doubt } = this.#uncertaintyOf(state);
+    const flags = this.#machine.model.variables.map((variable) => Number(unknown.has(variable))).join("");
+    return `${doubt ? "?" : ""}${flags}${Array.from(ranges, ([sum, { low, high }]) => `${sum} ${low} ${high}`).sort()};`;
   }
 
   /** Like `Matcher.match`. Any number of silent steps may precede the event. */
@@ -306,17 +309,21 @@ export class PartialStates {
 
   #take(state: State, whole: Action, request: Request): { steps: Step[]; refusals: Refusal[] } {
     const { self, parameters = new Map(), explained = false, isRepeated = false } = request;
-    const { unknown, doubt } = this.#uncertaintyOf(state);
+    const { unknown, ranges, doubt } = this.#uncertaintyOf(state);
     const model: OpenModel = this.#machine.model;
     const knowledge: Knowledge = {
       unknown,
+      ranges,
       given: [...parameters.keys()],
       isRepeated,
       isSmall: (type, copies) => this.#isSmall(type, copies) && !(doubt && !model.isRule && hasSize(type)),
       grows: (code) => this.#grows(code),
     };
     const [steps, refusals]: [Step[], Refusal[]] = [[], []];
-    const run = ({ action, unknown, isCoarse }: KnownPart, reason = isCoarse ? tooManyWays(whole) : undefined) => {
+    const run = (
+      { action, unknown, ranges, isCoarse }: KnownPart,
+      reason = isCoarse ? tooManyWays(whole) : undefined,
+    ) => {
       const attempt = this.#machine.take(state, {
         action,
         self: action.process && self,
@@ -325,7 +332,7 @@ export class PartialStates {
         observe: () => ({ extent: "whole", targets: [] }),
       });
       for (const step of attempt.steps)
-        steps.push({ ...step, target: this.#stateOf(step.target, { unknown, doubt: doubt ?? reason }) });
+        steps.push({ ...step, target: this.#stateOf(step.target, { unknown, ranges, doubt: doubt ?? reason }) });
       refusals.push(...attempt.refusals);
     };
     const key = `${whole.id} ${knowledge.given} ${isRepeated} ${this.unknownKey(state)}`;
@@ -342,7 +349,7 @@ export class PartialStates {
     const reason = limit ? exceededSizeText(this.#bounds.source, limit) : failure!.message;
     const again = (from: State) => this.#take(from, whole, { ...request, isRepeated: Boolean(failure) || isRepeated });
     if (failure && !isRepeated && (self === undefined || doubt)) steps.push(...again(state).steps);
-    else if (!doubt) steps.push(...again(this.#stateOf(state, { unknown, doubt: reason })).steps);
+    else if (!doubt) steps.push(...again(this.#stateOf(state, { unknown, ranges, doubt: reason })).steps);
     else run(coarsePartOf(whole, knowledge), reason);
     return { steps, refusals };
   }
@@ -365,7 +372,7 @@ export class PartialStates {
   }
 
   /** Copies a state, with the `shown` values, and with placeholders for the other `unknown` variables. */
-  #stateOf(source: State, { unknown, doubt }: Uncertainty, shown: readonly TargetValue[] = []): State {
+  #stateOf(source: State, { unknown, ranges, doubt }: Uncertainty, shown: readonly TargetValue[] = []): State {
     const { variables, networks } = this.#machine.model;
     const shownValue = (variable: Variable) => shown.find((one) => one.variable === variable)?.value;
     const values = variables.flatMap((variable) =>
@@ -379,7 +386,7 @@ export class PartialStates {
       Array.from(networks, () => []),
     );
     const remaining = shown.length > 0 ? new Set([...unknown].filter((one) => shownValue(one) === undefined)) : unknown;
-    this.#uncertainties.set(state, { unknown: remaining, doubt });
+    this.#uncertainties.set(state, { unknown: remaining, ranges, doubt });
     return state;
   }
 }

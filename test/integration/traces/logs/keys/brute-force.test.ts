@@ -47,6 +47,26 @@ const subjects: Record<string, Subject> = {
   ),
   "a loop": growing("for part in 1..total { if part = refunded and part = total { status := Refunded } }"),
   "fixed amounts": { model: order("if refunded = total { status := Refunded }"), events: `${orderEvents} refund:3` },
+  "comparisons of a large number": {
+    model: `state n: 0..100 = 0
+      state isOn: Bool = False
+      action up when n < 100 { n += 1 }
+      action down when 0 < n { n -= 1 }
+      action high when n >= 5 { isOn := True }
+      action low { require 2 > n; isOn := False }
+      action edge { isOn := n + 1 > 5 }
+      action wipe when isOn { n := 0 }`,
+    events: "high low edge wipe",
+  },
+  "comparisons with a size": {
+    model: `param Max = 3
+      state n: 0..Max = 0
+      action up when n < Max { n += 1 }
+      action room when n < Max { }
+      action full when Max <= n { }`,
+    events: "room full",
+    grows: true,
+  },
   "flags that imply each other": {
     model: `state isPaid: Bool = False
       state isPacked: Bool = False
@@ -148,11 +168,26 @@ it("names the condition of a first event that is false in every start", async ()
   expect(failures).toMatchObject([{ cause: "`tip` is not enabled: cents > 1 is false" }]);
 });
 
+it("forgets a comparison once its variable changes", async () => {
+  const model = `state n: 0..100 = 0
+    action up when n < 100 { n += 1 }
+    action low when n < 50 { }
+    action high when n >= 50 { }`;
+  const lines = linesOf({ changed: "high", later: "low up high", same: "low high", back: "high low" });
+  const result = await checkModel(model, lines, { window: Infinity });
+  expect(outcomes(result)).toEqual({
+    changed: "began earlier",
+    later: "began earlier",
+    same: "rejected",
+    back: "rejected",
+  });
+});
+
 describe("a limit of the search", () => {
   const window = { window: Infinity, grow: ["Max"], required: false };
 
   it("on the ways through an action leaves a key undecided", async () => {
-    const conditions = Array.from({ length: 9 }, (_, at) => `if refunded = total - ${at} { status := Refunded }`);
+    const conditions = Array.from({ length: 9 }, (_, at) => `if refunded * total = ${at} { status := Refunded }`);
     const lines = linesOf({ possible: "ship refund:1", impossible: "refund:1 ship", twice: "ship ship" });
     const result = await checkModel(order(conditions.join("\n")), lines, window);
     expect(outcomes(result)).toEqual({ possible: "began earlier", impossible: "undecided", twice: "rejected" });
