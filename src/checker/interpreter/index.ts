@@ -4,7 +4,7 @@ export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from
 /** The immutable collections that values are built from. */
 export { idleRedelivery } from "./actions/cut-trial.ts";
 export { fullNetworksIn } from "./actions/expand.ts";
-export { requirementsOf } from "./actions/instances.ts";
+export { contentOf, requirementsOf } from "./actions/instances.ts";
 export { trueInEveryState, valuesInAnyState } from "./any-state.ts";
 export { ChoiceSolver, type Solution } from "./choice-solver.ts";
 export { meetsClaim } from "./claims.ts";

@@ -11,6 +11,7 @@ export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export type { Item } from "./log/items.ts";
 export { LineOrigins } from "./log/line-origins.ts";
 export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
+export { passedLimitOf } from "./log-witness.ts";
 export { declarationHint } from "./logged-requests.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export { extendedMembers } from "./model/further-members.ts";

@@ -12,6 +12,7 @@ import {
   type Machine,
   type Named,
   type State,
+  type Step,
   type StepFilter,
   type Value,
 } from "../../../checker/interpreter/index.ts";
@@ -37,6 +38,8 @@ const pairwise = <Item>(one: readonly Item[], other: readonly Item[], test: (a: 
   one.length === other.length && one.every((item, at) => test(item, other[at]!));
 
 export class Replayer {
+  /** Sees each step that is taken. */
+  onStep: ((before: State, step: Step) => void) | undefined;
   readonly machine: Machine;
   /** The parameters and picks of all actions. */
   readonly #choices: ReadonlySet<Binder>;
@@ -152,7 +155,10 @@ export class Replayer {
         this.#isSameEnvelope(a.envelope, b.envelope),
       );
     const step = queue && matching.length > 1 ? matching.find(hasQueue) : matching[0];
-    if (step) return step.target;
+    if (step) {
+      this.onStep?.(state, step);
+      return step.target;
+    }
     const failure = refusals.find((one) => one.failure)?.failure;
     if (failure) return stopAt(failure);
     const { reason, span } = refusals[0] ?? { reason: `\`${action.name}\` has another effect`, span: action.span };

@@ -4,6 +4,7 @@ import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
 import {
   type Conformance,
   largeKeyAdvice,
+  passedLimitOf,
   type ReplayFindings,
   triedInVainText,
 } from "../../../../traces/logs/index.ts";
@@ -46,8 +47,10 @@ export const omittedArgumentNotes = (omitted: readonly string[], events = "event
 export function fittedOmissions(fitted: FittedModel, suite: Suite): readonly Checked[] {
   const limits = setSearchLimits(fitted).join(", ");
   const { networks } = fitted.bounds.source.written;
+  const passed = passedLimitOf(fitted);
   return [
     ...omissions(suite, [
+      passed !== undefined && [`\`${passed}\`, which the log exceeds`, "a `bound` or constraint only limits a search"],
       limits !== "" && [`${limits} as a \`bound\`, constraint or capacity`, "search limits are off"],
       networks.some(({ overflow, capacity }) => overflow === "block" && capacity !== undefined) && [
         "the capacity of `overflow block`",
