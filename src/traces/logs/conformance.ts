@@ -23,7 +23,7 @@ import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { actionNamesOf } from "./model/mapping.ts";
 import { breaksDeclaredRule, exceedsSize, NoInitialState, OutOfBounds, overflowText } from "./model/out-of-bounds.ts";
-import { progressOf, type RejectedSearch, tryLargerSizes, tryLeastSizes } from "./other-sizes.ts";
+import { progressOf, type RejectedSearch, tryExactSizes, tryLargerSizes, tryLeastSizes } from "./other-sizes.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { type Claim, PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
@@ -139,7 +139,11 @@ function decide(round: Round): ConformanceOutcome {
   const { request, survey, fitted, progress } = round;
   const finished = rejectedWithAnyFaults(round, searchWithGaps(round));
   const { attempt } = finished;
-  avoidViolation(round, finished);
+  const doubt = avoidViolation(round, finished);
+  if (doubt !== undefined) {
+    finished.pass.path.doubt(doubt);
+    return undecided(progress, finished, doubt);
+  }
   progress.decided = finished;
   if (conforms(finished)) fitted.bounds.triedInVain.clear();
   if (attempt.result.verdict === "accepted") progress.decided = withoutFaultsIfPossible(round, finished);
@@ -148,15 +152,17 @@ function decide(round: Round): ConformanceOutcome {
     request.checkpoint?.();
     progress.rejection = explainRejection(attempt);
     const limit = attempt.result.verdict === "rejected" && limitBehind(round, finished, progress.rejection);
-    if (limit) {
-      const result = { ...attempt.result, verdict: "unknown" as const, limits: [limit] };
-      return { kind: "held", conformance: progress.conformance({ ...finished, attempt: { ...attempt, result } }) };
-    }
+    if (limit) return undecided(progress, finished, limit);
     progress.phase = "remedies";
     if (attempt.result.verdict === "rejected" && request.seekRemedies)
       findRemedies(request, { attempt, survey, fitted, rejection: progress.rejection }, progress.remedies);
   }
   return { kind: "held", conformance: progress.conformance(progress.decided) };
+}
+
+function undecided(progress: Progress, { pass, attempt }: FinishedPass, limit: string): ConformanceOutcome {
+  const result = { ...attempt.result, verdict: "unknown" as const, limits: [limit] };
+  return { kind: "held", conformance: progress.conformance({ pass, attempt: { ...attempt, result } }) };
 }
 
 /** A repeated search only has to get further than the first. It may take twice as many search nodes, plus these. */
@@ -199,11 +205,14 @@ function withoutFaultsIfPossible(round: Round, accepted: FinishedPass): Finished
   return conforms(other) ? other : accepted;
 }
 
-/** Throws `BetterSizes` if a violation, such as that of `sold <= MaxOrders`, is due to a parameter that may grow. */
-function avoidViolation(round: Round, finished: FinishedPass): void {
+/**
+ * Throws `BetterSizes` if a violation, such as that of `sold <= MaxOrders`, is due to a parameter that may grow. Returns
+ * the reason if that cannot be decided.
+ */
+function avoidViolation(round: Round, finished: FinishedPass): string | undefined {
   const { request, survey, fitted, progress } = round;
   const { blockage } = finished.pass.path;
-  if (!blockage) return;
+  if (!blockage) return undefined;
   const searchWith = (other: FittedModel, genuineErrors: ReadonlySet<string>): FinishedPass => {
     // The passes of a trial must not reach the report.
     const trial = {
@@ -219,6 +228,7 @@ function avoidViolation(round: Round, finished: FinishedPass): void {
   const search = { fitted, result: finished, searchWith };
   tryLargerSizes(search, blockage, reached);
   tryLeastSizes(search, blockage, reached);
+  return tryExactSizes(search, blockage, reached, ({ attempt }) => attempt.result.verdict === "unknown");
 }
 
 /** Describes the limit that caused a rejection, if any. Throws `OutOfBounds` if a parameter may still raise it. */

@@ -2,7 +2,7 @@
 
 import type { State } from "../../checker/interpreter/index.ts";
 import { allCodeIn, type Expr, type Model, type Property, placeKey, type Type } from "../../language/ir/index.ts";
-import type { Doubt, ObservingMachine, OpenModel } from "../matching/index.ts";
+import type { Doubt, ObservingMachine } from "../matching/index.ts";
 import { valuesIn } from "./model/larger-sizes.ts";
 import { withWidenedChoices } from "./model/open-choices.ts";
 import { exceedsSize, overflowText } from "./model/out-of-bounds.ts";
@@ -11,8 +11,9 @@ import { progressOf, type RejectedSearch, repeatWith, tryOtherSizes, undeclaredG
 import type { LogSearch } from "./prepare-search.ts";
 import { BetterSizes } from "./refitter.ts";
 import type { BlockedEvent, Rejection } from "./rejection.ts";
+import type { FalseFormula } from "./sizes/exact-sizes.ts";
 import { exceededSizeText } from "./sizes/exceeded-size.ts";
-import { constantOf, typesOfVariables } from "./sizes/sized-types.ts";
+import { constantOf } from "./sizes/sized-types.ts";
 import { TooFewMembers } from "./values.ts";
 import { dropsWhenFull, type ModelSource } from "./witness/instance.ts";
 
@@ -39,12 +40,26 @@ export function fixedLimitOf(
   const reason = search.genuineErrors.size > 0 ? undeclaredGrowth(search) : undefined;
   if (reason !== undefined) return { kind: "unknown", reason };
   const states = violation ? [violation.state] : prefixes.map(({ from }) => from.state);
-  tryOtherSizes(search, blocked, {
+  const refused = prefixes.flatMap(({ from, blocked }) =>
+    blocked
+      .flatMap(({ refusals }) => refusals)
+      .flatMap(({ formula, label, span }): FalseFormula | [] => {
+        const point = { machine, state: from.state, label };
+        if (formula) return { ...point, formula };
+        const { body } = label.action;
+        const failed = allCodeIn(body).find((one) => one.kind === "require" && one.condition.span === span);
+        return failed?.kind === "require" ? { ...point, formula: failed.condition, isStale: failed !== body[0] } : [];
+      }),
+  );
+  const isUnfinished = blocked.every((one) => !one.problem && one.refusals.length + one.mismatches.length === 0);
+  const unmet = violation ? [violation.property.formula] : isUnfinished ? machine.model.terminal : [];
+  const doubt = tryOtherSizes(search, blocked, {
+    formulas: [...refused, ...states.flatMap((state) => unmet.map((formula) => ({ formula, machine, state })))],
     properties: violation ? [violation.property] : [],
     values: states.map((state) => valuesIn(machine.model, state)),
   });
   tryDrops(search);
-  return undefined;
+  return doubt === undefined ? undefined : { kind: "unknown", reason: doubt };
 }
 
 /**
@@ -106,10 +121,7 @@ function exhaustedChoice(search: RejectedSearch & Pick<LogSearch, "machine">): E
   withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain));
   const getsFurther = (domains: readonly Expr[]): boolean => {
     const places = domains.map(({ span }) => placeKey(span));
-    const extended = (one: Model): OpenModel => ({
-      ...withWidenedChoices(one, one, ({ span }) => places.includes(placeKey(span))),
-      firstTypeOf: typesOfVariables(search.fitted.whole),
-    });
+    const extended = (one: Model) => withWidenedChoices(one, one, ({ span }) => places.includes(placeKey(span)));
     let lacksMembers = false;
     const searchWith: RejectedSearch["searchWith"] = (fitted, errors) => {
       try {

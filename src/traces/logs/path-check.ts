@@ -212,6 +212,15 @@ export class PathCheck {
     this.#isComplete = true;
   }
 
+  /** Leaves the violations undecided, because the sizes may be wrong. */
+  doubt(message: string): void {
+    for (const one of this.#tracked) {
+      const failure: Failure = { kind: "error", rule: "range", message, span: one.property.span, values: [] };
+      if (one.ending?.kind === "violated") one.ending = { kind: "given up", place: one.ending.place, failure };
+    }
+    [this.#broken, this.#failed, this.violatedIn] = [];
+  }
+
   report(): PathReport {
     const { states } = this;
     const isComplete = this.#isComplete;
@@ -361,7 +370,12 @@ export class PathCheck {
     one.ending = ending;
     this.#broken ??= { ...ending, property: one.property };
     this.violatedIn ??= this.states;
-    const { model } = this.#replayer.machine;
-    this.blockage ??= { actions: [], properties: [one.property], values: valuesIn(model, this.#state!) };
+    const [{ machine }, state, { property }] = [this.#replayer, this.#state!, one];
+    this.blockage ??= {
+      actions: [],
+      properties: [property],
+      values: valuesIn(machine.model, state),
+      formulas: [{ formula: property.formula, machine, state }],
+    };
   }
 }

@@ -47,7 +47,7 @@ export interface PartialMatch<Start extends Path> {
   };
 }
 
-/** Widened types have no limit of their own, so this one keeps the search finite. */
+/** The widened types of `compare` have no limit of their own, so this one keeps its search finite. Logs have none. */
 const maxDetours = 4;
 const noParameters: readonly Row[] = [new Map()];
 /** A tolerant search enumerates the parameters of an action with at most this many instances. */

@@ -129,7 +129,10 @@ export function unreceived(rules: OutboxRules, { notes }: Outbox, held: readonly
   );
 }
 
-/** On a network without a capacity, nothing else would keep a node from queueing messages to itself without end. */
+/**
+ * On a network without a capacity, nothing else would keep a node from queueing messages to itself without end. This
+ * never affects a log, which has no `internal` processes, and so no pending messages.
+ */
 const maxPendingCopies = 2;
 
 /** Whether a step has queued more copies of an internal message than the search follows. */

@@ -6,6 +6,7 @@ import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
 import { type Action, allCodeIn, type Code, type Expr, type Model, type Property } from "../../../language/ir/index.ts";
 import { choiceDomainsOf, codeOfRuns, countedNames, iteratedDomainsOf, variesWith } from "../sizes/dimensions.ts";
+import type { FalseFormula } from "../sizes/exact-sizes.ts";
 import { sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
 import type { ModelSource } from "../witness/instance.ts";
 import { doubled, largestBound, type RaisedBounds } from "./raised-bounds.ts";
@@ -17,6 +18,7 @@ export interface Blockage {
   readonly properties: readonly Property[];
   /** The values of the event and of the states around it, as JSON or as values of the model. */
   readonly values: unknown;
+  readonly formulas?: readonly FalseFormula[];
   /** The logged arguments of the refused events, by name. */
   readonly args?: readonly (readonly [string, unknown])[];
 }

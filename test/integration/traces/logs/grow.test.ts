@@ -216,3 +216,76 @@ it.each([
 ])("two parameters grow together in `%s`", async (text) => {
   expect((await check(`param A = 2 | ${text}`, "go, go, go", { grow: ["A", "B"] })).verdict).toBe("accepted");
 });
+
+describe("an exact size", () => {
+  const counters = "param N = 2 | state n: 0..N = 0 | state m: 0..N = 0 | action a { n += 1 } | action b { m += 1 }";
+  const log = `${"a, ".repeat(11)}b, b, b, end`;
+  const options = { grow: ["N"] };
+
+  it.each([
+    ["n + m = N", "accepted"],
+    ["2 * n = N", "accepted"],
+    ["N - 1000 = n * m", "accepted"],
+    ["2 * n + 2 * m = 2 * N", "accepted"],
+    ["n + m <= N and n + m >= N", "accepted"],
+    ["not (n + m != N)", "accepted"],
+    ["forall k in 1..1: n + m + k = N", "accepted"],
+    ["isFull", "accepted"],
+    ["n + m + 21 = 2 * N", "rejected"],
+    ["n + m = N and m = 0", "rejected"],
+    ["N * N = 200 * n + 201", "unknown"],
+  ])("for `%s` is %s", async (formula, verdict) => {
+    const model = `${counters} | define isFull = n + m = N`;
+    const guard = `${model} | action end when ${formula} { }`;
+    const required = `${model} | action end { require ${formula} }`;
+    const terminal = `${model} | action end { } | terminal when ${formula}`;
+    const invariant = `${model} | state d: Bool = False | action end { d := True } | invariant I: not d or (${formula})`;
+    expect((await check(guard, log, options)).verdict).toBe(verdict);
+    expect((await check(required, log, options)).verdict).toBe(verdict);
+    expect((await check(terminal, log, { ...options, mapping: { complete: true } })).verdict).toBe(verdict);
+    expect((await check(invariant, log, options)).verdict.replace("violated", "rejected")).toBe(verdict);
+    const events = eventsOf(log).map((event) => ({ node: "app", ...event }));
+    for (const text of [guard, invariant]) {
+      const run = await runConform(`model M\n${text.replaceAll(" | ", "\n")}`, logOf("M", ["app"], events), [
+        "--grow",
+        "N",
+      ]);
+      expect({ 0: "accepted", 3: "unknown" }[run.code] ?? "rejected").toBe(verdict);
+      expect(run.text.includes("may need an exact value of N")).toBe(verdict === "unknown");
+    }
+  });
+
+  it.each([
+    ["two sizes at once", "action end when n + m = N and 7 * m = K { }"],
+    ["a local", "action end { pick k in {m} { require n + k = N } }"],
+    ["a changed state", "action end { m += 1; require n + m = N }"],
+    ["the old state", "state d: Bool = False | action end { d := True } | step invariant I: not d or old(n) + m = N"],
+  ])("is no violation if it needs %s", async (_, text) => {
+    const { verdict } = await check(`param K = 2 | ${counters} | ${text}`, log, { grow: ["N", "K"] });
+    expect(["accepted", "unknown"]).toContain(verdict);
+  });
+});
+
+it.each([
+  ["bound n < N { n += 1 }", "n < N"],
+  ["{ n += 1 } | constraint n <= N", "n <= N"],
+])("says that a log exceeds the limit in `%s`", async (rest, limit) => {
+  const text = `model M\nparam N = 2\nstate n: 0..9 = 0\naction go ${rest.replace(" | ", "\n")}`;
+  const go = (count: number) => runConform(text, logOf("M", ["app"], Array(count).fill({ node: "app", action: "go" })));
+  expect(await go(3)).toMatchObject({ code: 0, text: expect.stringContaining(`\`${limit}\`, which the log exceeds`) });
+  expect(await go(2)).toMatchObject({ code: 0, text: expect.not.stringContaining("exceeds") });
+  for (const options of [{}, { grow: [] }]) {
+    const { notChecked } = await check(`param N = 2 | state n: 0..9 = 0 | action go ${rest}`, "go, go, go", options);
+    expect(JSON.stringify(notChecked)).toContain("which the log exceeds");
+  }
+});
+
+it("says that a log exceeds a `bound` on the field of a message", async () => {
+  const text = `model M
+    message Put { v: 0..9 } from P to P
+    network unordered
+    process P as p { action put(v in 0..9) { send Put { v } to p }
+      on Put bound msg.v < 2 { } }`;
+  const events = [{ action: "put", args: { v: 5 } }, { action: "on Put" }].map((one) => ({ node: "p", ...one }));
+  expect((await runConform(text, logOf("M", ["p"], events))).text).toContain("`msg.v < 2`, which the log exceeds");
+});
