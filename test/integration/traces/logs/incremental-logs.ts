@@ -2,14 +2,13 @@
 import { expect } from "vitest";
 import { createMachine, equal } from "../../../../src/checker/interpreter/index.ts";
 import { isSameEnvelope } from "../../../../src/traces/logs/implementation-steps.ts";
-import { conform } from "../../../../src/traces/logs/index.ts";
 import { rolled } from "../../../fuzz/soundness/dice.ts";
-import { requestOf } from "../../../unit/traces/logs/logs.ts";
+import { checkLog } from "../../../unit/traces/logs/logs.ts";
 import { compareAlong, mixed } from "../../checker/interpreter/incremental-comparison.ts";
 
 /** Returns the path that explains a log, as states of the full model including its ghost variables. */
 function pathOf(model: string, log: string) {
-  const outcome = conform({ ...requestOf(`models/${model}.spec`, log), movesToKeep: Infinity });
+  const outcome = checkLog(`models/${model}.spec`, log, { movesToKeep: Infinity });
   if (outcome.kind !== "held") throw new Error(`the log was ${outcome.kind}`);
   const { fitted, recent, path: report } = outcome.conformance;
   const machine = createMachine(fitted.whole);

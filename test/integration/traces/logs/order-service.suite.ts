@@ -13,6 +13,7 @@ import type { Sample } from "../../../sample.ts";
 import { runOrderService } from "./order-service.ts";
 
 const model = "test/fixtures/order-service/order.spec";
+const grow = ["MaxCents"];
 const failingKeys = ({ failures }: ConformResult) => failures.flatMap(({ keys }) => keys).sort();
 const withVersion: Mapping["read"] = (line) => {
   const event = eventOf(line);
@@ -37,7 +38,7 @@ export function orderServiceTests(sample: Sample): void {
       expect(damaged.length).toBeGreaterThan(0);
       for (const mapping of [{ read: eventOf, lag }, { read: withVersion }])
         for (const files of [logs, [...logs, logs[0]!]]) {
-          const result = await conformResult(model, files, { mapping: { ...mapping, repeats: files !== logs } });
+          const result = await conformResult(model, files, { mapping: { ...mapping, grow, repeats: files !== logs } });
           expect(failingKeys(result)).toEqual(damaged);
           expect(result.keys).toMatchObject({ total: orders, conforming: orders - damaged.length });
           expect(result.report.split("\n").length).toBeLessThan(60);
@@ -45,7 +46,10 @@ export function orderServiceTests(sample: Sample): void {
 
       const [map, zipped] = [join(folder, "map.mjs"), join(folder, "a.log.gz")];
       const source = JSON.stringify(resolve("test/fixtures/order-service/order.map.ts"));
-      writeFileSync(map, `import { eventOf } from ${source};\nexport const mapping = { read: eventOf, lag: ${lag} };`);
+      writeFileSync(
+        map,
+        `import { eventOf } from ${source};\nexport const mapping = { read: eventOf, lag: ${lag}, grow: ["MaxCents"] };`,
+      );
       writeFileSync(zipped, gzipSync(readFileSync(logs[0]!)));
       execFileSync(process.execPath, ["build.js"]);
       const command = ["dist/cli.js", "conform", model, zipped, "-", "--map", map, "--json"];
@@ -60,13 +64,15 @@ export function orderServiceTests(sample: Sample): void {
       const traffic = { orders: orders / 2, seed: sample.seed(2), hasCrash: true };
       const { logs, damaged, lag, crashed } = await runOrderService(folder, traffic);
       expect(damaged).toEqual([]);
-      expect(failingKeys(await conformResult(model, logs, { mapping: { read: eventOf, lag } }))).toEqual([crashed]);
+      expect(failingKeys(await conformResult(model, logs, { mapping: { read: eventOf, lag, grow } }))).toEqual([
+        crashed,
+      ]);
       const records = logs
         .flatMap((log) => readFileSync(log, "utf8").split("\n").slice(1, -1))
         .map((line) => JSON.parse(line))
         .filter(({ orderId }) => orderId !== crashed)
         .sort((one, other) => one.time - other.time);
-      const declared = { grow: ["MaxCents"], required: false };
+      const declared = { grow, required: false };
       for (const read of [eventOf, withVersion]) {
         const whole = await conformResult(model, logs, { mapping: { read, lag, lost: 1, ...declared } });
         expect(whole).toMatchObject({ report: "", unchecked: [{ reason: "lost lines", keys: [crashed] }] });

@@ -195,6 +195,7 @@ describe("compare", () => {
     writeFileSync(model, text.replace("durable", "volatile"));
     const Node: Process = {
       recover: () => ({ n: 0 }),
+      matching: "inferred",
       inputs: () => [{ type: "work" }],
       step: ({ n }, { type }) => (type === "work" && n < 2 ? { state: { n: n === 0 ? 1 : next } } : undefined),
     };

@@ -67,7 +67,7 @@ const phasesOf = (runs: Awaited<ReturnType<typeof sweep>>) => [
 
 describe("a time limit", () => {
   const timed = (text: string, log: string) => (limit: number) =>
-    runConform(text, log, ["--max-time", String(limit)], ticking);
+    runConform(text, log, ["--grow", "Max", "--max-time", String(limit)], ticking);
 
   it("leaves a nonconforming log undecided until it is rejected, and rejected from then on", {
     tags: "slow",
@@ -134,7 +134,9 @@ it.each([
 it("an interrupt exits with 130 in every phase, and keeps earlier findings", { tags: "slow" }, async () => {
   const text = model("invariant NotOne: node.count ≠ 1\ninvariant Slow: ∀ a ∈ 1..5000: a + node.count > 0");
   const log = logWith("up", "up", "down", "up");
-  const runs = await sweep((clockRead) => runConform(text, log, ["--max-time", "9"], interruptedAt(clockRead)));
+  const runs = await sweep((clockRead) =>
+    runConform(text, log, ["--grow", "Max", "--max-time", "9"], interruptedAt(clockRead)),
+  );
   expect(phasesOf(runs)).toEqual(["reading", "fitting", "search", "invariants", "explanation", "remedies", undefined]);
   expect(withoutRepeats(runs.map(({ code }) => code))).toEqual([130, 12]);
   const found = runs.map(({ checks }) => Object.values(checks).filter((verdict) => verdict === "violated").length);

@@ -20,8 +20,8 @@ const bugs: readonly (PlantedBug & { readonly events: readonly object[]; readonl
   {
     what: "the fitter raises a parameter that is not listed",
     file: "logs/model/raised-bounds.ts",
-    replace: "source.lower(raised, {",
-    by: 'source.lower([...raised, { name: "Limit", from: 2, to: 9 }], {',
+    replace: "source.lower(raised, resizing)",
+    by: 'source.lower([...raised, { name: "Limit", from: 2, to: 9 }], resizing)',
     events: [1, 2, 3].map(up),
     reason: "n < Limit is false",
   },

@@ -107,6 +107,7 @@ const settingsOf = (text: string): readonly Setting[] => {
 };
 
 export interface CheckOptions {
+  readonly movesToKeep?: number;
   readonly mapping?: Mapping;
   /** Model settings, such as `restart.total = 2`. */
   readonly settings?: string;
@@ -145,6 +146,7 @@ export function requestOf(model: string, log: string | Uint8Array, options: Chec
     advise: options.advise ?? false,
     seekRemedies: options.seekRemedies ?? false,
     clock: options.clock,
+    movesToKeep: options.movesToKeep,
   };
 }
 

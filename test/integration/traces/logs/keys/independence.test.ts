@@ -1,6 +1,6 @@
 /** Tests on random logs that reordering or removing other keys never changes the verdict of a key. */
 import { expect, it } from "vitest";
-import { conformWithOfferedGrow } from "../../../../conform-result.ts";
+import { conformResult } from "../../../../conform-result.ts";
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 import { slowIf } from "../../../../tiers.ts";
 
@@ -44,20 +44,21 @@ const systems: Record<string, { readonly text: string; event(dice: Dice): Event 
 
 for (const [name, { text, event }] of Object.entries(systems))
   for (const seed of [1, 2, 3])
-    it(`${name}, seed ${seed}`, slowIf(seed > 1), async () => {
-      const keys = Array.from({ length: 16 }, (_, key) =>
-        rolled((dice) => Array.from({ length: dice.between(2, 7) }, () => ({ key, ...event(dice) })), key, seed),
-      );
-      const verdictsOf = async (some: typeof keys) => {
-        const model = { file: "m.spec", text: `model M\n${text}` };
-        const mapping = { read: (line) => line, repeats: false };
-        const { failures, undecided } = await conformWithOfferedGrow(model, { lines: some.flat() }, { mapping });
-        const groups = [...failures.map(({ cause, keys }) => ({ reason: cause, keys })), ...undecided];
-        return some.map(([first]) => groups.find(({ keys }) => keys.includes(`${first!.key}`))?.reason ?? "conforms");
-      };
-      const alone: string[] = [];
-      for (const key of keys) alone.push(...(await verdictsOf([key])));
-      expect(new Set(alone).size).toBeGreaterThan(1);
-      expect(await verdictsOf(keys)).toEqual(alone);
-      expect(await verdictsOf(keys.toReversed())).toEqual(alone.toReversed());
-    });
+    for (const grow of text.includes("param N") ? [["N"], undefined] : [undefined])
+      it(`${name}, seed ${seed}, grow ${grow}`, slowIf(seed > 1), async () => {
+        const keys = Array.from({ length: 16 }, (_, key) =>
+          rolled((dice) => Array.from({ length: dice.between(2, 7) }, () => ({ key, ...event(dice) })), key, seed),
+        );
+        const verdictsOf = async (some: typeof keys) => {
+          const model = { file: "m.spec", text: `model M\n${text}` };
+          const mapping = { read: (line) => line, repeats: false };
+          const { failures, undecided } = await conformResult(model, { lines: some.flat() }, { mapping, grow });
+          const groups = [...failures.map(({ cause, keys }) => ({ reason: cause, keys })), ...undecided];
+          return some.map(([first]) => groups.find(({ keys }) => keys.includes(`${first!.key}`))?.reason ?? "conforms");
+        };
+        const alone: string[] = [];
+        for (const key of keys) alone.push(...(await verdictsOf([key])));
+        expect(new Set(alone).size).toBeGreaterThan(1);
+        expect(await verdictsOf(keys)).toEqual(alone);
+        expect(await verdictsOf(keys.toReversed())).toEqual(alone.toReversed());
+      });
