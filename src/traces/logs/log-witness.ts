@@ -10,9 +10,9 @@ import type { FittedModel } from "./model/fitted-model.ts";
 import { ConversionError } from "./model-value.ts";
 import type { Move } from "./search-node.ts";
 import { variesWith } from "./sizes/dimensions.ts";
-import { valueAt } from "./step-value.ts";
 import { type ModelSource, withoutBounds } from "./witness/instance.ts";
 import { Replayer } from "./witness/replayer.ts";
+import { valueAt } from "./witness/step-value.ts";
 import { type Fact, type WitnessMove, witnessStep } from "./witness/witness.ts";
 
 const replayers = new WeakMap<object, Replayer>();

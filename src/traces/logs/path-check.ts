@@ -218,7 +218,7 @@ export class PathCheck {
       const failure: Failure = { kind: "error", rule: "range", message, span: one.property.span, values: [] };
       if (one.ending?.kind === "violated") one.ending = { kind: "given up", place: one.ending.place, failure };
     }
-    [this.#broken, this.#failed, this.violatedIn] = [];
+    [this.#broken, this.#failed, this.violatedIn] = [undefined, undefined, undefined];
   }
 
   report(): PathReport {

@@ -2,8 +2,8 @@
 import { spanText } from "../../../base/source/index.ts";
 import type { Label, Machine, State, Value } from "../../../checker/interpreter/index.ts";
 import { allCodeIn, type CodeHolder, type Expr } from "../../../language/ir/index.ts";
-import { valueAt } from "../step-value.ts";
 import type { ModelSource, RaisedBound } from "../witness/instance.ts";
+import { valueAt } from "../witness/step-value.ts";
 import { variesWith } from "./dimensions.ts";
 import { type Comparison, differenceOf } from "./linear-form.ts";
 

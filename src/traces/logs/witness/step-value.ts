@@ -1,7 +1,7 @@
 /** Evaluates a condition of the model outside the step or the property to which it belongs. */
-import { cached } from "../../base/support/index.ts";
-import { contentOf, type Label, type Machine, type State, type Value } from "../../checker/interpreter/index.ts";
-import { allCodeIn, type Code, type Expr, type Local } from "../../language/ir/index.ts";
+import { cached } from "../../../base/support/index.ts";
+import { contentOf, type Label, type Machine, type State, type Value } from "../../../checker/interpreter/index.ts";
+import { allCodeIn, type Code, type Expr, type Local } from "../../../language/ir/index.ts";
 
 const localsBoundBy = (code: Code): readonly (Local | undefined)[] => {
   if (code.kind === "letIn") return [code.local];
