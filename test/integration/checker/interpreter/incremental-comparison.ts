@@ -45,6 +45,13 @@ function withCounts(property: Property): readonly Property[] {
 const shown = (result: Evaluation | undefined): string =>
   !result ? "given up" : "value" in result ? String(result.value) : "error";
 
+/** `Machine.property` expects a truth value, and would replace a count by `true` in a step that changes nothing. */
+function resultOf(machine: Machine, property: Property, state: State, before: State | undefined): Evaluation {
+  if (property.kind !== "step invariant") return machine.property(property, state);
+  const result = machine.evaluate(property.formula, state, before);
+  return "value" in result && result.value ? result : machine.property(property, state, before);
+}
+
 /** Returns how often a property's result differed from that in the state before. */
 export function compareAlong(machine: Machine, path: readonly State[], dice: Dice, about: string): number {
   const { model } = machine;
@@ -56,8 +63,7 @@ export function compareAlong(machine: Machine, path: readonly State[], dice: Dic
     for (const evaluator of evaluators) evaluator.advance(state);
     for (const property of properties) {
       const isStep = property.kind === "step invariant";
-      const expected =
-        isStep && at === 0 ? "true" : shown(machine.property(property, state, isStep ? path[at - 1] : undefined));
+      const expected = isStep && at === 0 ? "true" : shown(resultOf(machine, property, state, path[at - 1]));
       if (at > 0 && previous.get(property) !== expected) changes += 1;
       previous.set(property, expected);
       for (const [which, evaluator] of evaluators.entries()) {
