@@ -46,11 +46,12 @@ export function withWidenedChoices(
   original: Model,
   isWanted: (domain: Expr) => boolean = () => true,
   bounding: ReadonlySet<string> = new Set(),
+  beforeResizing: Model = model,
 ): OpenModel {
   const raised = new Set(
     model.parameters.flatMap(({ name, shown }, at) => (shown === original.parameters[at]?.shown ? [] : name)),
   );
-  const stored = storedTypesOf(model).flatMap(sizedTypesIn);
+  const stored = storedTypesOf(beforeResizing).flatMap(sizedTypesIn);
   const limits = new Set([...raised, ...bounding, ...(model.bounding ?? [])]);
   const open = new Map<Local, (type: Type, end: End) => boolean>();
   const widen = (binders: readonly Binder[], guard: Expr | undefined, body: readonly Stmt[]) =>

@@ -289,3 +289,22 @@ it("says that a log exceeds a `bound` on the field of a message", async () => {
   const events = [{ action: "put", args: { v: 5 } }, { action: "on Put" }].map((one) => ({ node: "p", ...one }));
   expect((await runConform(text, logOf("M", ["p"], events))).text).toContain("`msg.v < 2`, which the log exceeds");
 });
+
+it("does not reject an event whose steps go far beyond a size and come back", async () => {
+  const text = `model M
+    param N = 2
+    message Ping from P to P
+    network unordered
+    process P as p {
+      durable n: 0..N = 0
+      durable isDone: Bool = False
+      action jump(k in 0..N) when n = 0 and k > n and k = n + 3 { n := k }
+      action up when n > 2 and n < 14 { n += 1 }
+      action finish when n = 14 { n := 0; isDone := True }
+      on Ping { }
+    }`;
+  const event = { node: "p", action: null, set: { isDone: true } };
+  const log = logOf("M", ["p"], [event], { variables: ["n", "isDone"], steps: true });
+  expect(await runConform(text, log)).toMatchObject({ code: 3, text: expect.stringContaining("--grow N") });
+  expect((await runConform(text, log, ["--grow", "N"])).code).toBe(0);
+});
