@@ -158,29 +158,46 @@ function mayHaveBegunEarlier(search: KeySearch, log: KeyedLog): boolean {
 }
 
 /**
- * Excuses a failure that the start or the end of the log can explain. Lines are up to `lag` out of order, so within
- * `lag` of either end the log may have an event and lack the one before it. That cannot happen to a log of one
- * ordered sequence, and without a lag, the line that finishes a key does not precede its others.
+ * Lines are up to `lag` out of order, so within `lag` of either end an excerpt may have an event and lack the one before
+ * it. That cannot happen to a log of one ordered sequence. Returns a test of the place before an event for each end.
  */
+function edgesOf({ settings }: KeyModel, { events }: EventOrder, log: KeyedLog) {
+  const { window, lag = 0 } = settings.mapping;
+  if (window === undefined || log.sequences === 1) return undefined;
+  const timeAt = (index: number) => events[index]?.time ?? Number.NaN;
+  return {
+    isAtStart: (index: number) => timeAt(index - 1) - lag <= log.firstTime,
+    isAtEnd: (index: number) => timeAt(index) + lag >= log.lastTime,
+  };
+}
+
+/** The number of versions between a key's events that have no line, and whose lines cannot lie beyond an excerpt. */
+export function missingVersionsOf(model: KeyModel, order: EventOrder, log: KeyedLog): number {
+  const edges = edgesOf(model, order, log);
+  let missing = 0;
+  for (let index = 1; index < order.events.length; index++)
+    if (!edges?.isAtStart(index) && !edges?.isAtEnd(index)) missing += order.missingBefore(index, 0);
+  return missing;
+}
+
+/** Excuses a failure that an end of the log can explain. Without a lag, the line that finishes a key does not precede its others. */
 function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefined {
   const { search } = failure;
-  const { window, lag = 0, complete } = search.model.settings.mapping;
-  const isInOrder = log.sequences === 1 || (failure.overdue !== undefined && lag === 0);
-  if (window === undefined || isInOrder || failsInAnyState(failure)) return undefined;
-  const { order } = search;
-  const { events } = order;
-  const timeAt = (index: number) => events[index]?.time ?? Number.NaN;
+  const { model, order } = search;
+  const { lag = 0, complete } = model.settings.mapping;
+  const edges = edgesOf(model, order, log);
+  if (!edges || (failure.overdue !== undefined && lag === 0) || failsInAnyState(failure)) return undefined;
   const roomBefore = (index: number) =>
     order.by === "version" ? order.missingBefore(index, log.lowestVersion) : Infinity;
   const isEarly = appearsEarly(search, log);
-  const atStart = (index: number) => (timeAt(index - 1) - lag <= log.firstTime ? roomBefore(index) : 0);
+  const atStart = (index: number) => (edges.isAtStart(index) ? roomBefore(index) : 0);
   const excuse = (kind: "began earlier" | "cut off", room: (index: number) => number): KeyVerdict | undefined => {
     const { filled, limit } = fillGaps(search, Infinity, room);
     if (filled.isAccepted) return { kind, needsFaults: filled.faults.length > 0 };
     return limit === undefined ? undefined : { kind: "undecided", reason: limit };
   };
-  const atEnd = (index: number) => (timeAt(index) + lag >= log.lastTime ? roomBefore(index) : 0);
-  const isLate = !complete && events.some((_, index) => atEnd(index) > 0);
+  const atEnd = (index: number) => (edges.isAtEnd(index) ? roomBefore(index) : 0);
+  const isLate = !complete && order.events.some((_, index) => atEnd(index) > 0);
   return (isEarly ? excuse("began earlier", atStart) : undefined) ?? (isLate ? excuse("cut off", atEnd) : undefined);
 }
 
