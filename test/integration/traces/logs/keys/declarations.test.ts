@@ -82,3 +82,14 @@ describe("lines with one version", () => {
     expect(outcomes(await checkModel(till, lines, { window: 0 }))).toEqual({ a: outcome });
   });
 });
+
+it.each<[string, string, Mapping, boolean]>([
+  ["the end of an excerpt", "look@50#1 look@98#3", { window: 10 }, false],
+  ["the start of an excerpt", "look@2#1 look@50#3", { window: 10 }, false],
+  ["the middle of an excerpt", "look@40#1 look@50#3", { window: 10 }, true],
+  ["the end of a whole log", "look@50#1 look@98#3", {}, true],
+])("warns of a missing version unless its line may lie beyond the log: %s", async (_, a, mapping, warns) => {
+  const lines = linesOf({ first: "look@0#1", a, last: "look@100#1" });
+  const { report } = await checkModel(till, lines, { lag: 5, ...mapping });
+  expect(report.includes("lack 1 version")).toBe(warns);
+});
