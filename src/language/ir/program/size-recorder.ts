@@ -9,6 +9,7 @@ import type { Expression, Unit } from "../../syntax/tree.ts";
 import { bitwise, isBitFunction } from "../model/bits.ts";
 import type { Size, SizeAssumption, SizeBounds, SizeOperator, Sizes } from "../model/model.ts";
 import { reachableFrom } from "../model/nodes.ts";
+import { showType } from "../model/relations.ts";
 import { boundedPartsOf, innerTypesOf } from "../model/type-facts.ts";
 import type { ProcessKind, Type } from "../model/types.ts";
 import { type Constant, type ConstantNames, evaluateUnpinned, qualified } from "./constants.ts";
@@ -80,6 +81,14 @@ export class SizeRecorder {
       const bounds = this.bounds.get(part);
       if (bounds) for (const size of [bounds.low, bounds.high]) this.pin(size, reason, span);
     }
+  }
+
+  /** Pins both types, unless their ranges and capacities are the same at all sizes. */
+  requireSameBounds(one: Type, other: Type, reason: string, span: Span): void {
+    const [own, theirs] = [one, other].map((type) => boundedPartsOf(type).map((part) => this.bounds.get(part)));
+    const isAligned = own!.length === 0 || showType(one) === showType(other);
+    if (!isAligned || own!.includes(undefined) || JSON.stringify(own) !== JSON.stringify(theirs))
+      for (const type of [one, other]) this.pinType(type, reason, span);
   }
 
   /** Lowering checks a new value only if its maps have other keys than those of `type`, which must not vary. */

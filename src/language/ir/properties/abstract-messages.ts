@@ -28,6 +28,11 @@ export function checkAbstractMessages(context: Context, names: Names, abstract: 
         hint: problem.hint,
         related: [message, ...(own ? [own] : [])].map((one) => ({ span: one.span, message: "declared here" })),
       });
+    else
+      for (const [at, { name, type }] of message.fields.entries()) {
+        const reason = `\`${name}\` of ${message.name} must have the same type as in ${abstract.name}`;
+        context.sizes?.requireSameBounds(type, own!.fields[at]!.type, reason, own!.span);
+      }
   }
 }
 

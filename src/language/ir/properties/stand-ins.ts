@@ -1,28 +1,35 @@
 /**
- * Checks the includes of specifications: models with messages that another model refines. A check of the includer says
+ * Checks the includes of specifications: models that another model refines. A check of the includer says
  * something about that implementation only if the includer behaves like a caller (see `callers.ts`), and leaves the
  * specification every step that it has in the refinement, where it has no faults.
  */
 import type { Phase, Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
-import type { Declaration, IncludeDeclaration, Unit } from "../../syntax/tree.ts";
+import type { Declaration, Expression, IncludeDeclaration, MappingDeclaration, Unit } from "../../syntax/tree.ts";
 import type { TypeSubstitution } from "../declarations/declare.ts";
 import type { Action, Model, Variable } from "../model/model.ts";
 import { allCodeIn, observesOnly } from "../model/traversal.ts";
 import type { ProcessKind, ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { implementationsOf, nestedImplementationsOf, originOf, refinementsOf } from "../program/implementations.ts";
 import { isPartOf } from "../program/includes.ts";
 import type { Program } from "../program/program.ts";
 import { settingName } from "../program/settings.ts";
 import { deliveryProblemOf } from "./abstract-messages.ts";
-import { isCaller, sentBy } from "./callers.ts";
+import { callerProblemOf, sentBy } from "./callers.ts";
 import { type OtherSide, observationsIn, writtenCodeOf } from "./observations.ts";
+
+/** A process of a specification that a system replaces. It counts as a caller even if it sends nothing. */
+export interface Replaced {
+  readonly specification: Unit;
+  readonly name: string;
+}
 
 /** Lowers another model with its defaults, and with these options of `lower`. */
 export type LowerAlone = (
   unit: Unit,
-  options: { readonly given?: TypeSubstitution; readonly replaced?: readonly string[] },
+  options: { readonly given?: TypeSubstitution; readonly replaced?: Replaced },
 ) => Phase<Model>;
 
 interface StandIn extends OtherSide {
@@ -35,34 +42,54 @@ interface StandIn extends OtherSide {
   readonly report: (span: Span, text: string, hint: string) => void;
 }
 
-const refinements = new WeakMap<Program, readonly (readonly [target: string, implementation: Unit])[]>();
-
-/** The loaded models that refine the model with this name. */
-const implementationsOf = (program: Program, name: string): readonly Unit[] =>
-  cached(refinements, program, () =>
-    [...program.models.values()].flatMap((unit) =>
-      unit.declarations.flatMap((one) => (one.kind === "refines" ? [[one.target.text, unit] as const] : [])),
-    ),
-  ).flatMap(([target, unit]) => (target === name ? [unit] : []));
-
 const specifications = new WeakMap<Unit, Model | undefined>();
 
-/** The steps of a model with messages, at its default sizes. */
+/** The steps of a model, at its default sizes. */
 const loweredSpecification = (unit: Unit, lowerAlone: LowerAlone): Model | undefined =>
-  cached(specifications, unit, () =>
-    unit.declarations.some(({ kind }) => kind === "message")
-      ? lowerAlone(unit, { given: { types: new Map(), kinds: new Map() } }).value
-      : undefined,
-  );
+  cached(specifications, unit, () => lowerAlone(unit, { given: { types: new Map(), kinds: new Map() } }).value);
 
 /**
- * The names of the callers that send a message. A system and an implementation both judge them at the default sizes.
- * Otherwise `send Put { key: 1 }` could make a caller for the system, but not for a refinement with two keys.
+ * The names of the processes of `specification` that each model which refines it must treat as callers: its callers
+ * that send a message, `replaced`, and the processes that are mapped to such a one further up a chain of refinements.
+ *
+ * A system and an implementation both judge a caller at the default sizes of the specification's origin. Otherwise
+ * `send Put { key: 1 }` could make a caller for the system, but not for a refinement with two keys.
  */
-export function callersOf(specification: Unit, lowerAlone: LowerAlone): readonly string[] {
-  const alone = loweredSpecification(specification, lowerAlone);
-  const callers = alone?.processes.filter((kind) => sentBy(alone.messages, kind).length > 0 && isCaller(alone, kind));
-  return callers?.map(({ name }) => name) ?? [];
+export function callersOf(
+  program: Program,
+  specification: Unit,
+  lowerAlone: LowerAlone,
+  replaced?: Replaced,
+  below: readonly Unit[] = [],
+): readonly string[] {
+  if (below.includes(specification)) return [];
+  const origin = originOf(program, specification);
+  const hasMessages = origin.declarations.some(({ kind }) => kind === "message");
+  const alone = hasMessages ? loweredSpecification(origin, lowerAlone) : undefined;
+  const own = alone?.processes.filter((kind) => sentBy(alone.messages, kind)[0] && !callerProblemOf(alone, kind));
+  return [
+    ...(own ?? []).map(({ name }) => name),
+    ...(replaced && originOf(program, replaced.specification) === origin ? [replaced.name] : []),
+    ...[...new Set([specification, origin])].flatMap((unit) =>
+      refinementsOf(program, unit).flatMap(({ node, target }) =>
+        callersOf(program, target, lowerAlone, replaced, [...below, specification]).flatMap((name) =>
+          namesMappedTo(unit, node, name),
+        ),
+      ),
+    ),
+  ];
+}
+
+/** The name in `unit` of the abstract process `name`, and the names that this is an alias of. */
+function namesMappedTo({ declarations }: Unit, { mapping }: MappingDeclaration, name: string): readonly string[] {
+  const nameIn = (value?: Expression): string =>
+    value?.kind === "paren" ? nameIn(value.inner) : value?.kind === "name" ? value.name : name;
+  const names = new Set([nameIn(mapping.find((one) => one.name.text === name && !one.part)?.value)]);
+  for (const alias of names)
+    for (const node of declarations)
+      if (node.kind === "type" && node.name.text === alias && node.definition?.kind === "namedType")
+        names.add(node.definition.name.text);
+  return [...names];
 }
 
 /** The names in `unit` of the messages of the models that it refines, and of its stand-ins. */
@@ -93,7 +120,7 @@ export function checkStandIns(
     const specification = program.models.get(node.model.text);
     const implementations = implementationsOf(program, node.model.text);
     const alone = specification && implementations[0] && loweredSpecification(specification, lowerAlone);
-    if (!alone) continue;
+    if (!specification || !alone) continue;
     const prefix = `${node.name.text}.`;
     const reason = `${alone.name} stands in for ${implementations[0]!.name.text}`;
     const standIn: StandIn = {
@@ -107,7 +134,7 @@ export function checkStandIns(
     };
     const before = context.diagnostics.length;
     const checks = [
-      () => checkReplaced(standIn, implementations, lowerAlone),
+      () => checkReplaced(standIn, program, specification, lowerAlone),
       () => checkUnedited(standIn, unit, model),
       () => checkFaults(standIn, model),
       () => checkMessages(standIn, names),
@@ -120,22 +147,26 @@ export function checkStandIns(
   }
 }
 
-function checkReplaced({ node, alone, replaced, report }: StandIn, units: readonly Unit[], lowerAlone: LowerAlone) {
-  const spanOf = (name: string): Span => node.settings?.find((one) => settingName(one) === name)?.span ?? node.span;
+function checkReplaced(standIn: StandIn, program: Program, specification: Unit, lowerAlone: LowerAlone): void {
+  const { node, alone, replaced, report } = standIn;
+  const origin = loweredSpecification(originOf(program, specification), lowerAlone) ?? alone;
   for (const kind of replaced) {
     const { name } = kind;
-    if (!isCaller(alone, kind))
+    const span = node.settings?.find((one) => settingName(one) === name)?.span ?? node.span;
+    const original = origin.processes.find((one) => one.name === name);
+    const problem = callerProblemOf(alone, kind) ?? (original && callerProblemOf(origin, original));
+    if (problem)
       report(
-        spanOf(name),
-        `which is checked only with what ${name} does there`,
+        span,
+        `which is checked only with what ${name} does there: ${problem}`,
         `make ${name} stand for any user: give it no fields, and for each of its messages an action without a guard that only sends it, with any fields to any receiver`,
       );
     // The implementation's own check cannot know that a process which only receives is meant as a caller.
     else if (sentBy(alone.messages, kind).length === 0)
-      for (const unit of units)
-        for (const { rule, message, hint } of lowerAlone(unit, { replaced: [name] }).diagnostics)
+      for (const unit of implementationsOf(program, node.model.text))
+        for (const { rule, message, hint } of lowerAlone(unit, { replaced: { specification, name } }).diagnostics)
           if (rule === "refinement")
-            report(spanOf(name), `but in ${unit.name.text}, ${message.replace(" here ", " ")}`, hint ?? "");
+            report(span, `but in ${unit.name.text}, ${message.replace(" here ", " ")}`, hint ?? "");
   }
 }
 
@@ -225,7 +256,7 @@ function checkCommonParts({ node, report }: StandIn, program: Program, { declara
   const isApart = ({ name }: IncludeDeclaration) =>
     !`${name.text}.`.startsWith(`${text}.`) && !text.startsWith(`${name.text}.`);
   const others = declarations.flatMap((one) =>
-    one.kind === "include" && isApart(one) ? implementationsOf(program, one.model.text) : [],
+    one.kind === "include" && isApart(one) ? nestedImplementationsOf(program, one.model.text) : [],
   );
   const hasRounds = (unit: Unit) =>
     unit.declarations.some((one) => one.kind === "network" && one.discipline === "synchronous");
@@ -233,7 +264,7 @@ function checkCommonParts({ node, report }: StandIn, program: Program, { declara
     unit.declarations.some((one) => one.kind === "fault" && one.fault.text === "attacker");
   const hasOtherRounds = model.variables.some(({ role }) => role === "round") || others.some(hasRounds);
   const hasOtherAttacker = model.attacker !== undefined || others.some(hasAttacker);
-  for (const unit of implementationsOf(program, node.model.text)) {
+  for (const unit of nestedImplementationsOf(program, node.model.text)) {
     const common =
       (hasOtherRounds && hasRounds(unit) && "rounds") || (hasOtherAttacker && hasAttacker(unit) && "attacker");
     if (common)
