@@ -73,6 +73,8 @@ export interface MutationFailure {
   readonly name?: string;
   /** The message of an error that is only an exceeded capacity, such as a full network. */
   readonly capacity?: string;
+  /** The place and the message of any other model error. */
+  readonly error?: MutationFinding;
 }
 
 const placeOf = ({ source, start }: Span) => ({ file: source.path, ...positionAt(source, start) });

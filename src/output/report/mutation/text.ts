@@ -34,7 +34,10 @@ export function mutationLines(result: MutationResult, options: Options): readonl
   const indented = (text: string): readonly string[] => wrap(text, width - 2, "  ").map((line) => `  ${line}`);
   const failures = result.retries.flatMap(({ failure, ...setup }) =>
     failure && !failure.capacity
-      ? indented(`the unedited model fails with ${flagOf(setup)} (${failureText(failure)})`).map(paint.warning)
+      ? [
+          ...indented(`the unedited model fails with ${flagOf(setup)} (${failureText(failure)})`).map(paint.warning),
+          ...(failure.error ? itemLines([failure.error], result, options) : []),
+        ]
       : [],
   );
   const notes = [...counted.map(({ heading }) => heading), ...notesOf(result)];

@@ -50,7 +50,12 @@ export interface ProofScope {
 export function scopeOf(job: ProofJob): ProofScope {
   const { model, disabledFaults } = job;
   const sizes = model.sizes!;
-  const { parameters } = sizes;
+  const unused = new Set(model.parameters.flatMap(({ name, isUnused }) => (isUnused ? name : [])));
+  const conditions = sizes.assumptions
+    .map(({ condition }) => condition)
+    .filter((condition) => !parametersIn(condition).every((name) => unused.has(name)));
+  const assumed = new Set(conditions.flatMap(parametersIn));
+  const parameters = sizes.parameters.filter(({ name }) => !unused.has(name) || assumed.has(name));
   const memberTypes = [
     ...model.processes.filter(({ single }) => !single),
     ...symmetricTypesIn([model.variables, model.messages, model.actions, model.properties]),
@@ -67,7 +72,7 @@ export function scopeOf(job: ProofJob): ProofScope {
   return {
     arbitrary,
     assumptions: [
-      ...strongest(sizes.assumptions.map(({ condition }) => condition)).map(showSize),
+      ...strongest(conditions).map(showSize),
       ...(arbitrary.length > 0 && mayLackInitialState(model) ? ["an initial state exists"] : []),
     ],
     computed: parameters.flatMap((one) => {

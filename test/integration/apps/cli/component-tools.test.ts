@@ -115,6 +115,14 @@ describe("prove", { tags: ["slow"] }, () => {
     expect(await run("prove", "pairs-proof.spec", "--no-search", ...z3)).toEqual(result(0, "X.Mutex, Y.Mutex"));
   });
 
+  it("does not list the size of a replaced process", async () => {
+    const text = `use "./pair.spec"\nmodel Own\nparam N = 2\ninclude Pair as X with { Worker = Mine }
+process Mine as m[1..N] { durable phase: X.Phase = X.Idle }\nterminal when True\n`;
+    const proof = await project({ "own.spec": text }).run("prove", "own.spec", ...z3);
+    expect(proof).toEqual(result(0, "any N, X.Max"));
+    expect(proof.text).not.toContain("X.Workers");
+  });
+
   it("does not prove one copy with the lemma of the other", async () => {
     const lemma = "lemma Free using X.Mutex: forall w in X.Worker: X.free => w.phase = X.Idle";
     const { run } = project({ "v.spec": variant(lemma) });

@@ -293,6 +293,15 @@ describe("configurations", () => {
     expect(edit(crowding)?.noticedBy).toBeUndefined();
   });
 
+  it("give the place of a model error at a larger size", async () => {
+    const text = `${seats}state last: 1..1 = 1\naction note(g in seated) { last := g }`;
+    const line = text.split("\n").length;
+    const { retries } = await run(text);
+    expect(retries).toMatchObject([{ set: "Guests=2", failure: { kind: "error", error: { file: "m.spec", line } } }]);
+    const { output } = await runLine("m.spec --mutate", { "m.spec": text });
+    expect(output).toMatch(new RegExp(`\\(model error\\)\\n +line ${line} +.*outside 1\\.\\.1`));
+  });
+
   it("that expect a violation are left out, and cannot be mutated alone", async () => {
     const text = `${seats}invariant First: forall g in seated: g = 1\ncheck default { } expect holds\ncheck bad { Guests = 2 } expect violates First`;
     const { edit, configs } = await run(text, "--all");
