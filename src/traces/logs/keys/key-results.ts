@@ -81,6 +81,11 @@ export class KeyResults {
     this.#damaged = damaged;
   }
 
+  /** The value that `lost` must have: one budget pays for both kinds of line. */
+  get lostLines(): number {
+    return this.neededLines + this.missingVersions;
+  }
+
   /** The number of keys that have a verdict. */
   get size(): number {
     const open = [...this.unchecked.values(), ...this.undecided.values()].reduce((sum, { length }) => sum + length, 0);
@@ -132,8 +137,8 @@ export class KeyResults {
   finish(): void {
     const keys = [...this.#withMissingVersions, ...this.#pending.map(({ key }) => key)];
     if (keys.length === 0) return;
-    const advice = `add \`lost: ${this.neededLines}\` to the mapping if a crash lost them, or \`window\` if the log is an excerpt`;
-    if (this.neededLines <= this.#lost) this.unchecked.set("lost lines", keys);
+    const advice = `add \`lost: ${this.lostLines}\` to the mapping if a crash lost them, or \`window\` if the log is an excerpt`;
+    if (this.lostLines <= this.#lost) this.unchecked.set("lost lines", keys);
     else this.undecided.set(`lines are missing or damaged; ${advice}`, keys);
   }
 

@@ -223,8 +223,10 @@ function withLostLines(failure: KeyFailure, log: KeyedLog): KeyVerdict {
     order.by === "version" && failure.from.explained < order.events.length
       ? fillGaps(failure.search, missing, missingBefore)
       : fillGaps(failure.search, Math.max(mapping.lost ?? 0, log.damaged), anywhere);
-  if (filled.isAccepted)
-    return { kind: "needs lost lines", lines: filled.lost.length, failure, needsFaults: filled.faults.length > 0 };
+  if (filled.isAccepted) {
+    const lines = Math.max(filled.lost.length, missingVersionsOf(model, order, log));
+    return { kind: "needs lost lines", lines, failure, needsFaults: filled.faults.length > 0 };
+  }
   if (limit !== undefined) return { kind: "undecided", reason: limit };
   const isAfterGap = order.events.some((_, index) => index <= failure.from.explained && missingBefore(index) > 0);
   return { kind: "fails", failure: isAfterGap ? failureOf(filled) : failure };

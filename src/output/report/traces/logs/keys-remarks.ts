@@ -137,11 +137,11 @@ function copyAssumption(report: KeysReport): LogRemark | undefined {
 }
 
 function versionAssumption({ conformance: { results }, mapping: { lost = 0 } }: KeysReport): LogRemark | undefined {
-  const { missingVersions, neededLines } = results;
-  if (missingVersions <= lost) return undefined;
+  const { missingVersions, lostLines } = results;
+  if (missingVersions === 0 || lostLines <= lost) return undefined;
   return {
     name: "no lost line",
     text: `conforming keys lack ${plural(missingVersions, "version")}; return an event for each, or declare them as lost in the mapping`,
-    accept: `lost: ${missingVersions + neededLines}`,
+    accept: `lost: ${lostLines}`,
   };
 }

@@ -153,7 +153,7 @@ function skippedNotes(report: KeysReport): readonly string[] {
 }
 
 function inputNotes(report: KeysReport): readonly string[] {
-  const { neededLines, sortedByTime, interleaved, sharedVersions } = report.conformance.results;
+  const { neededLines, lostLines, sortedByTime, interleaved, sharedVersions } = report.conformance.results;
   const { timeUnits, emptyFiles } = report.conformance.log;
   const { lost = 0 } = report.mapping;
   const notes: string[] = [];
@@ -162,8 +162,8 @@ function inputNotes(report: KeysReport): readonly string[] {
   if (emptyFiles.length > 0) notes.push(`empty: ${emptyFiles.join(", ")}`);
   if (timeUnits.length > 0)
     notes.push(`read times as ${timeUnits.join(" and ")} since 1970; \`lag\` is in milliseconds`);
-  if (lost > 0 && neededLines > lost)
-    notes.push(`\`lost: ${lost}\` excuses no key, because ${count(neededLines)} lines would have to be lost`);
+  if (lost > 0 && neededLines > 0 && lostLines > lost)
+    notes.push(`\`lost: ${lost}\` excuses no key, because ${count(lostLines)} lines would have to be lost`);
   if (sortedByTime.length > 0)
     notes.push(
       `lines were reordered by their times${inKeys(report, sortedByTime)}; \`ordered\` in the mapping keeps the order of a file`,

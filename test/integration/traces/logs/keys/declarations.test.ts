@@ -93,3 +93,17 @@ it.each<[string, string, Mapping, boolean]>([
   const { report } = await checkModel(till, lines, { lag: 5, ...mapping });
   expect(report.includes("lack 1 version")).toBe(warns);
 });
+
+it.each([
+  [{ a: "pay#1 pay#3", b: "look#1 look#3" }, 2],
+  [{ a: "pay#1 pay#5" }, 3],
+])("spends `lost` once on needed lines and missing versions: %j", async (keys, lost) => {
+  const checkWith = (lost: number) => checkModel(till, linesOf(keys), { lost });
+  for (const tooFew of [0, lost - 1]) {
+    const { verdict, report } = await checkWith(tooFew);
+    expect(verdict).not.toBe("accepted");
+    const advised = report.replace(/`lost: \d+` excuses no key/, "").match(/lost:\s+\d+/g);
+    expect(new Set(advised)).toEqual(new Set([`lost: ${lost}`]));
+  }
+  expect(outcomes(await checkWith(lost))).toEqual({ a: "lost lines" });
+});
