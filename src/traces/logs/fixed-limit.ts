@@ -56,6 +56,7 @@ export function fixedLimitOf(
   const doubt = tryOtherSizes(search, blocked, {
     formulas: [...refused, ...states.flatMap((state) => unmet.map((formula) => ({ formula, machine, state })))],
     properties: violation ? [violation.property] : [],
+    at: { model: machine.model, states },
     values: states.map((state) => valuesIn(machine.model, state)),
   });
   tryDrops(search);

@@ -375,6 +375,7 @@ export class PathCheck {
       actions: [],
       properties: [property],
       values: valuesIn(machine.model, state),
+      at: { model: machine.model, states: [state] },
       formulas: [{ formula: property.formula, machine, state }],
     };
   }

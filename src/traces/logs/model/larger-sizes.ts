@@ -5,10 +5,11 @@
 import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
 import { type Action, allCodeIn, type Code, type Expr, type Model, type Property } from "../../../language/ir/index.ts";
+import { influenceOf, namesReadIn } from "../sizes/affected-variables.ts";
 import { choiceDomainsOf, codeOfRuns, countedNames, iteratedDomainsOf, variesWith } from "../sizes/dimensions.ts";
 import type { FalseFormula } from "../sizes/exact-sizes.ts";
 import { sizedTypesIn, storedTypesOf } from "../sizes/sized-types.ts";
-import type { ModelSource } from "../witness/instance.ts";
+import type { ModelSource, RaisedBound } from "../witness/instance.ts";
 import { doubled, largestBound, type RaisedBounds } from "./raised-bounds.ts";
 
 /** The point at which a run fails. */
@@ -19,6 +20,10 @@ export interface Blockage {
   /** The values of the event and of the states around it, as JSON or as values of the model. */
   readonly values: unknown;
   readonly formulas?: readonly FalseFormula[];
+  /** The states in which the run fails, and their model. */
+  readonly at?: { readonly model: Model; readonly states: readonly State[] };
+  /** The variables whose logged values the model does not compute. */
+  readonly differences?: readonly { readonly name: string; readonly logged: string }[];
   /** The logged arguments of the refused events, by name. */
   readonly args?: readonly (readonly [string, unknown])[];
 }
@@ -36,7 +41,7 @@ const maxValue = 2 ** 51;
 export const triedInVainText = (tried: ReadonlyMap<string, number>): string =>
   `also tried ${Array.from(tried, ([name, to]) => `${name} = ${to}`).join(", ")}; if the exact value matters, set it`;
 
-export const valuesIn = ({ variables }: Model, state: State): readonly unknown[] =>
+export const valuesIn = ({ variables }: Pick<Model, "variables">, state: State): readonly unknown[] =>
   variables.flatMap((one) => (one.process?.members ?? [undefined]).map((owner) => state.get(one, owner)));
 
 /** The largest magnitude, up to `limit`, among the numbers in some data and the lengths of its collections. */
@@ -98,6 +103,24 @@ function codeOf(model: Model, blockage: Blockage): readonly Code[] {
       .map((one) => [one.parameters, one.guard, one.body, one.rounds]),
     formulasOf(model, blockage),
   ]);
+}
+
+/** The parameters that reach a blockage through variables, as `Max` does through `done := n >= Max`. */
+export function indirectParameters({ source, all }: RaisedBounds, blockage: Blockage): readonly RaisedBound[] {
+  const { formulas = [], differences = [], actions } = blockage;
+  if (all.length === 0) return [];
+  const failed = formulas.length + differences.length > 0 ? formulas.map(({ formula }) => formula) : actions;
+  const names = [...namesReadIn(failed), ...differences.map(({ name }) => name)];
+  return all.filter(({ name }) => names.some((one) => influenceOf(source, name).affected.has(one)));
+}
+
+/** The largest value that such a parameter may need. An amount is no reason for a limit on retries to be as large. */
+export function largestPlausible(source: ModelSource, { name, to }: RaisedBound, blockage: Blockage): number {
+  const { at, differences = [] } = blockage;
+  const isOperand = (one: { name: string }): boolean => influenceOf(source, name).operands.has(one.name);
+  const values = at?.states.map((state) => valuesIn({ variables: at.model.variables.filter(isOperand) }, state));
+  const logged = differences.filter(isOperand).map((one) => one.logged);
+  return Math.max(doubled(to), maxTerms * largestIn([values, logged], maxValue));
 }
 
 /** The arguments whose domain a parameter sizes: for `Seats`, the seat of a booking, but not its price. */

@@ -1,5 +1,5 @@
 /** A parameter in `grow` doubles, and must come back to the exact value that an invariant or `terminal` needs. */
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { conformResult } from "../../../conform-result.ts";
 import { checkModel, linesOf, outcomes } from "../../../unit/traces/logs/keys/order-logs.ts";
 
@@ -49,4 +49,38 @@ it.each([
   ];
   const result = await conformResult({ file: "m.spec", text }, { lines }, { mapping: { grow: ["Parts"] } });
   expect(result.verdict, result.report).toBe(verdict);
+});
+
+describe("a size that acts through a variable", () => {
+  const flag = (type: string, body: string, guard = "not done") =>
+    `param Max = 2\nstate n: ${type} = 0\nstate done: Bool = False\naction put when ${guard} { n += 1; ${body} }`;
+  const ends = "action seal when done { }";
+  const countdown = "param Max = 2\nstate left: 0..Max = Max\naction put when left > 0 { left -= 1 }";
+
+  it.each([
+    [`${flag("0..Max", "if n = Max { done := True }")}\n${ends}`],
+    [`${flag("0..Max", "done := n >= Max")}\n${ends}`],
+    [`${flag("0..99", "done := n = Max", "True")}\n${ends}`],
+    [`${flag("0..99", "let isLast = n = Max; done := isLast", "True")}\n${ends}`],
+    [`${flag("0..Max", "done := n >= Max")}\naction seal { }\nterminal when done`],
+    [`${countdown}\naction seal when left = 0 { }`],
+  ])("is found for each key, but not below the set value: %s", async (model) => {
+    const result = await checkModel(model, uploads("seal"), { grow: ["Max"], complete: model.includes("terminal") });
+    expect([Object.keys(outcomes(result)), result.keys.failing]).toEqual([["1"], 1]);
+  });
+
+  it("is found in a long key, which is undecided if no tried value explains it", async () => {
+    const puts = "put ".repeat(300);
+    const lines = linesOf({ long: `${puts}seal`, longBad: `${puts}seal put`, bad: "put put put seal put" });
+    const result = await checkModel(`${countdown}\naction seal when left = 0 { }`, lines, { grow: ["Max"] });
+    expect(outcomes(result)).toEqual({ longBad: "undecided", bad: "rejected" });
+  });
+
+  it("leaves a violation beside a large amount", async () => {
+    const model = `${flag("0..Max", "done := n >= Max")}\n${ends}
+      state total: 0..9999 = 0
+      action add(cents in 1..9999) { total := cents }`;
+    const lines = linesOf({ a: "add:4999 put put put seal put" });
+    expect(outcomes(await checkModel(model, lines, { grow: ["Max"] }))).toEqual({ a: "rejected" });
+  });
 });

@@ -107,3 +107,8 @@ it.each([
   }
   expect(outcomes(await checkWith(lost))).toEqual({ a: "lost lines" });
 });
+
+it("blames an overdraft on its guard, and not on a domain that may grow", async () => {
+  const { failures } = await check("add:4 take:70");
+  expect(failures).toMatchObject([{ cause: "`take` is not enabled: cents <= total is false" }]);
+});
