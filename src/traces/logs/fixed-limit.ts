@@ -122,8 +122,7 @@ function exhaustedChoice(search: RejectedSearch & Pick<LogSearch, "machine">): E
   withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain));
   const getsFurther = (domains: readonly Expr[]): boolean => {
     const places = domains.map(({ span }) => placeKey(span));
-    const extended = (one: Model) =>
-      withWidenedChoices(one, one, ({ span }) => places.includes(placeKey(span)), undefined, model);
+    const extended = (one: Model) => withWidenedChoices(one, one, ({ span }) => places.includes(placeKey(span)), model);
     let lacksMembers = false;
     const searchWith: RejectedSearch["searchWith"] = (fitted, errors) => {
       try {

@@ -32,7 +32,7 @@ export {
   toModelValue,
 } from "./model-value.ts";
 export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";
-export type { InvariantReport, ReplayFindings } from "./path-check.ts";
+export type { InvariantReport } from "./path-check.ts";
 export { type ConformanceRequest, defaultLimits } from "./prepare-search.ts";
 export { type BlockedEvent, type Prefix, type Rejection, selectReasons } from "./rejection.ts";
 export type { Remedy } from "./remedies.ts";

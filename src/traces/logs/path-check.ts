@@ -56,12 +56,8 @@ export interface InvariantReport {
   readonly ending?: InvariantEnd;
 }
 
-/** What the replays of a log's accepted paths have found. */
-export interface ReplayFindings {
+export interface PathReport {
   readonly omittedArguments: readonly string[];
-}
-
-export interface PathReport extends ReplayFindings {
   readonly states: number;
   /** Whether the replay reached the last committed state of the search. */
   readonly isComplete: boolean;

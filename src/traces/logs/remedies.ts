@@ -7,12 +7,11 @@ import type { IgnoredVariables } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
 import { type FittedModel, fitterOf } from "./model/fitted-model.ts";
-import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import { type Assumptions, eventName } from "./moves.ts";
+import { repeatWith } from "./other-sizes.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
 import type { Rejection } from "./rejection.ts";
 import type { SearchNode } from "./search-node.ts";
-import { TooFewMembers } from "./values.ts";
 
 export interface Remedy {
   /** A description of the relaxation, such as "event 30 of s1 is ignored". */
@@ -161,26 +160,10 @@ function restartSearch(
   silent: readonly string[],
 ): LogSearch | undefined {
   const settings = [...request.settings, ...readSettings("suggested faults", more)];
-  const fitter = fitterOf({ ...request, settings }, survey).value;
-  if (!fitter) return undefined;
+  const fitted = fitterOf({ ...request, settings }, survey).value?.build().value;
   const limited = { ...request, limits: { ...request.limits, places: maxSearchNodes } };
-  for (let rounds = 0; rounds < 20; rounds++) {
-    const { value: fitted } = fitter.build();
-    if (!fitted) return undefined;
-    const allowed = { silent: new Map(silent.map((kind) => [kind, 1])) };
-    try {
-      return prepareSearch(limited, survey, fitted, new Set(), allowed).run();
-    } catch (problem) {
-      if (
-        problem instanceof TooFewMembers
-          ? fitter.bounds.grow({ type: problem.type, limit: problem.members })
-          : problem instanceof OutOfBounds && fitter.bounds.grow(problem)
-      )
-        continue;
-      if (problem instanceof TooFewMembers || problem instanceof OutOfBounds || problem instanceof NoInitialState)
-        return undefined;
-      throw problem;
-    }
-  }
-  return undefined;
+  const allowed = { silent: new Map(silent.map((kind) => [kind, 1])) };
+  const searchWith = (other: FittedModel, errors: ReadonlySet<string>) =>
+    prepareSearch(limited, survey, other, errors, allowed).run();
+  return fitted && repeatWith({ fitted, searchWith }, fitted.bounds.fork());
 }

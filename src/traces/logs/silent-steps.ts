@@ -2,7 +2,7 @@
  * Determines which steps may happen without a log line: clock ticks and drift, the silent actions that the mapping
  * declares, and faults that the model declares but the log does not record.
  */
-import { type Action, type Model, maxTicks } from "../../language/ir/index.ts";
+import { type Action, faultActionKinds, type Model, maxTicks } from "../../language/ir/index.ts";
 import { isAlwaysLogged, isLoggedOutsideGaps, observesResets } from "./log/logged.ts";
 import type { Survey } from "./log/survey.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
@@ -26,7 +26,10 @@ export function silentSteps(
   const loggedFaults = loggedFaultsOf(mapping);
   const actions = model.actions.filter(
     ({ name, kind }) =>
-      kind === "tick" || (kind === "drift" && loggedFaults !== true) || (declared.has(name) && !isFault(kind)),
+      kind === "tick" ||
+      (kind === "drift"
+        ? loggedFaults !== true || declared.has(name)
+        : declared.has(name) && !isAssumedFault({ kind })),
   );
   const faults = new Map<string, number | undefined>();
   // A lost message matters only if it blocks a queue, and the attacker can deliver copies of the messages behind it.
@@ -63,7 +66,8 @@ export function silentSteps(
 }
 
 /** Whether a silent step is a fault, as opposed to a clock tick or an action that the mapping declares as silent. */
-export const isAssumedFault = ({ kind }: Action): boolean => isFault(kind) || kind === "drift";
+export const isAssumedFault = ({ kind }: Pick<Action, "kind">): boolean =>
+  kind === "restart" || faultActionKinds.has(kind);
 
 /** Removes every fault from the steps that may happen without a log line. */
 export const withoutFaults = (silent: SilentSteps): SilentSteps => ({
@@ -71,12 +75,3 @@ export const withoutFaults = (silent: SilentSteps): SilentSteps => ({
   actions: silent.actions.filter((action) => !isAssumedFault(action)),
   faults: new Map(),
 });
-
-const isFault = (kind: Action["kind"]): boolean =>
-  kind === "crash" ||
-  kind === "restart" ||
-  kind === "loss" ||
-  kind === "duplication" ||
-  kind === "disconnect" ||
-  kind === "partition" ||
-  kind === "pause";

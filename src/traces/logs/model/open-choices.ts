@@ -28,7 +28,7 @@ const isSetBy = (end: Expr, names: ReadonlySet<string>): boolean => namesAt(end.
 
 /** Marks the choices that `withWidenedChoices` would extend as open, so that a value beyond one raises a bound. */
 export function withOpenChoices(model: OpenModel, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {
-  const { open } = withWidenedChoices(model, model, undefined, bounding).choices!;
+  const { open } = withWidenedChoices({ ...model, bounding }, model).choices!;
   const isBounded = (domain: Expr): boolean =>
     domain.kind === "range"
       ? isSetBy(domain.high, bounding)
@@ -45,14 +45,13 @@ export function withWidenedChoices(
   model: OpenModel,
   original: Model,
   isWanted: (domain: Expr) => boolean = () => true,
-  bounding: ReadonlySet<string> = new Set(),
   beforeResizing: Model = model,
 ): OpenModel {
   const raised = new Set(
     model.parameters.flatMap(({ name, shown }, at) => (shown === original.parameters[at]?.shown ? [] : name)),
   );
   const stored = storedTypesOf(beforeResizing).flatMap(sizedTypesIn);
-  const limits = new Set([...raised, ...bounding, ...(model.bounding ?? [])]);
+  const limits = new Set([...raised, ...(model.bounding ?? [])]);
   const open = new Map<Local, (type: Type, end: End) => boolean>();
   const widen = (binders: readonly Binder[], guard: Expr | undefined, body: readonly Stmt[]) =>
     binders.map((binder) => {

@@ -2,7 +2,7 @@
 import { spanText } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import { type Action, allCodeIn, type Code, type Expr, isUniformMap, type Model } from "../../../language/ir/index.ts";
-import type { ModelSource, RaisedBound, Sizes } from "../witness/instance.ts";
+import type { ModelSource, RaisedBound } from "../witness/instance.ts";
 import { namesDerivedFrom } from "./grow.ts";
 import { isSizedBy, sizedTypesIn } from "./sized-types.ts";
 
@@ -75,16 +75,15 @@ const constantsOf = (action: Action): readonly Code[] =>
 export const isCounted = (source: ModelSource, name: string, actions = source.written.actions): boolean =>
   actions.some((action) => constantsOf(action).some((code) => variesWith(source, code, { name })));
 
+type Growing = { readonly source: ModelSource; readonly all: readonly RaisedBound[] };
+
 /** The parameters that have grown, and on whose exact value one of the actions depends. */
-export const countedDimensions = (
-  source: ModelSource,
-  { raised }: Sizes,
-  actions: readonly Action[],
-): readonly RaisedBound[] => raised.filter(({ name, from, to }) => to > from && isCounted(source, name, actions));
+export const countedDimensions = ({ source, all }: Growing, actions?: readonly Action[]): readonly RaisedBound[] =>
+  all.filter(({ name, from, to }) => to > from && isCounted(source, name, actions));
 
 /** The parameters on whose exact value an action depends, whether or not they have grown. */
-export const countedNames = ({ source, sizes }: { source: ModelSource; sizes: Sizes }): readonly string[] =>
-  sizes.raised.map(({ name }) => name).filter((name) => isCounted(source, name));
+export const countedNames = ({ source, all }: Growing): readonly string[] =>
+  all.map(({ name }) => name).filter((name) => isCounted(source, name));
 
 /** Bisects for the least value from `low` that is enough, given that `high` is. */
 export function leastValue(low: number, high: number, isEnough: (value: number) => boolean): number {

@@ -4,6 +4,7 @@ import {
   type Action,
   type End,
   type Expr,
+  faultActionKinds,
   type Model,
   type Network,
   placeKey,
@@ -39,12 +40,6 @@ export interface ResizedLimit {
   readonly to: number;
 }
 
-export interface Sizes {
-  readonly raised: readonly RaisedBound[];
-  /** Whether the networks with `overflow drop` keep their capacity, because the run has lost a message there. */
-  readonly hasDrops?: boolean;
-}
-
 export const limitKey = ({ declaration, end }: Pick<ResizedLimit, "declaration" | "end">): string =>
   `${end} ${placeKey(declaration)}`;
 
@@ -71,20 +66,9 @@ export function withoutBounds(model: Model, hasDrops = false): Model {
   };
 }
 
-const faults = new Set<Action["kind"]>([
-  "crash",
-  "restart",
-  "pause",
-  "loss",
-  "duplication",
-  "disconnect",
-  "partition",
-  "drift",
-]);
-
 /**
  * Whether a condition limits a fault's total or concurrent count. These are the only comparisons among a fault's
  * conditions.
  */
 const isBudget = ({ kind }: Action, condition: Expr): boolean =>
-  faults.has(kind) && condition.kind === "compare" && condition.operator === "<";
+  (kind === "restart" || faultActionKinds.has(kind)) && condition.kind === "compare" && condition.operator === "<";

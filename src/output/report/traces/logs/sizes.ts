@@ -1,13 +1,7 @@
 /** Reports the sizes with which a log of either format was checked, and the arguments that it leaves open. */
 
 import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
-import {
-  type Conformance,
-  largeKeyAdvice,
-  passedLimitOf,
-  type ReplayFindings,
-  triedInVainText,
-} from "../../../../traces/logs/index.ts";
+import { type Conformance, largeKeyAdvice, passedLimitOf, triedInVainText } from "../../../../traces/logs/index.ts";
 import { type Checked, omissions, type Suite } from "../../checks/checked.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
 
@@ -61,7 +55,7 @@ export function fittedOmissions(fitted: FittedModel, suite: Suite): readonly Che
   ];
 }
 
-export function sizesJson(fitted: FittedModel, { omittedArguments }: ReplayFindings) {
+export function sizesJson(fitted: FittedModel, { omittedArguments }: { readonly omittedArguments: readonly string[] }) {
   const { lifted, bounds } = fitted;
   const { grow } = bounds.source;
   return {
