@@ -14,7 +14,7 @@ import {
 } from "./interval-record.ts";
 import type { Call, Time } from "./operation.ts";
 import { isNegativeStatus } from "./result-words.ts";
-import { argumentLike, type FieldRole, roleOf, voidsResult } from "./stray-fields.ts";
+import { argumentLike, type FieldRole, isUnknownStatus, roleOf, voidsResult } from "./stray-fields.ts";
 import { isTransaction, withReadPlaceholders } from "./transactions.ts";
 
 export interface HistoryEvent {
@@ -87,7 +87,14 @@ export class EventReader {
 
   read(record: Fields): Interpretation<HistoryEvent> {
     const found = this.#eventOf(record);
-    if (!("value" in found) || found.value.from !== undefined) return found;
+    if (!("value" in found)) return found;
+    const status = found.value.strayFields?.find((field) => isUnknownStatus(field, record[field]));
+    if (status !== undefined)
+      return {
+        problem: `this operation completes with an unknown \`${status}\``,
+        hint: `log an operation that did not take effect as \`fail\`; \`--ignore-field ${status}\` drops the field`,
+      };
+    if (found.value.from !== undefined) return found;
     const timeText = timeFieldOf(record);
     return typeof timeText === "string" && timeText !== "" ? { value: { ...found.value, timeText } } : found;
   }
@@ -219,7 +226,8 @@ export class EventReader {
       const result = record[resultField];
       const isSelected = field === this.#options.resultField && !(isFields(result) && Object.hasOwn(result, field));
       if ((role.isBookkeeping && !isSelected) || !this.#isUnread(record, field)) continue;
-      const isVoid = result !== false && voidsResult(field, record[field], role);
+      const isVoid =
+        voidsResult(field, record[field], role) && (result !== false || isUnknownStatus(field, record[field]));
       const isOwn = isVoid || !this.#invocationFields.has(field) || (role.isStatus && isNegativeStatus(record[field]));
       if (isOwn) this.resultAnnotations.add(field);
       if (role.isResult || isSelected || isVoid || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);

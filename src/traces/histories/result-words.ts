@@ -30,11 +30,11 @@ export const meansFailure = (word: string): boolean =>
   );
 
 /** Whether the tag of a reply that has a value is known to report no failure, as `found` is and `throttled` is not. */
-export const isAnswer = (tag: string, operation: string): boolean =>
+export const isAnswer = (tag: string, operation?: string): boolean =>
   !meansFailure(tag) &&
   ([meansSuccess, meansAbsence, isPresenceFlag, isValueField].some((has) => has(tag)) ||
     /^(?:hit|some|reply|response|2\d\d)?$/i.test(tag) ||
-    normalize(tag).startsWith(normalize(operation)));
+    (operation !== undefined && normalize(tag).startsWith(normalize(operation))));
 
 /** Whether a status, which is a word or an HTTP code, reports a failure or a miss. */
 export const isNegativeStatus = (status: unknown): boolean =>

@@ -1,9 +1,18 @@
 /** Recognizes the fields of a record that its format does not have, but that may stand in for an argument or a result. */
 
 import { shellQuote } from "../../base/options/index.ts";
-import { type Datum, wordOf } from "./datum.ts";
+import { canonical, type Datum, wordOf } from "./datum.ts";
 import type { Doubt } from "./operation.ts";
-import { isMetadata, isPresenceFlag, isSuccessFlag, isValueField } from "./result-words.ts";
+import {
+  isAnswer,
+  isMetadata,
+  isPresenceFlag,
+  isSuccessFlag,
+  isValueField,
+  meansAbsence,
+  meansFailure,
+  meansRefusal,
+} from "./result-words.ts";
 
 /**
  * Jepsen tests add custom fields. Those listed here are treated as arguments, so an operation that does not use one is
@@ -45,14 +54,24 @@ export const roleOf = (field: string): FieldRole => ({
 });
 
 /**
- * Whether a status, or a flag that is set, says that the operation did not run to its end, so that its result is void.
- * A miss or a refusal does not count, because it only repeats the result.
+ * Whether a status, or a flag that is set, may say that the operation did not run to its end, so that its result is void.
+ * A success, a miss or a refusal does not count, because it only repeats the result.
  */
 export function voidsResult(field: string, value: Datum | undefined, { isStatus }: FieldRole): boolean {
-  if (typeof value === "number") return isStatus && value >= 500 && value < 600;
-  const word = value === true ? field : isStatus ? wordOf(value) : "";
-  return /^(abort(ed)?|roll(ed)?.?back|cancell?ed|timed?.?out|fail(ed|ure)?|error|unknown)\??$/i.test(word);
+  if (value === true)
+    return /^(abort(ed)?|roll(ed)?.?back|cancell?ed|timed?.?out|fail(ed|ure)?|error|unknown)\??$/i.test(field);
+  if (!isStatus) return false;
+  const word = typeof value === "string" ? wordOf(value) : canonical(value ?? null);
+  const isKnown = isAnswer(word) || meansAbsence(word) || meansRefusal(word);
+  return !isKnown && !/^(0|2\d\d .*|40[49]|412|completed?|finished|created)$/i.test(word);
 }
+
+/** Of the fields that are not checked, only `status` is sure to be a status. */
+export const isUnknownStatus = (field: string, value: Datum | undefined): boolean =>
+  /^status$/i.test(field) &&
+  typeof value === "string" &&
+  !meansFailure(value) &&
+  voidsResult(field, value, roleOf(field));
 
 export const strayFieldDoubt = (field: string, line: number): Doubt => ({
   line,

@@ -106,11 +106,11 @@ export function inTimeOrder(
       return { operation, problem: `this operation has no ${nouns[clock]}` };
     if (end < begin)
       return { operation, problem: `according to its ${nouns[clock]}, this operation completes before it is invoked` };
-    // The lines of intervals show no order: 10–20 completes first, then comes 20–20, and then 20–30 is invoked.
-    const isSpan = operation.isInterval && begin < end;
-    moments.push({ time: begin, at, isEnd: false, place: isSpan ? Number.MAX_VALUE : operation.begin });
-    if (operation.outcome !== "pending")
-      moments.push({ time: end, at, isEnd: true, place: isSpan ? -1 : operation.end });
+    // The lines of intervals show no order: 10–20 completes first, then all of 20–20 overlap, and then 20–30 is invoked.
+    const places = begin < end ? [Number.MAX_VALUE, -3] : [-2, -1];
+    const [first, last] = operation.isInterval ? places : [operation.begin, operation.end];
+    moments.push({ time: begin, at, isEnd: false, place: first! });
+    if (operation.outcome !== "pending") moments.push({ time: end, at, isEnd: true, place: last! });
   }
   const byTime = (a: Moment, b: Moment) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0);
   moments.sort((a, b) => byTime(a, b) || a.place - b.place);

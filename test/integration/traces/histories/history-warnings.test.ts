@@ -139,6 +139,27 @@ const cases: readonly (readonly [title: string, history: string, expected: numbe
   ...['"Status":"committed"', '"code":200', '"Aborted":false', '"timeout":500', '"retry":true'].map(
     (field) => [`${field} beside a result`, interval(`"Output":1,${field}`), 0] as const,
   ),
+  ...['"Status":"unavailable"', '"status":429', '"code":"THROTTLED"', '"status":false', '"status":{"code":14}'].map(
+    (field) => [`${field} beside a result`, interval(`"Output":1,${field}`), 15] as const,
+  ),
+  ...['"status":"200 OK"', '"code":0', '"status":true', '"status":"Completed"'].map(
+    (field) => [`${field} beside a result`, interval(`"Output":1,${field}`), 0] as const,
+  ),
+  ...Object.entries({
+    "an `Output`": interval('"Output":1,"status":"throttled"'),
+    "no result": interval('"status":"throttled"'),
+    "a tagged result": calls(put('{"kind":"written"},"status":"throttled"')),
+    "a refusal": calls(['{"kind":"cas","expected":1,"value":2}', 'false,"status":"throttled"']),
+    "Jepsen's value": jepsenAdd(", :status :throttled"),
+  }).flatMap(([name, history]) => [
+    [`an unknown status beside ${name}`, history, 151] as const,
+    ["the same, ignored", history, 0, "--ignore-field status"] as const,
+  ]),
+  [
+    "a status that repeats a miss",
+    calls(get("7", '{"found":false},"status":"not_found"'), get("7", '{"found":false},"status":404')),
+    0,
+  ],
   ["an ignored abort", interval('"Output":1,"Status":"aborted"'), 0, "--ignore-field Status"],
   ["a status that repeats a refusal", calls(['{"kind":"cas","expected":1,"value":2}', 'false,"status":"failed"']), 0],
   ["a selected field beside a result", calls(['{"kind":"acquire"}', '"ok","won":false']), 15, "--result-field won"],
@@ -166,6 +187,17 @@ const cases: readonly (readonly [title: string, history: string, expected: numbe
     0,
   ],
   ["a client that sees its own write at one instant", written + during(1, 20, 30, ...get("7", "1")), 0],
+  ...["1", "null"].flatMap((value) => {
+    const lines = [during(1, 20, 20, put()[0]), during(1, 20, 20, ...get("7", value))];
+    return [lines, lines.toReversed()].map(
+      (one) => [`a write and a read of ${value} at one instant`, one.join(""), 0] as const,
+    );
+  }),
+  [
+    "a stale read that follows two writes at one instant",
+    during(1, 20, 20, put()[0]).repeat(2) + during(1, 20, 30, ...get("7")),
+    12,
+  ],
   ["a session that touches", appendThenRead, 12, "--isolation strong-session-snapshot-isolation"],
   ["the same, at a level without sessions", appendThenRead, 0, "--isolation serializable"],
   ["sums in Jepsen's records", wrappedSums(1, 2, 3), 0],
