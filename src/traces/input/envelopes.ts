@@ -1,23 +1,28 @@
 /** Reads the JSON records in which Docker's `json-file` driver and `journalctl -o json` give a program's output. */
 import { decodeLine, type Line } from "./decode.ts";
-import { stripColours } from "./decoration.ts";
+import { isTimestamp, stripColours } from "./decoration.ts";
 import { inputLimits } from "./limits.ts";
-import type { JsonObject } from "./parse-json.ts";
+import { isObject, type JsonObject } from "./parse-json.ts";
 
-/** The output in a record of Docker, or undefined for another record. */
-export const dockerOutput = ({ log, stream }: JsonObject): string | undefined =>
-  typeof log === "string" && (stream === "stdout" || stream === "stderr") ? log : undefined;
+/** The output in a record of Docker. Undefined for one with another field, which a service or a log shipper wrote. */
+export function dockerOutput(record: JsonObject): string | undefined {
+  const { log, stream, time, attrs } = record;
+  if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return undefined;
+  return Object.keys(record).length === 2 + Number(isTimestamp(time)) + Number(isObject(attrs)) ? log : undefined;
+}
 
+const damaged = (problem: string) => ({ text: "", problem, illegible: true as const });
 const isByte = (value: unknown): value is number => typeof value === "number" && value === (value & 0xff);
 
 /**
  * Reads a `MESSAGE` of journald that is not a whole string. It is a list of bytes if it has a colour code or is not UTF-8,
- * and `null` if it is long. Undefined for any other record.
+ * and `null` if it is long. A part of a line from Fluent Bit is damaged like one from journald. Undefined for any other record.
  */
 export function journalMessage(record: JsonObject): Omit<Line, "number" | "terminated"> | undefined {
   const { MESSAGE: message } = record;
+  if (typeof record.log === "string" && ((record.logtag ?? record._p) === "P" || record.partial_message === "true"))
+    return damaged("the `log` of this record is only a part of a long line: let the log shipper join the parts");
   if (message === undefined && record.__CURSOR === undefined) return undefined;
-  const damaged = (problem: string) => ({ text: "", problem, illegible: true as const });
   if (message == null) return damaged("this record has no `MESSAGE`: `journalctl` omits a long one without `--all`");
   if (record._LINE_BREAK === "line-max" || record.CONTAINER_PARTIAL_MESSAGE === "true")
     return damaged("the `MESSAGE` of this record is only a part of a long line");

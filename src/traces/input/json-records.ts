@@ -31,6 +31,8 @@ export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
       readonly loggedAt: Json | undefined;
       /** The record's last line as it was written, with its prefix. */
       readonly raw: string;
+      /** Docker's time of that line. */
+      readonly time: string | undefined;
       /** As in `Line`. Only a format with text lines gets a value with invalid bytes. */
       readonly invalidBytes: string | undefined;
     }
@@ -110,6 +112,7 @@ class RecordReader<T> {
   /** The current line and the last line that contained a record, including their prefixes. */
   #rawText = "";
   #rawRecordText = "";
+  #time: string | undefined;
 
   constructor(format: JsonFormat<T>, ledger: Ledger) {
     this.#format = format;
@@ -121,6 +124,7 @@ class RecordReader<T> {
     this.#firstLine ||= number;
     this.#lastLine = number;
     this.#rawText = withTime(text, time);
+    this.#time = time;
     if (this.#record || this.#array || problem !== undefined) return undefined;
     if (text === "") {
       this.#ledger.skip(skipReasons.blank, number);
@@ -181,7 +185,7 @@ class RecordReader<T> {
   #textEntry({ number: line, time }: Line, text: string): JsonEntry<T> {
     this.#ledger.use(line);
     const [value, invalidBytes] = [this.#format.interpretText!(text), this.#invalidBytesIn(line, line)];
-    return { line, text, value, embedded: false, loggedAt: time, raw: withTime(text, time), invalidBytes };
+    return { line, text, value, embedded: false, loggedAt: time, raw: text, time, invalidBytes };
   }
 
   #invalidBytesIn(first: number, last: number): string | undefined {
@@ -384,7 +388,7 @@ class RecordReader<T> {
     this.#ledger.use(line, last);
     this.#hasPrefixes ||= embedded;
     this.#rawRecordText = this.#rawText;
-    const { value, unwrapped, loggedAt = timeInPrefix(this.#rawText) } = found;
+    const { value, unwrapped, loggedAt = this.#time ?? timeInPrefix(this.#rawText) } = found;
     return {
       line,
       text: unwrapped ?? text,
@@ -392,6 +396,7 @@ class RecordReader<T> {
       embedded: embedded || unwrapped !== undefined,
       loggedAt,
       raw: this.#rawText,
+      time: this.#time,
       invalidBytes: message?.invalidBytes ?? this.#invalidBytesIn(line, last),
     };
   }

@@ -3,7 +3,7 @@
  * inside a character, and lines of the other stream may come between the parts.
  */
 import { bytesOf, concatBytes, decodeLine, type Line } from "./decode.ts";
-import { isTimestamp, runtimePrefix } from "./decoration.ts";
+import { runtimePrefix } from "./decoration.ts";
 import { dockerOutput, envelopeIn } from "./envelopes.ts";
 import { inputLimits, lineTooLong } from "./limits.ts";
 
@@ -34,16 +34,18 @@ function partOf({ text, problem, illegible }: Line, bytes: Uint8Array | undefine
   }
   if (illegible || !text.includes('"stream"') || !text.includes('"log"')) return undefined;
   // The lone surrogates U+DC80 to U+DCFF carry bytes through the JSON parser.
-  const json = problem ? Array.from(bytes!, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)) : [text];
-  const record = envelopeIn(json.join("").replace(dockerInvalidByte, "\udcff"));
+  const json = problem
+    ? Array.from(bytes!, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)).join("")
+    : text;
+  const record = envelopeIn(json.replace(dockerInvalidByte, "\udcff"));
   const log = record && dockerOutput(record);
   if (log === undefined) return undefined;
   const bytesIn = (piece: string, at: number) => (at % 2 ? Uint8Array.of(piece.charCodeAt(0)) : bytesOf(piece));
   const content = plainLine.test(log) ? log : concatBytes(log.split(/([\udc80-\udcff])/u).map(bytesIn));
-  // Fluent Bit writes such records for Kubernetes too, with the tag instead of a line end.
-  const isLast = log.endsWith("\n") || (record!.logtag ?? record!._p) === "F";
-  const time = isTimestamp(record!.time) ? record!.time : undefined;
-  return { stream: `Docker ${record!.stream}`, isLast, head: "", time, content };
+  const { stream, time, attrs } = record as { stream: string; time?: string; attrs?: object };
+  // Docker always writes the time, so a record without one is not a part.
+  const isLast = time === undefined || log.endsWith("\n");
+  return { stream: attrs ? stream + JSON.stringify(attrs) : `Docker ${stream}`, isLast, head: "", time, content };
 }
 
 interface BegunLine {

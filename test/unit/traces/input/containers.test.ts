@@ -163,11 +163,53 @@ it.each([
   expect(await seen(reordered)).toEqual(plain);
 });
 
-it("takes Fluent Bit's tag for a line end", () => {
-  const lines = Object.entries({ P: '{"op"', F: ":1}" }).map(([_p, log]) =>
-    JSON.stringify({ stream: "stdout", _p, log }),
+describe("a record with `log` and `stream`", () => {
+  const jsonOf = (records: readonly object[]) => records.map((record) => JSON.stringify(record));
+  const given = async (records: readonly object[]) => {
+    const lines: unknown[] = [];
+    await conform(jsonOf(records), (line) => void lines.push(typeof line === "string" ? line : { ...line }));
+    return lines;
+  };
+
+  it.each([{ msg: "ship" }, { time, kubernetes: { pod_name: "a" } }, { time, _p: "F" }, { time: 5 }, { attrs: "a" }])(
+    "reaches a mapping whole if it also has %j",
+    async (more) => {
+      const records = ["a", "b\n", '{"c":1}'].map((log) => ({ log, stream: "stdout", ...more }));
+      expect(await given(records)).toEqual(records);
+    },
   );
-  expect(read(fileOf([...lines, ...lines]))).toMatchObject({ values: [{ op: 1 }, { op: 1 }], problems: [] });
+
+  it("is a whole line if it has no time", async () => {
+    expect(await given(["a", "b\n", '{"c":1}'].map((log) => ({ log, stream: "stdout" })))).toEqual([
+      "a",
+      "b",
+      { c: 1 },
+    ]);
+  });
+
+  it("is joined only with those that have the same `attrs`", async () => {
+    const part = (log: string, tag: string) => ({ log, stream: "stdout", attrs: { tag }, time });
+    expect(await given([part("cre", "a"), part("ship\n", "b"), part("ate\n", "a")])).toEqual(["ship", "create"]);
+  });
+
+  it.each([{ _p: "P" }, { logtag: "P" }, { partial_message: "true" }])("is damaged if it has %j", async (tag) => {
+    const record = (log: string, pod: string, more = {}) => ({ time, stream: "stdout", log, pod, ...more });
+    const check = async (...records: object[]) =>
+      (await conform(jsonOf(records), ({ log }) => /^(create|ship)$/.test(log) && { action: log })).verdict;
+    expect(await check(record("create", "a"), record("sh", "a", tag), record("ip", "a"))).toBe("unknown");
+    expect(await check(record("create", "a"), record("ship", "b"))).toBe("rejected");
+  });
+
+  it("holds an operation of a history, whatever else it has", () => {
+    const lines = jsonOf(histories.JSON.map((log) => ({ log, stream: "stdout", time, kubernetes: {} }))).map(utf8);
+    expect(historyOf(lines)).toMatchObject({ diagnostics: [], history: { events: 2 } });
+  });
+});
+
+it("does not require every action because of a blank line", async () => {
+  const read: Mapping["read"] = (line) => line === "create" && { action: line };
+  const check = async (other: string) => (await conform(["create", other], read, { required: undefined })).verdict;
+  expect([await check(""), await check(" \t"), await check("paid")]).toEqual(["accepted", "accepted", "unknown"]);
 });
 
 it("gives a mapping Docker's time as the prefix", async () => {

@@ -120,13 +120,14 @@ export function coverageChecks(report: KeysReport): readonly (Checked & { readon
       "undecided",
       log.events === 0 ? "`read` found no events in it" : "none of its keys could be checked",
     );
-  const mayHideAction = log.skipped.size > 0 && hasOnlyConforming(report) && !stop;
+  const hasSkipped = [...log.skipped.keys()].some((message) => message !== "(blank)");
+  const mayHideAction = hasSkipped && hasOnlyConforming(report) && !stop;
   const required = mapping.required ?? mayHideAction;
   const missing = missingActionsText(
     conformance.fitted.whole,
     { silent: mapping.silent, required },
     log.actions,
-    log.skipped.size > 0,
+    hasSkipped,
   );
   if (missing) add(requiredName, "undecided", missing);
   for (const [reason, keys] of results.undecided) {

@@ -123,7 +123,7 @@ it.each([
   [
     "a record that Docker has split",
     "rejected",
-    [create, { log: '{"act', stream: "stdout" }, { log: 'ion":"ship"}\n', stream: "stdout" }],
+    [create, ...['{"act', 'ion":"ship"}\n'].map((log) => ({ log, stream: "stdout", time: "2026-03-01T08:00:00Z" }))],
   ],
   [
     "versions that contradict times",
