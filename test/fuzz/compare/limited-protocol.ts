@@ -110,7 +110,7 @@ export const growths: Readonly<Record<string, Growth>> = {
   ...Object.fromEntries(
     ["", " overflow block", " overflow bound", " overflow drop"].map((overflow) => [
       `network${overflow}`,
-      { ...sender, declarations: sink("0..6", `fifo capacity LIMIT${overflow}`) },
+      { ...sender, declarations: sink("0..20", `fifo capacity LIMIT${overflow}`) },
     ]),
   ),
   "slice elsewhere": { ...log, actions: "action drop when x != [] { x := x[2..LIMIT] }", isEnumerated: true },

@@ -32,7 +32,8 @@ export function limitTests(sample: Sample): void {
           const protocol = {
             model,
             processes: { Node: { ...code, matching: "inferred" } },
-            ...(isNamed && { grow: ["Most"] }),
+            // A parameter in `grow` also grows for a guard, so a limit that the code must obey is not listed.
+            ...(isNamed && bug !== "ignored guard" && { grow: ["Most"] }),
           };
           const context = `seed ${seed}, ${bug ?? "correct"}\n${text}`;
           // A limit that is no parameter cannot grow, so a run beyond it is undecided, whatever else is wrong there.
