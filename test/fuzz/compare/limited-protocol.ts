@@ -20,6 +20,8 @@ interface Growth {
   sent?(c: number): unknown;
   /** Whether an action enumerates up to the limit, so that a longer run may be inconclusive. */
   readonly isEnumerated?: boolean;
+  /** Whether the code passes a number that no parameter moves, given whether the limit is a parameter. */
+  passesLiteral?(isNamed: boolean): boolean;
 }
 
 const upTo = (c: number) => Array.from({ length: c }, (_, at) => at + 1);
@@ -110,7 +112,7 @@ export const growths: Readonly<Record<string, Growth>> = {
   ...Object.fromEntries(
     ["", " overflow block", " overflow bound", " overflow drop"].map((overflow) => [
       `network${overflow}`,
-      { ...sender, declarations: sink("0..20", `fifo capacity LIMIT${overflow}`) },
+      { ...sender, declarations: sink("0..LIMIT + 4", `fifo capacity LIMIT${overflow}`) },
     ]),
   ),
   "slice elsewhere": { ...log, actions: "action drop when x != [] { x := x[2..LIMIT] }", isEnumerated: true },
@@ -120,6 +122,7 @@ export const growths: Readonly<Record<string, Growth>> = {
     declarations: sink("0..999", "fifo capacity 9"),
     sent: (c) => c,
     isEnumerated: true,
+    passesLiteral: (isNamed) => !isNamed,
   },
   parameter: { ...counter, parameters: "(b in RANGE)", guard: "b > x", body: "x := b", isEnumerated: true },
   pick: { ...counter, body: "pick b in RANGE where b > x { x := b }", isEnumerated: true },
@@ -130,6 +133,7 @@ export const growths: Readonly<Record<string, Growth>> = {
     initial: "LIMIT",
     body: "pick b in RANGE where b < x { x := b }",
     x: (c, limit) => limit - c,
+    passesLiteral: () => true,
   },
   "symmetric member": ids,
   "ordered member": { ...ids, declarations: "type Id = v[1..LIMIT] ordered" },

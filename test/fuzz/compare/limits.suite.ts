@@ -40,9 +40,10 @@ export function limitTests(sample: Sample): void {
           const [right, wrong] = isNamed
             ? [/^✓/, /^✗/]
             : [/^✓|^\?.*make it a parameter/, /^✗|^\?.*make it a parameter/];
-          const expected = bug ? wrong : growth.isEnumerated ? /^✓|^\?.*the run exceeds/ : right;
+          const refused = growth.passesLiteral?.(isNamed) ? /^✗|^\?.*make it a parameter/ : bug && wrong;
+          const expected = refused ?? (growth.isEnumerated ? /^✓|^\?.*the run exceeds/ : right);
           const compared = lockstep(protocol).then(({ cut }) => expect(cut).toBeGreaterThan(0));
-          expect(await reportOf(compared), `compare, ${context}`).toMatch(bug ? wrong : right);
+          expect(await reportOf(compared), `compare, ${context}`).toMatch(refused ?? right);
           expect(await reportOf(simulate(protocol, { seeds: 2 })), `simulate, ${context}`).toMatch(expected);
           const log = logOf("Limited", nodes, events, { variables: ["x", "c", "mark"], args: false, msg: true });
           const checked = await runWithOfferedGrow(text, log);

@@ -36,7 +36,7 @@ export function cutOrWrong({ model, unbounded }: Pick<Sides, "model" | "unbounde
     causeOf(reuse ? reuse(first, adoptedBy(first), () => larger.find(ask)) : larger.find(ask)) ??
     // A larger parameter can also disable the step, as in `when forall i in Id: done[i]`.
     (own.key === enlarged.key ? undefined : causeOf(larger.find(ask, own)));
-  if (cause) larger.excuse([...excesses, ...(cutCauses.overflows.get(cause) ?? [])]);
+  if (cause) larger.excuse(excesses, cutCauses.overflows.get(cause));
   if (cause || excesses.length === 0) return cause ?? "divergence";
 
   // The step may enumerate up to the limit that it exceeds, as when it appends to a full log and sends `log[1..Most]`.

@@ -4,7 +4,7 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import { createMachine, type Failure, type Machine } from "../../../checker/interpreter/index.ts";
-import { cuttingBoundsOf, type Model, type Type } from "../../../language/ir/index.ts";
+import { cuttingBoundsOf, declaredSizeOf, type Model, type Type } from "../../../language/ir/index.ts";
 import {
   allowOmittingAddedKeys,
   exceedsSize,
@@ -27,8 +27,8 @@ export class LargerModels<Side> {
   readonly own: RaisedBounds;
   /** Larger sizes, which suffice for most steps. */
   readonly enlarged: RaisedBounds;
-  /** For each type that a cut step has exceeded, one such failure. */
-  readonly #excused = new Map<Type, Failure>();
+  /** For each end of a type that a cut step has exceeded, one such failure. */
+  readonly #excused = { low: new Map<Type, Failure>(), high: new Map<Type, Failure>() };
   readonly #model: Model;
   readonly #create: (machine: Machine) => Side;
   readonly #sides = new Map<string, Side | false>();
@@ -66,17 +66,20 @@ export class LargerModels<Side> {
    */
   get exceededSize(): string | undefined {
     const { source } = this.own;
-    if (source.grow || this.#excused.size === 0) return undefined;
+    const excused = [...this.#excused.high.values(), ...this.#excused.low.values()];
+    if (source.grow || excused.length === 0) return undefined;
     const ofBounds = cuttingBoundsOf(this.#model).bounds.flatMap(({ settings }) => settings.map(({ name }) => name));
     const isDeclared = (failure: Failure): boolean =>
       this.own.sizing(failure.exceeded!, new OutOfBounds(failure).end).some(({ name }) => ofBounds.includes(name));
-    const excess = [...this.#excused.values()].find((one) => exceedsSize(one, this.#model) && !isDeclared(one));
+    const excess = excused.find((one) => !isDeclared(one));
     return excess && overflowText(source, excess);
   }
 
-  /** Records the values beyond their types in a step that counts as cut. */
-  excuse(failures: readonly Failure[]): void {
-    for (const failure of failures) if (failure.exceeded) this.#excused.set(failure.exceeded, failure);
+  /** Records a step that counts as cut: the code's values beyond their types, and the model's overflows of the same bound. */
+  excuse(excesses: readonly Failure[], overflows: readonly Failure[] = []): void {
+    for (const failure of [...excesses, ...overflows.filter((one) => exceedsSize(one, this.#model))])
+      if (failure.exceeded && declaredSizeOf(failure.exceeded))
+        this.#excused[new OutOfBounds(failure).end].set(failure.exceeded, failure);
   }
 
   /** Asks a model with the sizes `start`, and then larger ones for as long as there is no answer and a value overflows. */
