@@ -14,7 +14,14 @@ import {
 } from "./interval-record.ts";
 import type { Call, Time } from "./operation.ts";
 import { isNegativeStatus } from "./result-words.ts";
-import { argumentLike, type FieldRole, isUnknownStatus, roleOf, voidsResult } from "./stray-fields.ts";
+import {
+  argumentLike,
+  contradictsResult,
+  type FieldRole,
+  isUnknownStatus,
+  roleOf,
+  voidsResult,
+} from "./stray-fields.ts";
 import { isTransaction, withReadPlaceholders } from "./transactions.ts";
 
 export interface HistoryEvent {
@@ -227,7 +234,8 @@ export class EventReader {
       const isSelected = field === this.#options.resultField && !(isFields(result) && Object.hasOwn(result, field));
       if ((role.isBookkeeping && !isSelected) || !this.#isUnread(record, field)) continue;
       const isVoid =
-        voidsResult(field, record[field], role) && (result !== false || isUnknownStatus(field, record[field]));
+        contradictsResult(record[field], result, role) ||
+        (voidsResult(field, record[field], role) && (result !== false || isUnknownStatus(field, record[field])));
       const isOwn = isVoid || !this.#invocationFields.has(field) || (role.isStatus && isNegativeStatus(record[field]));
       if (isOwn) this.resultAnnotations.add(field);
       if (role.isResult || isSelected || isVoid || (isOwn && (role.isArgument || !hasResult()))) stray.push(field);

@@ -1,7 +1,7 @@
 /** Recognizes the fields of a record that its format does not have, but that may stand in for an argument or a result. */
 
 import { shellQuote } from "../../base/options/index.ts";
-import { canonical, type Datum, wordOf } from "./datum.ts";
+import { canonical, type Datum, isFields, wordOf } from "./datum.ts";
 import type { Doubt } from "./operation.ts";
 import {
   isAnswer,
@@ -65,6 +65,13 @@ export function voidsResult(field: string, value: Datum | undefined, { isStatus 
   const isKnown = isAnswer(word) || meansAbsence(word) || meansRefusal(word);
   return !isKnown && !/^(0|2\d\d .*|40[49]|412|completed?|finished|created)$/i.test(word);
 }
+
+/** Whether a status is a refusal, although the result is a plain success, such as `true` or `{}`. */
+export const contradictsResult = (value: Datum | undefined, result: Datum | undefined, role: FieldRole): boolean =>
+  role.isStatus &&
+  typeof value === "string" &&
+  meansRefusal(value) &&
+  (isFields(result) ? Object.values(result) : [result]).every((part) => part === true || part === "ok");
 
 /** Of the fields that are not checked, only `status` is sure to be a status. */
 export const isUnknownStatus = (field: string, value: Datum | undefined): boolean =>

@@ -160,6 +160,9 @@ const cases: readonly (readonly [title: string, history: string, expected: numbe
     calls(get("7", '{"found":false},"status":"not_found"'), get("7", '{"found":false},"status":404')),
     0,
   ],
+  ...["{}", "true", '"ok"'].map(
+    (result) => [`a refusal beside ${result}`, calls(put(`${result},"status":"rejected"`)), 15] as const,
+  ),
   ["an ignored abort", interval('"Output":1,"Status":"aborted"'), 0, "--ignore-field Status"],
   ["a status that repeats a refusal", calls(['{"kind":"cas","expected":1,"value":2}', 'false,"status":"failed"']), 0],
   ["a selected field beside a result", calls(['{"kind":"acquire"}', '"ok","won":false']), 15, "--result-field won"],
