@@ -38,10 +38,11 @@ it("compiles and runs the TypeScript programs", { tags: "slow" }, () => {
   const library = join(folder, "library.mts");
   const upgraded = "const broken: CheckResult = await check(text).catch((error) => error.result);";
   writeFileSync(library, readFileSync(library, "utf8").replace("const broken = await check(text);", upgraded));
-  // The same for `conform`, whose mapping must also declare that a restart may have no line.
+  // The same for `conform`, whose mapping must also declare that a restart may have no line, or else rejects the log.
   const proofs = join(folder, "proofs.mts");
   const declared = readFileSync(proofs, "utf8")
     .replace("log, { mapping });", "log, { mapping: { ...mapping, loggedFaults: false } });")
+    .replace('strict: true })).verdict, "unknown"', 'strict: true })).verdict, "rejected"')
     .replaceAll(")).verdict, ", ").catch((error) => error.result)).verdict, ");
   writeFileSync(proofs, declared);
   // A log that exceeds the model's sizes needs `grow`.
