@@ -78,6 +78,7 @@ process Box as box {
   action turn when angle < 600 { angle += 1 }
 }`);
   const Box = `{
+    matching: "inferred",
     uncompared: ["armed"],
     inputs: () => ${JSON.stringify(listed("arm", "turn")())},
     recover: () => ({ armed: false, angle: 0 }),

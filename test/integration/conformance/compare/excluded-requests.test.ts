@@ -104,6 +104,7 @@ process Shop as shop {
   action ask(${parameters}) { done := True }
 }`,
         {
+          matching: "inferred",
           recover: () => ({ small: 1, large: 5, flags: { 1: true, 2: false }, known: [], done: false }),
           step(state, { type, x }) {
             if (JSON.stringify(x) === JSON.stringify(value)) throw new Error("offered");

@@ -98,7 +98,7 @@ async function divergenceOf(protocol: Protocol): Promise<string> {
 
 const crash = "fault crash { of: Sink, total: 1 }";
 const networks = {
-  "an unordered network with crashes": `network unordered capacity 4\n${crash}`,
+  "an unordered network with crashes": `network unordered capacity 4\nfault loss { total: 0 }\n${crash}`,
   "a FIFO network with losses and crashes": `network fifo capacity 3 each\nfault loss { total: 1 }\n${crash}`,
   "an unordered network with duplicates": "network unordered capacity 4\nfault duplication { total: 1 }",
   "a FIFO network with duplicates": "network fifo capacity 4 each\nfault duplication { total: 1 }",

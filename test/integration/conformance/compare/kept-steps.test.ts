@@ -29,6 +29,7 @@ const forgetful: Protocol = {
   model: "test/integration/conformance/compare/outbox.spec",
   processes: {
     Server: {
+      matching: "inferred",
       recover: () => ({ dirty: false, writes: 0 }),
       step({ dirty, writes }, { type }) {
         if (type === "flush") return { state: { dirty: false, writes } };

@@ -157,7 +157,8 @@ describe("declared domains", () => {
   it("reach an external program that replaces the code", { tags: "slow" }, async () => {
     const script = `require("readline").createInterface(process.stdin).on("line", (line) => { const { input } = JSON.parse(line); console.log(JSON.stringify(!input ? { next: 0 } : input.pause === 2 ? { state: { next: 5 } } : null)); })`;
     const protocol = { model: limiterModel, processes: { Server: limiter({}) } };
-    const { replay } = await errorOf(lockstep(protocol, { Server: program(`node -e '${script}'`) }));
+    const Server: Process = { ...program(`node -e '${script}'`), matching: "inferred" };
+    const { replay } = await errorOf(lockstep(protocol, { Server }));
     expect(replay).toEqual(["s1: admit from client, reads { now: 0, pause: 2 }"]);
   });
 });

@@ -12,9 +12,9 @@ import { compileErrors } from "./compile-errors.ts";
 const typesOf = async (model: string): Promise<string> => {
   const host = { ...createFakeHost(new Map()), ...disk };
   const code = await main(["types", model], host);
-  const text = host.written.map((one) => one.text).join("");
-  if (code !== 0) throw new Error(text);
-  return text;
+  const textOf = (name: string) => host.written.flatMap(({ stream, text }) => (stream === name ? text : [])).join("");
+  if (code !== 0) throw new Error(textOf("errors"));
+  return textOf("output");
 };
 
 const models = readdirSync("models", { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".spec"));

@@ -1,15 +1,16 @@
 model Leases
 
+param MaxEpoch = 2
 type Client = 1..2
 
 process Server as server {
   volatile phase: Free | Held | Grace = Free
   volatile holder: 0..2 = 0
-  durable epoch: 0..2 = 0
+  durable epoch: 0..MaxEpoch = 0
   volatile timer term: 0..2
   volatile timer grace: 0..1
 
-  action acquire(client in Client) when phase = Free bound epoch < 2 {
+  action acquire(client in Client) when phase = Free bound epoch < MaxEpoch {
     phase := Held
     holder := client
     epoch += 1
