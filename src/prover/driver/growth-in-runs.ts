@@ -237,6 +237,8 @@ function holdsInRuns(model: Model, levelOf: Levels, test: (growthOf: (expr: Expr
         if (ends) return growthOfOperation("max", [steady, growthOfOperation("-", [ends.last, ends.first])]);
         break;
       }
+      default:
+      // Nothing is assumed about any other expression.
     }
     if (expr.type.kind === "bool") return steady;
     const inner = "binders" in expr ? withItems(expr.binders, locals) : locals;

@@ -91,6 +91,7 @@ export function growthOfOperation(operator: string, operands: readonly Growth[])
     case "mod":
       return { low: 0, high: anyFunctionOf(b).high };
     default:
+      // Nothing is assumed about any other operation.
       return anyFunctionOf(...operands);
   }
 }

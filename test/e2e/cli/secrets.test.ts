@@ -134,7 +134,7 @@ it("replays a saved test whose steps are masked", { tags: "slow" }, () => {
     "shop.spec":
       "model Shop\nprocess Shop as shop {\n  volatile n: 0..2 = 0\n  action add4242x when n < 2 { n += 1 }\n}\nterminal when True\n",
     "shop.mjs": `const step = ({ n }) => (n < 2 ? { state: { n: n + 1 } } : process.env.FIXED ? undefined : { state: { n: 0 } });
-      export default { model: "shop.spec", processes: { Shop: { recover: () => ({ n: 0 }), step } } };`,
+      export default { model: "shop.spec", processes: { Shop: { matching: "inferred", recover: () => ({ n: 0 }), step } } };`,
   });
   const node = (FIXED: string, ...args: readonly string[]) =>
     spawnSync(process.execPath, args, { cwd, env: { ...env, FIXED, TOKEN: "add4242x" } }).status;

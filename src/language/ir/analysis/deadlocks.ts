@@ -142,6 +142,7 @@ function stopFinder(model: Model): (block: readonly Stmt[]) => Stops {
       case "for":
         return inSequence([ofBlock(statement.body), ofBlock(statement.body)]);
       default:
+        // Any other statement stops only in one of its blocks.
         return inAlternatives(blocksOf(statement).map(ofBlock));
     }
   };

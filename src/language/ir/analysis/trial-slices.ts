@@ -63,6 +63,7 @@ export function mayBlock({ networks, sizes }: Model, statement: Stmt, previous: 
       // In a proof, the same domain may be empty at another size.
       return !!sizes || !!statement.where || !statement.binders.every(({ domain }) => isNeverEmpty(domain));
     default:
+      // No other statement has a condition to wait for.
       return false;
   }
 }

@@ -54,6 +54,7 @@ function stripper(
           return procedure.body.length === 0 ? [] : [{ ...statement, procedure }];
         }
         default:
+          // These statements contain no others, and assign to no variable.
           return [statement];
       }
     });

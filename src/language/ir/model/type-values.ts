@@ -88,6 +88,7 @@ export function someValueOf(type: Type, span: Span): Expr | undefined {
     case "seq":
       return { kind: "sequence", items: [], type, span };
     default:
+      // Any listed value will do.
       return valuesOf(type, span)?.[0];
   }
 }

@@ -51,6 +51,7 @@ function valuesDeclaredBy(node: Node): readonly Name[] {
     case "match":
       return node.arms.flatMap(({ pattern }) => inPattern(pattern));
     default:
+      // Other nodes declare only their binders.
       return bound;
   }
 }
