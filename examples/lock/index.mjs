@@ -69,6 +69,10 @@ export default {
   // unchecked: [],
   // partialDesign: false,
 
+  // Whether advice fails the check too, and the warnings that do not fail it.
+  // strict: false,
+  // accept: [],
+
   // Named searches, each of which adjusts the settings above. `lockstep compare` runs them all, and `--search NAME` one.
   // searches: {
   //   small: {},

@@ -46,7 +46,8 @@ export function randomKillTests(sample: Sample): void {
           `--max-memory=${1 + below(2)}MiB`,
           `--checkpoint-every=${interval}`,
         ];
-        const args = [...onDisk(folder), "--resume", ...limits, "--json"];
+        const others = onDisk(folder).filter((arg) => !/^--(workers|max-memory|checkpoint-every)=/.test(arg));
+        const args = [...others, "--resume", ...limits, "--json"];
         const ran = await run(args, { fault: "SIGKILL", ...moment, skip: below(maxSkip) });
         if (ran.signal === "SIGKILL") killed++;
         else {

@@ -17,6 +17,7 @@ it("builds a graph in which many steps lead to the same state outside the constr
 state x: 0..9999 = 0
 state isOut: Bool = False
 action next when x < 9999 and not isOut { x += 1 }
+// lockstep-ignore never-enabled: every step leaves the constraint
 action spill(way in 1..100) when not isOut { x := 0  isOut := True }
 constraint not isOut
 terminal when True

@@ -78,6 +78,7 @@ export function initialStateTests(sample: Sample): void {
     { tags: "slow" },
     async (claim, verdict) => {
       const text = `model Starts state x: 0..1200 in 0..1200 state y: 0..1 = 0
+      // lockstep-ignore never-enabled: every step leaves the constraint
       action leave { y := 1 } constraint y = 0 reachable Met: ${claim}`;
       expect(await checked(text, {})).toMatchObject({ verdict });
       expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
@@ -93,7 +94,9 @@ export function initialStateTests(sample: Sample): void {
     { tags: "slow" },
     async (_state, kept, claim, rule, verdict) => {
       const text = `model Starts state x: 0..3 in 0..1 state y: 0..1 = 0 constraint ${kept}
-      action go when x < 3 { x += 1 } action leave when x = 0 { y := 1 }
+      action go when x < 3 { x += 1 }
+      // lockstep-ignore never-enabled: the constraint cuts it
+      action leave when x = 0 { y := 1 }
       reachable Met: ${claim} invariant Rule: ${rule} terminal when True`;
       expect(await searched(text, "compiled", false)).toEqual(await searched(text, "interpreter", false));
       for (const options of [{}, { disk: temporaryFolder() }])
