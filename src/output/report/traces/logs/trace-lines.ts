@@ -105,12 +105,7 @@ export const neverTaken = ({ path, fitted }: Exercised): readonly string[] =>
   untakenActionNames(fitted.whole.actions, ({ id }) => (path.taken.get(id) ?? 0) > 0);
 
 /** Lists the event names in the log that map to no action of the model, each with its first line. */
-export function unmapped({
-  origins,
-  survey,
-  fitted,
-  attempt,
-}: Conformance): readonly {
+export function unmapped({ origins, survey, fitted, attempt }: Conformance): readonly {
   readonly action: string;
   readonly count: number;
   readonly line: number;
