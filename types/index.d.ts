@@ -2192,6 +2192,8 @@ export interface MutationFailure {
   readonly name?: string;
   /** The message of an error that is only an exceeded capacity, such as a full network. */
   readonly capacity?: string;
+  /** The place and the message of any other model error. */
+  readonly error?: MutationFinding;
 }
 /** A place in a model that a mutation reports. */
 export interface MutationFinding {

@@ -209,7 +209,7 @@ describe("merged traces", () => {
     const order = ["vc"] as const;
     const { logged, dropped } = await mergeWithGuarantees(
       { order, variables: ["x", "y"], msg: true, faults: ["crash", "restart"] },
-      { order, variables: ["x"], msg: false, faults: true },
+      { order, variables: ["x"], msg: false, faults: ["crash", "restart"] },
     );
     expect(logged).toEqual({
       variables: { a: ["x", "y"], b: ["x"] },
@@ -222,18 +222,21 @@ describe("merged traces", () => {
   });
 
   it.each<HeaderLine["logged"]["faults"][]>([
-    [true, true, true],
-    [true, false, false],
-    [false, false, false],
-    [false, ["crash"], false],
-    [true, ["crash"], ["crash"]],
-    [["crash", "restart"], ["restart", "loss"], ["restart"]],
-    [["crash"], ["loss"], []],
-  ])("guarantee the faults that both files log: %j and %j give %j", async (one, other, both) => {
+    [true, false],
+    [false, ["crash"]],
+    [true, ["crash"]],
+    [
+      ["crash", "restart"],
+      ["restart", "loss"],
+    ],
+    [["crash"], ["loss"]],
+  ])("must log the same faults, unlike %j and %j", async (one, other) => {
     const order = ["vc"] as const;
     const joined = async (first: typeof one, second: typeof one) =>
       (await mergeWithGuarantees({ order, faults: first }, { order, faults: second })).logged.faults;
-    expect([await joined(one, other), await joined(other, one)]).toEqual([both, both]);
+    expect([await joined(one, one), await joined(other, other)]).toEqual([one, other]);
+    await expect(joined(one, other)).rejects.toThrow("differ in `logged.faults`");
+    await expect(joined(other, one)).rejects.toThrow("differ in `logged.faults`");
   });
 
   it("keep the line order if one file has all events", async () => {
