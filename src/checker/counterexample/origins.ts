@@ -76,21 +76,16 @@ export function originsOfFailure(label: Label, trace: Trace, machine: Machine): 
   return { writes, forged: [] };
 }
 
-/** Returns the last writes of what `step` reads partway, when its effects so far have led to `state`. */
+/** Returns the last writes of what `step` reads partway, when its `assignments` so far have led to `state`. */
 export function writesBefore(
   sources: readonly Source[],
-  state: State,
+  { state, assignments }: { readonly state: State; readonly assignments: readonly Assignment[] },
   trace: Trace,
   step: number,
   machine: Machine,
 ): readonly LastWrite[] {
-  const inspector = inspectorOf(machine);
-  const isOwn = ({ of, isOld }: Source) =>
-    !isOld && !is(inspector.valueIn(state, of), inspector.valueIn(stateAt(trace, step - 1), of));
-  const earlier = sources.filter((source) => !isOwn(source)).map(({ of }) => ({ of, isOld: false }));
   const steps = [...trace.steps.slice(0, step - 1), { ...trace.steps[step - 1]!, target: state }];
-  const history = new WriteHistory({ ...trace, steps }, machine);
-  return [...history.lastWrites(sources.filter(isOwn), step), ...history.lastWrites(earlier, step - 1)];
+  return new WriteHistory({ ...trace, steps }, machine, assignments).lastWrites(sources, step);
 }
 
 /** The variables that no row shows being written. */
@@ -117,7 +112,9 @@ class WriteHistory {
   readonly #assignable = new Map<Action, ReadonlySet<Variable>>();
   readonly #assignments = new Map<number, readonly Assignment[]>();
 
-  constructor(trace: Trace, machine: Machine) {
+  /** `soFar` is given if the last step is unfinished: the assignments that it has made. */
+  constructor(trace: Trace, machine: Machine, soFar?: readonly Assignment[]) {
+    if (soFar) this.#assignments.set(trace.steps.length, soFar);
     this.#trace = trace;
     this.#machine = machine;
     this.#inspector = inspectorOf(machine);

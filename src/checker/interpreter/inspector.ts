@@ -46,6 +46,13 @@ export interface Assignment extends Location {
   readonly isUpdate: boolean;
 }
 
+/** A statement that a step executes, with the moment before it. */
+interface Execution extends Moment {
+  readonly statement: Stmt;
+  /** What the statement goes on to assign. */
+  readonly assignment?: Assignment;
+}
+
 interface Ending {
   readonly branch?: Branch;
   readonly failure?: Failure;
@@ -88,18 +95,7 @@ export class Inspector {
   assignmentsOf(label: Label, before: State): { readonly assignments: readonly Assignment[]; readonly after: State } {
     const byBranch = new Map<View, Assignment[]>();
     const onExecute: Evaluator["onExecute"] = (statement, scope) => {
-      if (statement.kind !== "assign") return;
-      const {
-        place: { root, path: steps },
-        value,
-      } = statement;
-      const { variable } = root;
-      const owner = root.owner && (evaluate(root.owner, scope) as string);
-      const path = steps.map((step) => ({ key: step.kind === "field" ? step.name : evaluate(step.index, scope) }));
-      const reads: Read[] = [];
-      evaluate(value, new Scope(recordingReads(this.#plain, reads), scope.view, scope));
-      const isUpdate = reads.some(({ of }) => "variable" in of && of.variable === variable && of.owner === owner);
-      cached(byBranch, scope.view, () => []).push({ variable, owner, path, isUpdate });
+      if (statement.kind === "assign") cached(byBranch, scope.view, () => []).push(this.#assignment(statement, scope));
     };
     const branch = this.#repeat({ ...this.#plain, onExecute }, label, before)?.branch;
     if (!branch) return { assignments: [], after: before };
@@ -109,14 +105,27 @@ export class Inspector {
     };
   }
 
+  #assignment({ place: { root, path: steps }, value }: Stmt & { kind: "assign" }, scope: Scope): Assignment {
+    const { variable } = root;
+    const owner = root.owner && (evaluate(root.owner, scope) as string);
+    const path = steps.map((step) => ({ key: step.kind === "field" ? step.name : evaluate(step.index, scope) }));
+    const reads: Read[] = [];
+    evaluate(value, new Scope(recordingReads(this.#plain, reads), scope.view, scope));
+    const isUpdate = reads.some(({ of }) => "variable" in of && of.variable === variable && of.owner === owner);
+    return { variable, owner, path, isUpdate };
+  }
+
   /** Returns the statements that a step executes, each with the moment before it. */
-  momentsOf(label: Label, before: State): readonly (Moment & { readonly statement: Stmt })[] {
-    const byBranch = new Map<View, (Moment & { readonly statement: Stmt; readonly picks: number })[]>();
-    const onExecute: Evaluator["onExecute"] = (statement, { view, locals, self, inboxes }) => {
+  momentsOf(label: Label, before: State): readonly Execution[] {
+    const byBranch = new Map<View, (Execution & { readonly picks: number })[]>();
+    const onExecute: Evaluator["onExecute"] = (statement, current) => {
+      const { view, locals, self, inboxes } = current;
       const { slots, networks, picks } = view as Branch;
       const state = new StoredState(this.#plain.universe, [...slots], [...networks]);
       const scope = { bindings: new Map(locals), self };
-      cached(byBranch, view, () => []).push({ statement, state, scope, inboxes, picks: picks.length });
+      const made = statement.kind === "assign" && attempt(() => this.#assignment(statement, current));
+      const assignment = made && "value" in made ? made.value : undefined;
+      cached(byBranch, view, () => []).push({ statement, assignment, state, scope, inboxes, picks: picks.length });
     };
     const branch = this.#repeat({ ...this.#plain, onExecute }, label, before)?.branch;
     return ((branch && byBranch.get(branch)) ?? []).map(({ picks, ...moment }) =>
@@ -124,6 +133,32 @@ export class Inspector {
         ? { ...moment, picked: branch!.picks.slice(picks).map(({ value }) => value) }
         : moment,
     );
+  }
+
+  /**
+   * Returns, in the order of evaluation, up to `limit` parts of an expression that choose a branch or bind a name: `if`,
+   * `match`, `let` and calls of definitions. It does not look into `old` or a recursion.
+   */
+  branchingIn(question: Question, state: State, old: State, limit: number): readonly Question[] {
+    const found: Question[] = [];
+    const calls: Question[] = [];
+    const compute: Evaluator["compute"] = (expression, current) => {
+      const { kind } = expression;
+      if (kind === "old" || kind === "recurse" || found.length >= limit)
+        return evaluate(expression, new Scope(this.#plain, current.view, current));
+      // A call binds its parameters only after its arguments, which may call the same definition.
+      const call = calls.at(-1);
+      if (call?.expression.kind === "apply" && call.expression.define.body === expression) found.push(call);
+      if (kind !== "if" && kind !== "match" && kind !== "letIn" && kind !== "apply")
+        return this.#plain.compute(expression, current);
+      const here = { expression, scope: { bindings: new Map(current.locals), self: current.self } };
+      (kind === "apply" ? calls : found).push(here);
+      const value = this.#plain.compute(expression, current);
+      if (kind === "apply") calls.pop();
+      return value;
+    };
+    ask({ ...this.#plain, compute }, question, state, old);
+    return found;
   }
 
   /** Returns the evaluation methods of a machine, for the expressions of a process that has these inboxes. */

@@ -56,9 +56,98 @@ test("follows the picks, locals and earlier writes of a task's step", async () =
   expect(await decisions(text, 2)).toEqual([
     "pick j = 3, from jobs | jobs = {1, 2, 3} | step 1 wrote jobs",
     "pick j > 2 | 3 > 2",
-    "if before < 3 is false | 3 ≥ 3 | step 1 wrote jobs",
+    "if before < 3 is false | 3 ≥ 3",
+    "let before = len(jobs), which is 3 | jobs = {1, 2, 3} | step 1 wrote jobs",
     "if len(jobs) = 2 is true | jobs = {1, 2} | step 2 wrote jobs",
     "match last is Some(3) | step 2 wrote last",
+  ]);
+});
+
+/** A model whose step 2 runs `body`, after step 1 has set `x` to 2. */
+const second = (body: string) => `state x: 0..3 = 0
+  state z: 0..9 = 0
+  state phase: 0..2 = 0
+  define double = 2 * x
+  define some = Some(x)
+  define less(n: 0..3) = if n > 0 then n - 1 else 0
+  procedure set(n: 0..9) { if n > 2 { z := n } }
+  action one when phase = 0 { x := 2; phase := 1 }
+  action two when phase = 1 { ${body}; phase := 2 }
+  invariant Early: phase < 2`;
+
+const x = "x = 2 | step 1 wrote x";
+
+test.each([
+  [
+    "a write of an equal value before the condition",
+    "x := 2; if x > 1 { z := 1 }",
+    ["if x > 1 is true | x = 2 | step 2 wrote x (unchanged since step 1)"],
+  ],
+  ["a write of an equal value after the condition", "if x > 1 { z := 1 }; x := 2", [`if x > 1 is true | ${x}`]],
+  [
+    "a local that was read before a write",
+    "let was = x; x := 3; if was < x { z := 1 }",
+    ["if was < x is true | 2 < x | x = 3 | step 2 wrote x", "let was = x, which is 2 | step 1 wrote x"],
+  ],
+  [
+    "only the locals that decide",
+    "let a = x > 1; let b = z > 1; if a or b { z := 1 }",
+    ["if a or b is true", `let a = x > 1, which is true | ${x}`],
+  ],
+  [
+    "a variable local",
+    "var n = x; n += 1; if n > 2 { z := 1 }",
+    ["if n > 2 is true | 3 > 2", "let n += 1, which is 3", "let n = x, which is 2 | step 1 wrote x"],
+  ],
+  ["an argument of a procedure", "set(x + 1)", ["if n > 2 is true | 3 > 2", `let n = x + 1, which is 3 | ${x}`]],
+  ["a definition", "if double > 3 { z := 1 }", [`if double > 3 is true | double = 4 | ${x}`]],
+  ["an `if` expression", "z := if x > 1 then 1 else 2", [`if x > 1 is true | ${x}`]],
+  ["an `if` expression in a local", "let y = if x > 1 then 1 else 2; z := y", [`if x > 1 is true | ${x}`]],
+  [
+    "an `if` expression in a local that decides, once",
+    "let y = if x > 1 then 1 else 2; if y = 1 { z := y }",
+    ["if y = 1 is true | 1 = 1", `let y = if x > 1 then 1 else 2, which is 1 | ${x}`],
+  ],
+  [
+    "nested calls of a definition",
+    "z := less(less(x))",
+    [
+      "if n > 0 is true | 2 > 0",
+      "let n = x, which is 2 | step 1 wrote x",
+      "if n > 0 is true | 1 > 0",
+      `let n = less(x), which is 1 | ${x}`,
+    ],
+  ],
+  [
+    "a `match` expression",
+    "z := match some { Some(k): if k > 1 then k else 0, None: 0 }",
+    ["match some is Some(2) | step 1 wrote x", "if k > 1 is true | 2 > 1"],
+  ],
+  ["the filter of a loop", "for i in 1..3 where i > x { z := i }", [`for i in 1..3 where i > x, which is {3} | ${x}`]],
+  [
+    "a loop with two names",
+    "for i, j in 1..x where i > j { z := i }",
+    [`for i, j in 1..x where i > j, which is {(2, 1)} | ${x}`],
+  ],
+  [
+    "a loop with a pattern",
+    "for (i, j) in {(x, 1)} { if i > j { z := i } }",
+    [`for (i, j) in {(x, 1)}, which is {(2, 1)} | ${x}`, "if i > j is true | 2 > 1"],
+  ],
+])("explains %s", async (_, body, expected) => {
+  expect((await decisions(second(body), 2)).slice(1)).toEqual(expected);
+});
+
+test("explains a bound, and the argument of a guard's definition", async () => {
+  const text = `state n: 0..3 = 0
+    define isSmall(k: 0..3) = k >= 0 and k < 3
+    action up when isSmall(n) bound n < 2 { n += 1 }
+    invariant Low: n < 2`;
+  expect(await decisions(text, 2)).toEqual([
+    "guard k >= 0 | 1 >= 0",
+    "let k = n, which is 1 | step 1 wrote n",
+    "guard k < 3 | 1 < 3",
+    "bound n < 2 | n = 1 | step 1 wrote n",
   ]);
 });
 
