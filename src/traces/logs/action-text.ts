@@ -51,7 +51,7 @@ export function labelText({ self, action, parameters }: Label, show: Show): stri
 
 /**
  * Returns a line with the reason, and an indented line for each value that explains it. A map is left out if one of its
- * entries is listed: `rows` beside `rows[id]`.
+ * entries is listed: `rows` beside `rows[id]`. So is a condition that the reason already states.
  */
 export function refusalLines({ label, reason, values, failure }: Refusal, show: Show): readonly string[] {
   const relevant = values.filter(
@@ -59,6 +59,11 @@ export function refusalLines({ label, reason, values, failure }: Refusal, show: 
   );
   return [
     `${labelText(label, show)} ${failure?.kind === "assertion" ? "fails an assertion" : "is not enabled"}: ${reason}`,
-    ...relevant.map(({ text, value }) => `  ${text.replace(/\s+/g, " ")} = ${show(value)}`),
+    ...relevant.flatMap(({ text, value }) => {
+      const name = text.replace(/\s+/g, " ");
+      if (typeof value !== "boolean" || !name.includes(" ")) return `  ${name} = ${show(value)}`;
+      const fact = `${name} is ${value}`;
+      return fact === reason.replace(/\s+/g, " ") ? [] : `  ${fact}`;
+    }),
   ];
 }
