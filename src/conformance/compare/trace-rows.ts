@@ -24,6 +24,10 @@ export interface StepRow {
    * `end` is absent if the call has not returned, or if its outcome is unknown.
    */
   readonly overlap?: { readonly name: string; readonly start: number; readonly end?: number };
+  /** Among overlapping calls that fail: set for those that throw or get no answer, or else for all of them. */
+  readonly fails?: true;
+  /** Set in the last row if the run has failed before the system showed its state after this step. */
+  readonly unshown?: true;
   /** The model actions that the step corresponds to. */
   readonly actions: readonly string[];
   readonly changes: readonly string[];

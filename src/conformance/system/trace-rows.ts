@@ -32,6 +32,7 @@ export function rowsOf(
     .filter((step) => !stepsOfCalls.includes(step))
     .map(({ label }) => actionText(label, show));
   const late = candidate.effects.filter(({ call }) => given[0] && !made.some((one) => one.call === call));
+  const culprits = cause && made.length > 1 ? culpritsOf(cause, made) : [];
   return made.map((one, at): Row => {
     const { call, start, end, isUnknown } = one;
     const isLast = at === made.length - 1;
@@ -49,6 +50,8 @@ export function rowsOf(
       ...(made.length > 1 && {
         overlap: { ...interval, ...(end !== undefined && !isUnknown && { end: events.indexOf(end) }) },
       }),
+      ...(culprits.includes(one) && { fails: true }),
+      ...(isLast && cause && !isStateKnown(cause) && { unshown: true }),
       actions: cause?.kind === "model" ? ["fails"] : [...own, ...(isLast ? urgent : [])],
       changes: [
         ...endingOf(one, made.length > 1 && given.length > 0, positions),
@@ -61,6 +64,20 @@ export function rowsOf(
     };
   });
 }
+
+function culpritsOf(cause: Cause, made: readonly MadeCall[]): readonly MadeCall[] {
+  const own = made.filter(({ end, error, isUnknown }) =>
+    cause.kind === "handler"
+      ? "error" in cause.result
+        ? error !== undefined && !isUnknown
+        : end === undefined
+      : cause.kind === "unknown" && isUnknown,
+  );
+  return own.length > 0 ? own : made;
+}
+
+const isStateKnown = (cause: Cause): boolean =>
+  cause.kind === "difference" ? cause.observation.view !== undefined : "candidate" in cause;
 
 const actorOf = ({ handled: { action }, self }: Call): string =>
   action.kind === "action" && !action.process

@@ -16,7 +16,11 @@ interface Props {
 
 export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Props) {
   const [at, last] = [step.value, lastStep(run)];
-  const { label, process, action, statement, source, places, changes, messages, state, fails } = run.steps[at]!;
+  const { label, process, action, statement, source, places, changes, messages, state, stateNote, fails } =
+    run.steps[at]!;
+  const numberOf = (index: number) => run.steps[index]?.number ?? index;
+  const isPartway = numberOf(at + 1) === numberOf(at) && at < last;
+  const name = label === undefined || run.steps[at]!.number ? `step ${numberOf(at)}` : label;
   const isLarge = useSignal(false);
   const isPhone = useIsPhone();
   const pending = run.operations.filter(({ begin, end = Infinity }) => begin <= at && at < end);
@@ -31,8 +35,12 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
         <button type="button" aria-label="Step forward" onClick={() => (step.value = stepAfter(run, at))}>
           ›
         </button>
-        {at === 0 ? "start" : at === last && run.loop === undefined ? "end" : `after ${label ?? `step ${at}`}`}
-        <span class="soft">{`${at} of ${last}`}</span>
+        {numberOf(at) === 0
+          ? "start"
+          : at === last && run.loop === undefined
+            ? "end"
+            : `${isPartway ? "during" : "after"} ${name}`}
+        <span class="soft">{`${numberOf(at)} of ${numberOf(last)}`}</span>
         {onTakeOver && (
           <button type="button" class="link" onClick={onTakeOver}>
             Continue manually
@@ -62,6 +70,7 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
           <b>{`${process} ${action}`}</b>
         </p>
       )}
+      {stateNote && <p class="soft">{stateNote}</p>}
       <StateTables lanes={run.lanes} state={state} before={run.steps[at - 1]?.state} sample={run.steps[last]!.state} />
       <dl class={messages.length <= 3 && messages.join("").length <= 240 ? "pinned" : undefined}>
         <Listed name="messages" lines={messages} />

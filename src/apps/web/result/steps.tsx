@@ -7,7 +7,7 @@ import { Marked } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
-import { fitted, headHeight, laneHeading, laneOf, measure, type Sheet } from "./diagram/sheet.ts";
+import { changesHeading, fitted, headHeight, laneHeading, laneOf, measure, type Sheet } from "./diagram/sheet.ts";
 import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
@@ -74,6 +74,8 @@ interface RowProps {
 function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps) {
   const isSelected = useComputed(() => step.value === index).value;
   const { top, height, cells } = sheet.rows[index]!;
+  const titleOf = (lines: readonly string[], { name, characters }: Sheet["columns"][number]) =>
+    name === changesHeading ? data.changes.join("\n") : maxLength(lines) > characters ? lines.join("\n") : undefined;
   const screenReaderText = [
     ...(isPhone ? [data.process, ...data.changes] : []),
     data.lane && `on the lane ${data.lane}`,
@@ -94,9 +96,7 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
       onClick={() => (step.value = index)}
     >
       {cells.map((lines, column) => (
-        <span title={maxLength(lines) > sheet.columns[column]!.characters ? lines.join("\n") : undefined}>
-          {lines.join("\n")}
-        </span>
+        <span title={titleOf(lines, sheet.columns[column]!)}>{lines.join("\n")}</span>
       ))}
       <span style={lanesCell(sheet)}>
         <span class="hidden">{screenReaderText.filter(Boolean).join(", ")}</span>
@@ -168,8 +168,8 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
       run.steps.map((_, at) =>
         Math.max(...watched.map(({ values }) => fitted(values[at] ?? "", maxWatchedCharacters).length)),
       );
-    return measure(run, { width, ch: characterWidth(), isPhone, watched: characters, watchedLines });
-  }, [run, width, isPhone, watched]);
+    return measure(run, { width, height: inView, ch: characterWidth(), isPhone, watched: characters, watchedLines });
+  }, [run, width, inView, isPhone, watched]);
   const diagram = useMemo(() => marks(run, sheet), [run, sheet]);
   const step = reader.step.value;
   useStepKeys(run, reader.step);

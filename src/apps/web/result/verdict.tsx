@@ -36,7 +36,9 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
       <div class="within soft">
         {/* It keeps its space while the status covers it. */}
         <p style={{ visibility: status ? "hidden" : undefined }}>
-          {[...(run && run.title !== result.verdict ? [result.verdict] : []), ...result.figures].join(" · ")}
+          <span class="figures">
+            {[...(run && run.title !== result.verdict ? [result.verdict] : []), ...result.figures].join(" · ")}
+          </span>
           {Object.entries(counts).map(
             ([name, count]) =>
               count > 0 && [

@@ -3,6 +3,7 @@
  * selected step's guard, branches and alternatives.
  */
 import { type Signal, useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { type RunData, valueLine } from "../../../output/view/run/index.ts";
 import { useAnswer } from "./answer.ts";
 import { BlockedTable, Listed, LocationLink, Marked, splitAnnotation } from "./components.tsx";
@@ -32,8 +33,13 @@ function Alternatives({ reader, run }: Props) {
   );
 }
 
+interface DecisionsProps extends Props {
+  readonly isOpen: Signal<boolean>;
+  onStep(step: number): void;
+}
+
 /** The guard of the selected step, and the branches that it took. */
-function Decisions({ reader, run, isOpen }: Props & { readonly isOpen: Signal<boolean> }) {
+function Decisions({ reader, run, isOpen, onStep }: DecisionsProps) {
   const [step, oracle] = [reader.step.value, reader.oracle.value];
   const asked = useAnswer(() => oracle?.decisions?.(step).catch((error: Error) => error), [oracle, step]);
   const found = run.steps[step]?.decisions ?? asked;
@@ -45,7 +51,7 @@ function Decisions({ reader, run, isOpen }: Props & { readonly isOpen: Signal<bo
       ) : found?.length ? (
         <dl>
           {found.map(({ label, ...remark }) => (
-            <Listed name={label} {...remark} onStep={(linked) => (reader.step.value = linked)} />
+            <Listed name={label} {...remark} onStep={onStep} />
           ))}
         </dl>
       ) : (
@@ -118,25 +124,35 @@ export function Why({ reader, run }: Props) {
   const canAsk = run.steps.some(({ alternatives }) => alternatives ?? reader.oracle.value);
   const isStuck = isEnd && blocked.length > 0 && run.loop === undefined;
   const showsDecisions = useSignal(true);
+  const panel = useRef<HTMLElement>(null);
+  const linked = useSignal<number | undefined>(undefined);
+  useLayoutEffect(() => {
+    if (linked.value !== step) linked.value = undefined;
+  }, [step]);
+  /** Selects a step, and shows its explanation. The link that has the focus may disappear, so the panel takes it. */
+  function follow(target: number): void {
+    reader.step.value = linked.value = target;
+    panel.current!.focus({ preventScroll: true });
+    panel.current!.scrollTop = 0;
+    panel.current!.scrollIntoView();
+  }
   const decisions = step > 0 && (run.steps[step]?.decisions ?? reader.oracle.value?.decisions) && (
-    <Decisions reader={reader} run={run} isOpen={showsDecisions} />
+    <Decisions reader={reader} run={run} isOpen={showsDecisions} onStep={follow} />
   );
-  // Where a run opens, at its end or in its loop, the cause of its outcome comes first. Elsewhere the step does.
-  const isOutcome = (isEnd || step > (run.loop ?? step)) && (run.remarks.length > 0 || blocked.length > 0);
+  // Where a run opens, at its end or in its loop, the cause of its outcome comes first. Elsewhere, or after a
+  // link, the step does.
+  const isOutcome =
+    step !== linked.value && (isEnd || step > (run.loop ?? step)) && (run.remarks.length > 0 || blocked.length > 0);
   // Hide remarks about the last state at earlier steps, where they would seem to describe the selected one.
   const remarks =
     isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : stepLinks(run);
   const onlyAsks = canAsk && !formula && !isStuck && remarks.length === 0;
   const title = isStuck ? "blocked" : onlyAsks ? "why not another step?" : (formula?.name ?? run.title);
   const entry = ({ label, ...remark }: RunData["remarks"][number]) =>
-    label === "again" ? (
-      <Command text={remark.lines.join(" ")} />
-    ) : (
-      <Listed name={label} {...remark} onStep={(linked) => (reader.step.value = linked)} />
-    );
+    label === "again" ? <Command text={remark.lines.join(" ")} /> : <Listed name={label} {...remark} onStep={follow} />;
 
   return (
-    <section class="why" aria-label="Why" tabIndex={0} data-area>
+    <section ref={panel} class="why" aria-label="Why" tabIndex={0} data-area>
       {!isOutcome && decisions}
       <h2>
         {title}
@@ -144,7 +160,7 @@ export function Why({ reader, run }: Props) {
       </h2>
       {formula && <p class="mono">{formula.text}</p>}
       {run.loop !== undefined && blocked.length > 0 && (
-        <p class="soft">blocked: fair actions that are never taken again</p>
+        <p class="soft">blocked after step {lastStep(run)}: fair actions that are never taken again</p>
       )}
       {(isStuck || run.loop !== undefined) && blocked.length > 0 && <BlockedTable blocked={blocked} />}
       <dl>

@@ -14,34 +14,48 @@ export function systemRun(failure: SystemFailure, again: string | undefined, ori
   const [{ model }, { rows }] = [machine, explanation];
   const place = span && lineRange(span);
   const first = rows[0]?.number ?? 1;
-  const steps: StepData[] = [{ ...startStep, state: stateData(path[first - 1]!.state, machine) }];
+  const last = rows.at(-1);
+  const start = first > 1 && { number: first - 1, action: `after step ${first - 1}` };
+  const steps: StepData[] = [{ ...startStep, ...start, state: stateData(path[first - 1]!.state, machine) }];
   const operations: OperationData[] = [];
-  for (let number = first; number <= (rows.at(-1)?.number ?? 0); number++) {
+  for (let number = first; number <= (last?.number ?? 0); number++) {
     const { state, steps: taken, previous } = path[number]!;
     const calls = rows.filter((row) => row.number === number);
-    const fails = number === rows.at(-1)!.number || undefined;
     const lines = linesOfSteps({ model, initial: previous!.state, steps: taken }, model).flat();
-    const ending = { fails, places: fails && place ? [place, ...lines] : lines, state: stateData(state, machine) };
-    const label = steps.length === number && !calls[0]!.overlap ? {} : { label: String(number) };
+    const placesOf = (fails?: boolean) => (fails && place ? [place, ...lines] : lines);
+    const ending = {
+      state: stateData(state, machine),
+      ...(calls.at(-1)!.unshown && {
+        stateNote: `the state before step ${number}; the system did not show the next one`,
+      }),
+    };
     if (!calls[0]!.overlap) {
+      const fails = calls[0] === last || undefined;
       const mark = taken[0] && laneMark(taken[0].label, model);
-      steps.push({ ...stepOf(calls[0]!, fails), ...mark, ...label, ...ending });
+      const numbered = steps.length !== number && { number, label: String(number) };
+      steps.push({ ...stepOf(calls[0]!, fails), ...mark, ...numbered, fails, places: placesOf(fails), ...ending });
       continue;
     }
-    // Each start and each end is a step, on the lane of its call. A call without a known end gets the last steps.
+    // Each start and each end is a row, on the lane of its call. A call without a known end gets the last rows.
     const events = calls
       .flatMap((row) => [
         { row, time: row.overlap!.start, isEnd: false },
         { row, time: row.overlap!.end ?? Number.MAX_SAFE_INTEGER, isEnd: true },
       ])
       .sort((one, other) => one.time - other.time);
-    const [offset, before] = [steps.length, stateData(previous!.state, machine)];
+    const offset = steps.length;
+    const during = { state: stateData(previous!.state, machine), stateNote: `the state before step ${number}` };
     for (const [at, { row, isEnd }] of events.entries()) {
       const { name, end } = row.overlap!;
       const begin = offset + events.findIndex((event) => event.row === row);
-      const step = isEnd ? stepOf(row, fails) : { ...emptyStep, process: row.who };
-      const action = `${name} ${isEnd ? (end === undefined ? "has no answer:" : "returns:") : "starts:"} ${row.what}`;
-      steps.push({ ...step, ...label, lane: name, action, state: before, ...(at === events.length - 1 && ending) });
+      const [fails, isLast] = [(isEnd && row.fails) || undefined, at === events.length - 1];
+      steps.push({
+        ...(isEnd ? stepOf(row, number === last!.number) : { ...emptyStep, process: row.who }),
+        ...{ number, label: at === 0 ? String(number) : "", lane: name, fails },
+        action: `${name} ${isEnd ? (end === undefined ? "has no answer:" : "ends:") : "starts:"} ${row.what}`,
+        places: fails || isLast ? placesOf(fails) : [],
+        ...(isLast ? ending : during),
+      });
       if (isEnd) operations.push({ client: name, text: row.what, begin, end: offset + at, fails });
     }
   }

@@ -136,6 +136,8 @@ export interface RemarkData {
 export interface StepData {
   /** Shown in the # column instead of the step number, such as a log line or a time. */
   readonly label?: string;
+  /** The number of its step, if that is not its index. The starts and ends of overlapping calls are one step. */
+  readonly number?: number;
   /** A lane, or one of `network`, `clock`, `everyone` and `–`. Empty for the initial state. */
   readonly process: string;
   /** The lane on which it is drawn, if that is not `process`. */
@@ -161,6 +163,8 @@ export interface StepData {
   readonly places: readonly LineRange[];
   /** The state after the step. */
   readonly state: StateData;
+  /** Says what `state` is, if it is not the state after the step. */
+  readonly stateNote?: string;
   /** The value of the run's formula in this state. `holds` is absent if one state does not determine it. */
   readonly formula?: { readonly holds?: boolean; readonly values: readonly NamedValue[] };
   /**

@@ -1,6 +1,6 @@
 /** Lays out the columns, lanes and rows of a run, in pixels. */
 
-import { groupBy } from "../../../../base/support/index.ts";
+import { groupBy, shorten } from "../../../../base/support/index.ts";
 import { wrap } from "../../../../output/report/index.ts";
 import type { MessageData, RunData, StepData } from "../../../../output/view/run/index.ts";
 import { maxLength, sum } from "./lists.ts";
@@ -8,6 +8,8 @@ import { type Column, proseColumns, wrappedColumn } from "./prose-columns.ts";
 
 interface LayoutOptions {
   readonly width: number;
+  /** The height of the pane. If it is too low for `minStepsInView`, rows list only their first changes. */
+  readonly height?: number;
   /** The width of a character. */
   readonly ch: number;
   readonly isPhone?: boolean;
@@ -49,6 +51,7 @@ export interface Sheet {
 
 export const headHeight = 28;
 export const lineHeight = 18;
+export const changesHeading = "what changed";
 /**
  * The preferred distance between two lanes, to fit message names. With more than four lanes it is smaller, since names
  * then cross lanes anyway.
@@ -58,6 +61,9 @@ const namedGap = 160;
 const minProse = 48;
 /** Statements name their source in a column only if this many characters are left. */
 const roomyProse = 72;
+const minStepsInView = 8;
+/** The space between the last row and the end of the sheet. */
+const footHeight = 32;
 
 export const laneOf = ({ process, lane = process }: StepData): string => lane;
 
@@ -109,6 +115,14 @@ const changeLines = (changes: readonly string[], maxCharacters: number): string[
     return atArrow.length <= filled.length ? atArrow : filled;
   });
 
+/** Lists the first changes that fit in `maxLines`, and an ellipsis for the others. */
+function firstChangeLines(changes: readonly string[], maxCharacters: number, maxLines: number): string[] {
+  const all = changeLines(changes, maxCharacters);
+  if (all.length <= maxLines) return all;
+  const kept = maxLines === 1 ? wrapParts(changes, maxCharacters - 2, " · ").slice(0, 1) : all.slice(0, maxLines);
+  return kept.with(-1, shorten(`${kept.at(-1)} …`, maxCharacters));
+}
+
 /** Assigns a line of its row to each forged message, so that those to one receiver do not hide each other. */
 export function forgeryLines(messages: readonly MessageData[]): ReadonlyMap<MessageData, number> {
   const groups = groupBy(
@@ -147,11 +161,27 @@ function rowsOf(
   return { rows, forever, bottom: top + (run.layout === "statements" ? 28 : 20) };
 }
 
+/** Computes the layout, with as many lines of changes in a row as leave `minStepsInView` steps in view. */
+export function measure(run: RunData, options: LayoutOptions): Sheet {
+  const { height = Infinity, isPhone } = options;
+  const fits = ({ rows }: Sheet) =>
+    rows.every((row, at) => {
+      const first = rows[Math.max(Math.min(at, 1), at + 1 - minStepsInView)]!;
+      return row.top + row.height - first.top <= height - headHeight - footHeight;
+    });
+  let sheet = layOut(run, options, Infinity);
+  // The changes in a run of code are its subject, and no panel repeats them.
+  if (isPhone || run.layout || run.steps.some(({ state }) => state.groups.length === 0)) return sheet;
+  for (const maxLines of [4, 3, 2, 1]) if (!fits(sheet)) sheet = layOut(run, options, maxLines);
+  return sheet;
+}
+
 /**
- * Computes the layout. The lanes get their minimum width first, then the column of changes gets up to 72 characters,
- * and the lanes get the rest. In a run with statements, the text gets the rest.
+ * The lanes get their minimum width first, then the column of changes gets up to 72 characters, and the lanes get the
+ * rest. In a run with statements, the text gets the rest.
  */
-export function measure(run: RunData, { width, ch, isPhone, watched = [], watchedLines = [] }: LayoutOptions): Sheet {
+function layOut(run: RunData, options: LayoutOptions, maxLines: number): Sheet {
+  const { width, ch, isPhone, watched = [], watchedLines = [] } = options;
   const names = run.lanes.flatMap(({ members }) => members);
   const hasStatements = run.layout === "statements";
   const needs = names.map((name) => Math.max(hasStatements ? 36 : 30, laneHeading(name).length * ch + 10));
@@ -187,9 +217,11 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [], watche
     columns.push(...column(run, "action", forAction, actionLines));
     // Labels of messages give way to a long name of a variable.
     const longestWord = maxLength(run.steps.flatMap(({ changes }) => changes.flatMap((change) => change.split(" "))));
-    const forWords = Math.min(32, longestWord, charactersLeft(sum(needs)));
+    const forWords = Math.min(maxLines === 1 ? 36 : Math.min(32, longestWord), charactersLeft(sum(needs)));
     const maxCharacters = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, forWords, charactersLeft(wanted)));
-    columns.push(...column(run, "what changed", maxCharacters, ({ changes }) => changeLines(changes, maxCharacters)));
+    const linesOf = ({ changes, fails }: StepData) =>
+      firstChangeLines(changes, maxCharacters, fails ? Infinity : maxLines);
+    columns.push(...column(run, changesHeading, maxCharacters, linesOf));
   }
 
   const widths = columns.map(widthOf);

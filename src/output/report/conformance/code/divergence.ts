@@ -134,8 +134,8 @@ export function codeStepLines(
   };
   const barWidth = rows.some(({ overlap }) => overlap) ? 14 : 0;
   const maxWidth = barWidth + (eventWidth ?? (width >= 110 ? 60 : actionsHeading ? 26 : 30));
-  const steps = withBars(rows).map(({ number, who, what, actions, changes, sent }, at): Step => {
-    const bad = isLastBad && at === rows.length - 1 ? paint.bad : undefined;
+  const steps = withBars(rows).map(({ number, who, what, actions, changes, sent, overlap, fails }, at): Step => {
+    const bad = isLastBad && (overlap ? fails : at === rows.length - 1) ? paint.bad : undefined;
     const matched = { text: `${actionsHeading}: ${actions.join(", ")}`, paint: bad ?? paint.faint };
     const isCompared = bad && actionsHeading === "model";
     return {
