@@ -3,7 +3,6 @@
  * any path that follows all the lines.
  */
 
-import type { Property } from "../../language/ir/index.ts";
 import {
   asSearchable,
   exceedsCapacity,
@@ -25,7 +24,8 @@ export interface ScenarioChecks {
 }
 
 export interface ScenarioViolation {
-  readonly kind: Finding["kind"];
+  /** `error` is a step that fails, and `undefined` a property that causes a model error. */
+  readonly kind: Finding["kind"] | "undefined";
   /** The name of a property, `deadlock`, or the message of a failed step. */
   readonly name: string;
   /** The number of steps after which it first shows. */
@@ -59,18 +59,23 @@ export function violationsOf(
   const found: ScenarioViolation[] = [];
   const add = (name: string, finding: NonNullable<ScenarioViolation["finding"]>): void => {
     const { trace } = finding;
-    const step = trace.steps.length + (finding.kind === "error" ? 1 : 0);
+    const kind = finding.kind === "error" && !finding.label ? "undefined" : finding.kind;
+    const step = trace.steps.length + (kind === "error" ? 1 : 0);
     const isWithinConstraints = Array.from({ length: step }).every((_, at) => is(true, inside(stateAt(trace, at))));
-    found.push({ kind: finding.kind, name, step, isWithinConstraints, finding });
+    found.push({ kind, name, step, isWithinConstraints, finding });
   };
-  const violates = (property: Property, { state, arrival }: Visit): boolean =>
-    property.kind !== "reachable" &&
-    (property.kind !== "step invariant" || arrival !== undefined) &&
-    is(false, machine.property(property, state, arrival?.from));
-  for (const property of machine.model.properties) {
-    const visit = visits.find((one) => violates(property, one));
-    if (visit) add(property.name, { kind: "violated", property, trace: paths.traceTo(visit.state) });
-  }
+  for (const property of machine.model.properties.filter(({ kind }) => kind !== "reachable"))
+    for (const { state, arrival } of visits) {
+      if (property.kind === "step invariant" && !arrival) continue;
+      const result = machine.property(property, state, arrival?.from);
+      if ("value" in result ? result.value : isEvaluatorLimit(result.failure)) continue;
+      const trace = paths.traceTo(state);
+      add(
+        property.name,
+        "value" in result ? { kind: "violated", property, trace } : { kind: "error", failure: result.failure, trace },
+      );
+      break;
+    }
   // The invariants among these use `canReach`, which only a search can decide.
   const temporal = machine.model.behaviours.properties.filter(
     ({ kind }) => kind !== "possible" && kind !== "invariant",

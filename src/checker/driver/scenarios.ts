@@ -5,6 +5,7 @@ import { expectedViolations, expectsFailure, type Run, type Scenario, scenariosO
 import type { Setting } from "../../language/syntax/index.ts";
 import { type RunResult, runScenario, type ScenarioViolation, type Verdict } from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
+import { withUnusedPartsAsNotes } from "./run-warnings.ts";
 import { scenarioHeading } from "./scenario-text.ts";
 import { checksProperty, isJob, type Job, override, selectModel } from "./selection.ts";
 import { withFindings } from "./walks-at-limit.ts";
@@ -55,7 +56,7 @@ export function judgeScenario(
   const isExpected = ({ kind, name }: ScenarioViolation): boolean =>
     kind === "deadlock"
       ? configuration.outcomes.some((outcome) => outcome.kind === "deadlocks")
-      : (expectedViolations(configuration) ?? []).includes(name);
+      : kind !== "undefined" && (expectedViolations(configuration) ?? []).includes(name);
   const violations = (result.violations ?? []).filter(({ kind }) => kind !== "error");
   // As in its search, a configuration without `checks` counts no other property once it has an expected violation.
   if (!configuration.checks && violations.some(isExpected)) return result;
@@ -64,17 +65,33 @@ export function judgeScenario(
   if (!first && result.partialCut && !violations.some(isExpected))
     return { ...result, failure: result.partialCut, isCut: true };
   if (!first || (result.failure && !result.isCut)) return result;
-  const outcome = first.kind === "deadlock" ? "deadlocks" : `violates ${first.name}`;
-  const failure: Diagnostic = {
+  return { ...result, failure: violationError(run, first, job), unexpected: first.kind, isCut: undefined };
+}
+
+function violationError(
+  run: Run,
+  { kind, name, step, finding }: ScenarioViolation,
+  { configuration }: Job,
+): Diagnostic {
+  const when = step === 0 ? "in the initial state" : `at step ${step}`;
+  if (finding?.kind === "error") {
+    const { span, message } = finding.failure;
+    return { rule: "scenario", span, message: `run ${run.name}: ${name} cannot be evaluated ${when}: ${message}` };
+  }
+  const outcome = kind === "deadlock" ? "deadlocks" : `violates ${name}`;
+  return {
     rule: "scenario",
     span: run.span,
-    message: `run ${run.name} ${outcome} ${first.step === 0 ? "in the initial state" : `at step ${first.step}`}`,
+    message: `run ${run.name} ${outcome} ${when}`,
     hint: expectsFailure(configuration)
       ? `\`check ${configuration.name}\` expects another violation; add this one to its \`expect\` clause if it is known too`
       : `if it shows a known bug, declare \`check bug { … } expect ${outcome}\`, and write \`run ${run.name} in bug\``,
   };
-  return { ...result, failure, unexpected: first.kind, isCut: undefined };
 }
+
+/** The warnings of a scenario that runs without a search. `job` is the one from which it was selected. */
+export const scenarioWarnings = (job: Job, selected: SelectedScenario): readonly Diagnostic[] =>
+  [job, selected.job].flatMap((one) => withUnusedPartsAsNotes(one.warnings, one));
 
 /** Runs the scenarios of a job. One with other settings gets no traces, since they would not fit `machine`. */
 export function runScenariosOf(job: Job, machine: Machine): readonly RunResult[] {

@@ -9,6 +9,8 @@ import {
   diagnosticText,
   footnoteLines,
   formatCounterexample,
+  omissionNotes,
+  omissionsOfScenario,
   scenarioOutcomeText,
   verdictMark,
   violationNotes,
@@ -21,7 +23,7 @@ export function runNamedScenario(
   selected: SelectedScenario,
   request: CheckRequest,
   context: CommandContext,
-): { readonly check: Checked; readonly result: RunResult } {
+): { readonly checks: readonly Checked[]; readonly result: RunResult } {
   const { job } = selected;
   const { paint, print, width } = context;
   const machine = createMachine(job.model);
@@ -41,9 +43,14 @@ export function runNamedScenario(
   const note = finding
     ? !showsTrace && "to see the steps and the cause, add `--trace changes`"
     : !failure && "its steps violate no checked property";
-  if (note && !request.json && !request.quiet) print(paint.faint(`  ${note}`));
+  const omitted = omissionsOfScenario(job, result);
+  if (!request.json && !request.quiet) {
+    if (note) print(paint.faint(`  ${note}`));
+    const notes = omissionNotes(omitted).map((text) => ({ text, style: "warning" as const }));
+    for (const line of footnoteLines(notes, paint, width)) print(line);
+  }
   context.listener?.({ kind: "scenario", ...selected });
-  return { check, result };
+  return { checks: [check, ...omitted], result };
 }
 
 export function reportScenario(

@@ -6,10 +6,10 @@ import {
   givenSettingTexts,
   type Job,
   parseSettings,
+  scenarioWarnings,
   selectScenario,
   settingsByFlag,
   uniqueDiagnostics,
-  withUnusedPartsAsNotes,
 } from "../../../checker/driver/index.ts";
 import {
   checkedDiagnostic,
@@ -42,7 +42,6 @@ function runNamedScenarios(request: CheckRequest, context: CommandContext): Exit
     if ("diagnostics" in found) return refuse(...found.diagnostics);
     jobs.push(...found.jobs);
   }
-  context.warn(jobs.flatMap((job) => withUnusedPartsAsNotes(job.warnings, job)));
   const names = jobs.flatMap((job) => declaredScenarios(job).map(({ name }) => name));
   const unknown = wanted.filter((name) => !names.includes(name));
   if (unknown.length > 0) return refuse(...unknown.map((name) => unknownScenario(name, names)));
@@ -51,12 +50,12 @@ function runNamedScenarios(request: CheckRequest, context: CommandContext): Exit
       .filter(({ name }) => wanted.includes(name))
       // A configuration on the command line replaces all that the scenario declares.
       .flatMap((own) => request.config?.map((configuration) => ({ ...own, configuration, settings: [] })) ?? own)
-      .map((scenario) => selectScenario(job, scenario, given.value)),
+      .map((scenario) => ({ from: job, ...selectScenario(job, scenario, given.value) })),
   );
   const errors = uniqueDiagnostics(selected.flatMap(({ diagnostics }) => diagnostics));
   if (errors.length > 0) return refuse(...errors);
-  const results = selected.map(({ value }) => {
-    context.warn(withUnusedPartsAsNotes(value!.job.warnings, value!.job));
+  const results = selected.map(({ from, value }) => {
+    context.warn(scenarioWarnings(from, value!));
     return { job: value!.job, ...runNamedScenario(value!, request, context) };
   });
   const traces = results.flatMap(({ job, result }) =>
@@ -73,7 +72,7 @@ function runNamedScenarios(request: CheckRequest, context: CommandContext): Exit
   return conclude(request, context, {
     strict: request.strict,
     checks: [
-      ...results.map(({ check }) => check),
+      ...results.flatMap(({ checks }) => checks),
       ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage)),
     ],
     json: (conclusion) => jsonDocument([], [], conclusion, { scenarios }),

@@ -14,11 +14,11 @@ import {
   parseSettings,
   profile,
   replaySavedTrace,
+  scenarioWarnings,
   selectScenario,
   sizeSetting,
   violatedTrial,
   withSettings,
-  withUnusedPartsAsNotes,
 } from "../../../checker/driver/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
 import { type FamilySummary, judgeWarnings, WarningCollector } from "../../../output/report/index.ts";
@@ -63,22 +63,24 @@ export async function checkTarget(
   library: TextLibrary,
   world: CheckerEnvironment,
 ): Promise<Phase<CheckedTarget>> {
-  const { path, limits, overrides = {}, trace } = order;
+  const { path, limits, trace } = order;
   if (trace && target?.kind === "trace") {
     const { value: subject, diagnostics } = replaySavedTrace(trace, path, library, {
-      ...overrides,
+      ...order.overrides,
       config: trace.config,
     });
     return { value: subject && { live: liveSavedTrace(trace.name, subject), subject }, diagnostics };
   }
-  const { set = [], fault = [] } = overrides;
+  const { set = [], fault = [] } = order.overrides ?? {};
   const { value: given, diagnostics: invalid } = parseSettings(set, fault);
   if (!given) return { diagnostics: invalid };
   const names = { model: target && [target.model], config: target?.kind === "check" ? [target.name] : undefined };
   const settings = { ...defaultCheckSettings, ...limits, ...names };
   const watch = new Supervisor(world);
   try {
-    const selection = selectChecks({ paths: [path], library, overrides: given, families: true }, settings, watch);
+    // As on the command line, the settings of a scenario apply to its own configuration only.
+    const overrides = target?.kind === "run" ? [] : given;
+    const selection = selectChecks({ paths: [path], library, overrides, families: true }, settings, watch);
     const errors = [...selection.errors, ...selection.refusals];
     const diagnostics =
       errors.length > 0 ? errors : reportableDiagnostics(library.diagnostics, theoryErrors(path, library));
@@ -89,7 +91,8 @@ export async function checkTarget(
     const scenario = selectScenario(job, declaredScenarios(job).find(({ name }) => name === target.name)!, given);
     if (!scenario.value) return { diagnostics: scenario.diagnostics };
     const { live, machine } = executeScenario(scenario.value);
-    const { warnings, failing } = judgeWarnings([], withUnusedPartsAsNotes(job.warnings, job), settings);
+    const own = new WarningCollector().add(scenarioWarnings(job, scenario.value));
+    const { warnings, failing } = judgeWarnings([], own, settings);
     return {
       value: { live: withWarnings(live, warnings, failing), subject: { job: scenario.value.job, machine } },
       diagnostics,

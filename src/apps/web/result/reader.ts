@@ -49,13 +49,15 @@ export function createReader() {
   const result = computed(() => results.value[chosen.value.result]);
   const run = computed(() => result.value?.runs[chosen.value.run]);
 
-  /** Opens a run at its end, a lasso at the start of its loop, and a result without `runIndex` at its first finding. */
+  /** Opens a run at its end or its first violation, a lasso at the start of its loop, and a result without `runIndex` at its first finding. */
   const open = (resultIndex: number, runIndex?: number): void =>
     batch(() => {
       const opened = results.value[resultIndex];
       chosen.value = { result: resultIndex, run: runIndex ?? indexOrFirst(opened?.runs ?? [], isFinding) };
       const failing = run.value?.steps.findLastIndex(({ fails }) => fails) ?? -1;
-      step.value = failing >= 0 ? failing : (firstLoopStep(run.value) ?? lastStep(run.value));
+      const violating = run.value?.remarks.length === 0 ? run.value.steps.findIndex((one) => one.violations) : -1;
+      step.value =
+        failing >= 0 ? failing : violating >= 0 ? violating : (firstLoopStep(run.value) ?? lastStep(run.value));
       view.value = runIndex === undefined ? firstView(opened) : "steps";
     });
 

@@ -1,9 +1,9 @@
 /** The result pane: the verdict, and below it the steps, the summary or the state space. */
 import type { ComponentChildren } from "preact";
-import type { LineRange } from "../../../output/view/run/index.ts";
+import type { LineRange, RunData } from "../../../output/view/run/index.ts";
 import { Switch } from "../controls/buttons.tsx";
 import { ShowLocation } from "./components.tsx";
-import type { Reader } from "./reader.ts";
+import { lastStep, type Reader } from "./reader.ts";
 import { StatePanel } from "./state.tsx";
 import { Steps } from "./steps.tsx";
 import { Summary } from "./summary.tsx";
@@ -28,6 +28,23 @@ interface Props {
   readonly levels?: ComponentChildren;
 }
 
+/**
+ * In a scenario, the panel is about what the selected step violates, or else about the next violation. Where the
+ * scenario fails for another reason, its last step has that reason too.
+ */
+function WhyAtStep({ reader, run }: { readonly reader: Reader; readonly run: RunData }) {
+  const step = reader.step.value;
+  const [first, ...others] = run.steps.find(({ violations }, at) => violations && at >= step)?.violations ?? [];
+  if (!first) return <Why reader={reader} run={run} />;
+  const remarks = [
+    ...first.remarks,
+    ...others.flatMap(({ title, place, remarks }) => [{ label: "also", lines: [title], place }, ...remarks]),
+    ...(step === lastStep(run) ? run.remarks : []),
+  ];
+  const steps = first.steps.map(({ formula }, at) => ({ ...run.steps[at]!, formula }));
+  return <Why reader={reader} run={{ ...first, steps, remarks }} />;
+}
+
 function Body({ reader, states, levels, onTakeOver }: Props) {
   const [result, run, view] = [reader.result.value, reader.run.value, reader.view.value];
   if (view === "states" && states) return states;
@@ -43,7 +60,7 @@ function Body({ reader, states, levels, onTakeOver }: Props) {
       <Steps reader={reader} run={run} />
       <div class={run.layout === "statements" ? "dock fitted low" : run.layout === "calls" ? "dock fitted" : "dock"}>
         <StatePanel run={run} step={reader.step} onTakeOver={onTakeOver} />
-        <Why reader={reader} run={run} />
+        <WhyAtStep reader={reader} run={run} />
       </div>
     </>
   );

@@ -87,7 +87,7 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
     // biome-ignore lint/a11y: the listbox handles focus and keyboard input
     <div
       id={`step-${index}`}
-      class={data.fails ? "row failing" : "row"}
+      class={data.fails || data.violations ? "row failing" : "row"}
       role="option"
       aria-selected={isSelected}
       aria-posinset={index + 1}

@@ -14,6 +14,11 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
   const view = reader.view.value;
   const run =
     view === "steps" || (view === "states" && reader.run.value?.kind === "finding") ? reader.run.value : undefined;
+  // A passing scenario is the whole result, unless a warning leaves that open.
+  const isOverruled =
+    run?.kind === "scenario" && run.tone === "good" && result.asked.length === 0 && result.tone !== "good";
+  const headed = isOverruled ? undefined : run;
+  const title = headed?.title ?? result.verdict;
   // For a failure, notes that only qualify a success are shown in the summary instead.
   const notes = result.notes.filter(({ tone }) => tone || result.tone !== "bad");
   // For a log or code, a line number without a file name would seem to refer to that log or code.
@@ -25,8 +30,8 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
     <>
       <div class="headline" aria-live="polite">
         <h1>
-          <VerdictSymbol tone={(run ?? result).tone} />
-          {run?.title ?? result.verdict}
+          <VerdictSymbol tone={(headed ?? result).tone} />
+          {title}
         </h1>
         {run?.extent && <span class="soft">{run.extent}</span>}
         <LocationLink place={run?.place}>
@@ -37,7 +42,7 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
         {/* It keeps its space while the status covers it. */}
         <p style={{ visibility: status ? "hidden" : undefined }}>
           <span class="figures">
-            {[...(run && run.title !== result.verdict ? [result.verdict] : []), ...result.figures].join(" · ")}
+            {[...[run?.title, result.verdict].filter((text) => text && text !== title), ...result.figures].join(" · ")}
           </span>
           {Object.entries(counts).map(
             ([name, count]) =>

@@ -182,7 +182,7 @@ export function resultVerdict(
 }
 
 export function checkOfScenario(
-  { name: suite, path: file }: Job,
+  { name: suite, path: file }: Pick<Job, "name" | "path">,
   { run, failure, isCut, unexpected }: RunResult,
 ): Checked {
   const subject = { suite, file, name: `run ${run.name}`, place: failure?.span ?? run.span };
@@ -190,6 +190,7 @@ export function checkOfScenario(
   const reason = failure.message;
   if (isCut) return { ...subject, verdict: "undecided", rule: "scenario", reason };
   if (!unexpected) return { ...subject, verdict: "violated", rule: "scenario", reason, exit: exitCodes.missed };
+  if (unexpected === "undefined") return { ...subject, verdict: "violated", rule: "model-error", reason };
   return {
     ...subject,
     verdict: "violated",

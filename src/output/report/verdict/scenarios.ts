@@ -12,10 +12,15 @@ export function violationsText(result: RunResult): string {
       ? "in the initial state"
       : `at step ${step}${isWithinConstraints ? "" : " (beyond the `constraint` of the search)"}`;
   const all = violationsOf(result);
-  const properties = all.filter(({ kind }) => kind !== "deadlock").map((one) => `${one.name} ${at(one)}`);
-  const deadlocks = all.filter(({ kind }) => kind === "deadlock").map((one) => `deadlocks ${at(one)}`);
-  return [...(properties.length > 0 ? [`violates ${properties.join(", ")}`] : []), ...deadlocks].join(", and ");
+  const isOther = ({ kind }: ScenarioViolation): boolean => kind === "deadlock" || kind === "undefined";
+  const properties = all.filter((one) => !isOther(one)).map((one) => `${one.name} ${at(one)}`);
+  const others = all.filter(isOther).map((one) => `${violationText(one)} ${at(one)}`);
+  return [...(properties.length > 0 ? [`violates ${properties.join(", ")}`] : []), ...others].join(", and ");
 }
+
+/** Returns `violates Agreement`, `deadlocks`, or `has a model error in Agreement`. */
+export const violationText = ({ kind, name }: ScenarioViolation): string =>
+  kind === "deadlock" ? "deadlocks" : kind === "undefined" ? `has a model error in ${name}` : `violates ${name}`;
 
 export const scenarioOutcomeText = ({ failure, isCut }: RunResult): string =>
   isCut ? "is inconclusive" : failure ? "failed" : "passed";

@@ -1,6 +1,6 @@
 /** What the check of one configuration leaves out: the model's own omissions, and those of its search. */
 
-import type { Verdict } from "../../../checker/counterexample/index.ts";
+import type { RunResult, Verdict } from "../../../checker/counterexample/index.ts";
 import {
   checksProperty,
   type Family,
@@ -15,6 +15,19 @@ import { plural } from "../text/numbers.ts";
 import { raisedText } from "./growth-checks.ts";
 import { exclusionReasons, modelOmissions } from "./model-omissions.ts";
 
+function omissionsOfJob(job: Job): readonly Checked[] {
+  const suite = { suite: job.name, file: job.path };
+  const { excluded } = job.model;
+  return [
+    ...omissions(suite, [excluded && !checksProperty("deadlock", job) && ["deadlock", exclusionReasons[excluded.by]]]),
+    ...modelOmissions(job.model, suite),
+  ];
+}
+
+/** What a scenario that runs without a search leaves out, unless it has failed. */
+export const omissionsOfScenario = (job: Job, { failure, isCut }: RunResult): readonly Checked[] =>
+  failure && !isCut ? [] : omissionsOfJob(job);
+
 export function omissionsOfResult({ job, verdict, simulation, expectation, growth }: JobResult): readonly Checked[] {
   const suite = { suite: job.name, file: job.path };
   const isViolated = verdict.findings.length > 0;
@@ -28,8 +41,7 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
       .map((one) => ({ ...one, name: `${one.name} for ${raisedText(trial)}`, label: undefined })),
   );
   return [
-    ...omissions(suite, [excluded && !checksProperty("deadlock", job) && ["deadlock", exclusionReasons[excluded.by]]]),
-    ...modelOmissions({ ...job.model, excluded }, suite),
+    ...omissionsOfJob({ ...job, model: { ...job.model, excluded } }),
     ...own,
     ...atLargerSizes,
     ...omissions(suite, [

@@ -1,8 +1,17 @@
 /** Converts findings and scenarios to runs for the web UI, with the same content as their text reports. */
 
-import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
+import { explainFinding, type Finding, type RunResult, type Trace } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
-import { briefExplanation, extentText, remarksOf, scenarioOutcomeText, violationsText } from "../../report/index.ts";
+import {
+  briefExplanation,
+  checkOfScenario,
+  extentText,
+  remarksOf,
+  scenarioOutcomeText,
+  verdictTone,
+  violationsText,
+  violationText,
+} from "../../report/index.ts";
 import { emptyRun } from "./blank.ts";
 import type { LiveRun, RemarkData, RunData } from "./data.ts";
 import { withFormula } from "./formula.ts";
@@ -41,30 +50,42 @@ export function liveFinding(
   return { ...run, data };
 }
 
-export function liveScenario(result: RunResult, machine: Machine): LiveRun {
+/**
+ * Converts a scenario, with each violation at its step. If its lines match several behaviours, a violation in another
+ * one than the drawn one follows as a run of its own.
+ */
+export function liveScenario(result: RunResult, machine: Machine): readonly [LiveRun, ...LiveRun[]] {
   const {
     run: { name, span },
     failure,
     trace,
-    violations,
+    violations = [],
   } = result;
   const violates = violationsText(result);
   const title = `run ${name} ${scenarioOutcomeText(result)}${violates && `, and ${violates}`}`;
-  const finding = failure && !result.unexpected ? undefined : violations?.[0]?.finding;
   const run = trace ? liveTrace(trace, machine, title) : withoutSteps(title);
-  const property = finding?.kind === "violated" ? finding.property : undefined;
-  const { message: why, expected, found, hint } = failure ?? {};
+  const found = violations.flatMap((one) =>
+    one.finding && one.kind !== "error" ? { ...one, live: liveFinding(one.finding, machine, false) } : [],
+  );
+  const drawn = found.filter(({ finding }) => trace && isPrefix(finding!.trace, trace));
+  const { message: why, expected, found: actual, hint } = failure ?? {};
   const data: RunData = {
-    ...(property ? withFormula(run.data, trace!, property, machine) : run.data),
+    ...run.data,
     kind: "scenario",
-    tone: failure && !result.isCut ? "bad" : failure || violates ? "open" : "good",
+    tone: verdictTone([checkOfScenario({ name, path: machine.model.path }, result)]),
     place: lineRange(failure?.span ?? span),
-    remarks: finding
-      ? liveFinding(finding, machine, false).data.remarks
-      : labelledLines({ why, expected, found, hint }),
+    remarks: result.unexpected && drawn.length > 0 ? [] : labelledLines({ why, expected, found: actual, hint }),
+    steps: run.data.steps.map((step, at) => {
+      const own = drawn.filter((one) => one.step === at);
+      const changes = [...step.changes, ...own.map((one) => `✗ ${violationText(one)}`)];
+      return own.length === 0 ? step : { ...step, changes, violations: own.map(({ live }) => live.data) };
+    }),
   };
-  return { ...run, data };
+  return [{ ...run, data }, ...found.filter((one) => !drawn.includes(one)).map(({ live }) => live)];
 }
+
+const isPrefix = (prefix: Trace, { initial, steps }: Trace): boolean =>
+  prefix.initial === initial && prefix.steps.every((step, at) => step === steps[at]);
 
 const withoutSteps = (title: string): LiveRun => ({
   data: { ...emptyRun, title },

@@ -155,6 +155,8 @@ export interface StepData {
   readonly sides?: readonly (readonly string[])[];
   /** Marks the offending step: it fails partway, the model cannot take it, or it cannot be linearized. */
   readonly fails?: boolean;
+  /** In a scenario: the counterexamples that end with this step, one for each property that it is the first to violate. */
+  readonly violations?: readonly RunData[];
   /** The changed variables, or for the initial state, the choices made. */
   readonly changes: readonly string[];
   /** Messages as text, such as `received Copy{version: 1} from primary`, including client invocations and responses. */

@@ -102,7 +102,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       ...[...verdict.findings, ...witnessesOf(result)].map((one) => liveFinding(one, machine, shortest, options.again)),
       ...result.runs
         .filter((one) => one.failure || !options.failedScenariosOnly)
-        .map((one) => liveScenario(one, machine)),
+        .flatMap((one) => liveScenario(one, machine)),
     ],
     filesIn(lineRange(job.configuration.span)),
   );
