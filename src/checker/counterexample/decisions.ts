@@ -50,8 +50,8 @@ export interface StepDecisions {
   readonly isPartial: boolean;
 }
 
-/** `parts` applies to each expression, and `value` is in characters. */
-const limits = { decisions: 40, parts: 200, value: 100 };
+/** `parts` and `operands` apply to each expression, and `value` is in characters. */
+const limits = { decisions: 40, parts: 200, operands: 8, value: 100 };
 
 /** A decision, with the definitions of the locals that decide it. */
 interface Explained {
@@ -343,8 +343,22 @@ class StepExplainer {
     const soFar = { state, assignments: this.#assignments.slice(0, assigned) };
     const writes = writesBefore(sources, soFar, this.#trace, this.#step, this.#machine);
     const text = process === this.#label.self ? fact : `${process}: ${fact}`;
+    // A definition with a compound value is listed without its operands.
+    const show = valueFormatter(this.#machine);
+    const words = new Set([fact, ...details].join(" ").split(/[^\p{L}\p{N}_]+/u));
+    const operands = sources.flatMap(({ of, isOld }) => {
+      if (isOld || !("variable" in of) || of.variable.role !== "field" || words.has(of.variable.name)) return [];
+      const { variable, owner } = of;
+      return `${owner ? `${owner}.` : ""}${variable.name} = ${abbreviate(show(state.get(variable, owner), variable.type), limits.value)}`;
+    });
     return {
-      decision: { kind, text, span, details, origins: { writes, forged: [] } },
+      decision: {
+        kind,
+        text,
+        span,
+        details: [...details, ...[...new Set(operands)].slice(0, limits.operands)],
+        origins: { writes, forged: [] },
+      },
       uses: [...definitions].flatMap(([id, definition]) =>
         parts.some(({ expression }) => mentions(expression, new Set([id]))) ? definition : [],
       ),

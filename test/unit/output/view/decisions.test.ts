@@ -121,7 +121,7 @@ test.each([
   [
     "a `match` expression",
     "z := match some { Some(k): if k > 1 then k else 0, None: 0 }",
-    ["match some is Some(2) | step 1 wrote x", "if k > 1 is true | 2 > 1"],
+    [`match some is Some(2) | ${x}`, "if k > 1 is true | 2 > 1"],
   ],
   ["the filter of a loop", "for i in 1..3 where i > x { z := i }", [`for i in 1..3 where i > x, which is {3} | ${x}`]],
   [
