@@ -1,7 +1,7 @@
 /** The playground links of releases still open, with the text that they were made from. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { readLink, unpackTexts, validateVersion } from "../../src/apps/web/app/link.ts";
+import { readLink, unpackContent, validateVersion } from "../../src/apps/web/app/link.ts";
 import { createSession } from "../e2e/docs/session.ts";
 import { fixtures, releasesWith } from "./fixtures.ts";
 
@@ -12,7 +12,9 @@ it("opens a link of a2a68938 with a model and the file that it uses", async () =
   expect(link).toMatchObject({ file: "models/mine.spec", check: "Mine.forgetful", at: "2" });
   expect(validateVersion(link)).toBeUndefined();
   const files = ["models/mine.spec", "models/block.spec"];
-  expect(await unpackTexts(link)).toEqual(new Map(files.map((file) => [file, textOf(`a2a68938/${file}`)])));
+  expect(await unpackContent(link)).toEqual({
+    files: new Map(files.map((file) => [file, textOf(`a2a68938/${file}`)])),
+  });
 });
 
 it("a link of a2a68938 without a text still names a check of a bundled model", { tags: "slow" }, async () => {
@@ -38,5 +40,16 @@ it.each(releasesWith("links/faults.txt"))("opens a link of %s", async (release) 
   const link = readLink(textOf(`${release}/links/faults.txt`).trim());
   expect(link).toMatchObject({ file: "faults.spec", check: "Never.default", at: "1" });
   expect(validateVersion(link)).toBeUndefined();
-  expect(await unpackTexts(link)).toEqual(new Map([["faults.spec", textOf("7ab3765/links/faults.spec")]]));
+  expect(await unpackContent(link)).toEqual({ files: new Map([["faults.spec", textOf("7ab3765/links/faults.spec")]]) });
+});
+
+it("opens a link of version 2, with its settings and its trace", async () => {
+  const link = readLink(textOf("next/links/trace.txt").trim());
+  expect(link).toMatchObject({ v: "2", file: "stock.spec", check: "saved trace", at: "4" });
+  expect(validateVersion(link)).toBeUndefined();
+  expect(await unpackContent(link)).toMatchObject({
+    files: new Map([["stock.spec", expect.stringContaining("model Stock")]]),
+    overrides: { set: ["ChecksAgain=False"] },
+    trace: { name: "stock.itf.json", model: "Stock", text: expect.stringContaining("NoOversell") },
+  });
 });

@@ -2,7 +2,13 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { maxRequestBytes } from "../../../src/apps/mcp/request-lines.ts";
-import { exceededLimit, maxLinkBytes, maxLinkFiles, packTexts, unpackTexts } from "../../../src/apps/web/app/link.ts";
+import {
+  exceededLimit,
+  maxLinkBytes,
+  maxLinkFiles,
+  packContent,
+  unpackContent,
+} from "../../../src/apps/web/app/link.ts";
 import { maxCells } from "../../../src/checker/engine/limits.ts";
 import { maxLoadClients } from "../../../src/conformance/cluster/clients/load-arguments.ts";
 import { maxValueSize } from "../../../src/conformance/cluster/network/channel.ts";
@@ -55,8 +61,8 @@ it.each([
   [0, undefined],
   [1, "1 MB"],
 ])("a link is offered exactly if it can be opened: %i bytes over the limit", async (excess, limit) => {
-  const files = new Map([["a", "x".repeat(maxLinkBytes - '[["a",""]]'.length + excess)]]);
-  expect(exceededLimit(files)).toBe(limit);
-  const opened = await unpackTexts({ file: "a", text: await packTexts(files) });
+  const files = new Map([["a", "x".repeat(maxLinkBytes - '{"files":[["a",""]]}'.length + excess)]]);
+  expect(exceededLimit({ files })).toBe(limit);
+  const opened = await unpackContent({ v: "2", file: "a", text: await packContent({ files }) });
   expect(typeof opened).toBe(limit ? "string" : "object");
 });

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { packTexts, writeLink } from "../../../src/apps/web/app/link.ts";
+import { linkVersion, packContent, writeLink } from "../../../src/apps/web/app/link.ts";
 import { accessibilityViolations, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";
 
@@ -30,7 +30,7 @@ const button = (name: string) => page.getByRole("button", { name, exact: true })
 const choose = (label: string, value: string) => page.getByLabel(label, { exact: true }).selectOption(value);
 const visit = (fragment: string) => page.goto(site.address + fragment);
 const linkTo = async (text: string, file = "theirs.spec") =>
-  writeLink({ file, text: await packTexts(new Map([[file, text]])) });
+  writeLink({ file, v: linkVersion, text: await packContent({ files: new Map([[file, text]]) }) });
 
 async function press(...keys: string[]) {
   for (const key of keys) await page.keyboard.press(key);

@@ -3,7 +3,7 @@
 // @module-tag slow
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { packTexts } from "../../../src/apps/web/app/link.ts";
+import { packContent } from "../../../src/apps/web/app/link.ts";
 import { flawed } from "../../unit/output/view/space-models.ts";
 import { accessibilityViolations, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";
@@ -36,7 +36,7 @@ describe("the state space view", () => {
     await page.goto(`${site.address}#file=${link}`);
   }
   async function openText(text: string) {
-    await open(`m.spec&at=states&text=${await packTexts(new Map([["m.spec", text]]))}`);
+    await open(`m.spec&at=states&v=2&text=${await packContent({ files: new Map([["m.spec", text]]) })}`);
     await push("Run this model");
   }
   async function group(expression: string) {

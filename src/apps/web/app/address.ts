@@ -1,7 +1,16 @@
 /** Keeps the URL in sync with the open model, check and step, and opens whatever a URL describes. */
 import { computed, effect } from "@preact/signals";
 import { type NoVerdict, savedTraceKey } from "../checking/protocol.ts";
-import { exceededLimit, linkVersion, packTexts, readLink, unpackTexts, validateVersion, writeLink } from "./link.ts";
+import {
+  exceededLimit,
+  type LinkContent,
+  linkVersion,
+  packContent,
+  readLink,
+  unpackContent,
+  validateVersion,
+  writeLink,
+} from "./link.ts";
 import type { LiveCheck } from "./live-check.ts";
 import { tab } from "./tab.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
@@ -12,10 +21,23 @@ const delay = 150;
 
 export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   const { model, files, site } = workspace;
-  const openTexts = computed(() => new Map(live.paths.value.map((path) => [path, files.value.get(path) ?? ""])));
-  const packed = computed(() => packTexts(openTexts.value));
-  const place = computed(() => ({ file: model.value.path, check: live.target.value, at: live.place.value }));
-  const needsText = computed(() => model.value.project !== siteProject || live.paths.value.some(workspace.isEdited));
+  const content = computed((): LinkContent => {
+    const { overrides, trace } = workspace.given.value;
+    return {
+      files: new Map(live.inputs.value.map((path) => [path, files.value.get(path) ?? ""])),
+      overrides,
+      trace: live.target.value === savedTraceKey ? trace : undefined,
+      watched: live.watched.value,
+    };
+  });
+  const packed = computed(() => packContent(content.value));
+  const place = computed(() => ({ file: model.value.path, ...live.place.value }));
+  const needsText = computed(() => {
+    const { overrides, trace } = content.value;
+    return (
+      model.value.project !== siteProject || live.paths.value.some(workspace.isEdited) || Boolean(overrides ?? trace)
+    );
+  });
   const fragment = async (withText: boolean) =>
     writeLink({ ...place.value, v: linkVersion, text: withText ? await packed.value : "" });
   /** The URL fragment as last read or written here. */
@@ -36,12 +58,12 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   async function openFromUrl(notice?: NoVerdict, isReload = false): Promise<void> {
     const { hash } = location;
     const link = readLink(hash);
-    const { file, check: target, at } = link;
+    const { file, check: target, at, saw } = link;
     const own = ownModel(isReload);
     tab.set("address", { href: location.href, model: own });
-    const texts = own
+    const received = own
       ? undefined
-      : (validateVersion(link) ?? (link.text === undefined ? undefined : await unpackTexts(link)));
+      : (validateVersion(link) ?? (link.text === undefined ? undefined : await unpackContent(link)));
     if (hash !== location.hash) return;
     known = hash;
     const { path, config, trace } = site.value.opened ?? { path: firstExample };
@@ -50,11 +72,12 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
     const refuse = (why: string) =>
       openFirst({ title: "This link cannot be opened", detail: `${why} Opened ${path} instead.` });
     if (own) live.open(own, { target, at, notice });
-    else if (typeof texts === "string") refuse(texts);
+    else if (typeof received === "string") refuse(received);
     else if (file === undefined) openFirst();
-    else if (texts) live.open(workspace.addLink({ path: file, files: texts }), { target, at });
+    else if (received)
+      live.open(workspace.addLink(file, received), { target, at, watched: received.watched, sender: { saw } });
     else if (workspace.siteFiles.value.has(file))
-      live.open({ project: siteProject, path: file }, { target, at, notice });
+      live.open({ project: siteProject, path: file }, { target, at, notice, sender: { saw } });
     else refuse("It contains no model text and does not name a model of this site.");
   }
 
@@ -86,7 +109,9 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
     },
     /** Returns a permalink. It always includes the text, so it stays valid when the site's files change. */
     async link(): Promise<string> {
-      const limit = exceededLimit(openTexts.value);
+      await live.surveyed();
+      if (!content.value.files.has(model.value.path)) throw new RangeError("The file no longer exists");
+      const limit = exceededLimit(content.value);
       if (limit) throw new RangeError(`A link is limited to ${limit}`);
       return new URL(await fragment(true), location.href).href;
     },

@@ -56,9 +56,12 @@ function modelsOf({ site, siteFiles, projects }: OpenFiles): readonly (Entry & O
   const others = [...siteFiles.value.keys()]
     .filter((path) => !own.has(path))
     .map((path) => entry(/^examples(?=\/)|^.*(?=\/)/.exec(path)?.[0] ?? "yours", siteProject, path));
+  const orphans =
+    projects.value.get(siteProject)?.drafts.filter(([path]) => !siteFiles.value.has(path) && !own.has(path)) ?? [];
   return [
     ...[...own].map((path) => entry("yours", siteProject, path)),
     ...[...projects.value].flatMap(([id, { link }]) => (link ? entry("from links", id, link.path) : [])),
+    ...orphans.map(([path]) => entry("edits of missing files", siteProject, path)),
     ...others.sort((a, b) => Number(a.group > b.group) - Number(a.group < b.group)),
   ];
 }
@@ -115,7 +118,12 @@ export const TopBar = ({ session, link }: { readonly session: PageSession; link(
     <CheckButton {...session} />
     <span class="space" />
     <Picture {...session} />
-    <CopyButton class="wide-only" label="Copy link" text={link} />
+    <CopyButton
+      class="wide-only"
+      label="Copy link"
+      done={session.workspace.site.value.isLive ? "Copied; opens only where `view` runs" : undefined}
+      text={link}
+    />
     <ThemeButton />
   </header>
 );

@@ -1,10 +1,12 @@
 /** Rechecks the model as the user types. It decides what is checked and when, and what is displayed in the meantime. */
 import { batch, computed, effect, signal, untracked } from "@preact/signals";
+import type { ResultData } from "../../../output/view/index.ts";
 import type { CheckClient, StartedCheck } from "../checking/check-client.ts";
 import { Terminated } from "../checking/connection.ts";
-import type { CheckAnswer, FileSurvey, NoVerdict, Texts } from "../checking/protocol.ts";
+import { type CheckAnswer, type FileSurvey, type NoVerdict, savedTraceKey, type Texts } from "../checking/protocol.ts";
 import { createReader } from "../result/reader.ts";
 import { createExplorer } from "../space/explorer.ts";
+import { fingerprint } from "./link.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
 const linkLimits = { maxTime: 30, maxMemory: 256 * 2 ** 20 };
@@ -18,6 +20,9 @@ export interface OpenOptions {
   readonly target?: string;
   /** The position to show in the first result. */
   readonly at?: string;
+  readonly watched?: readonly string[];
+  /** Set if the model is opened from a link. The first result is compared with the one that its sender `saw`. */
+  readonly sender?: { readonly saw?: string };
   /** If given, it is shown instead of checking the model automatically, even for the user's own model. */
   readonly notice?: NoVerdict;
 }
@@ -26,6 +31,23 @@ const fromLink: NoVerdict = {
   title: "This model was opened from a link",
   detail: `It does not run until you start it. The check runs in this browser, limited to ${linkLimits.maxTime} seconds and ${linkLimits.maxMemory / 2 ** 20} MB of memory for the search.`,
 };
+
+/** Says why a result must not be taken for the one that the sender of its link saw. */
+function mismatchOf({ sender, target }: OpenOptions, result: ResultData, survey?: FileSurvey): NoVerdict | undefined {
+  const title = "This is not the result that the link's sender saw";
+  if (sender && survey?.isFallback) {
+    const lacking =
+      target === savedTraceKey
+        ? "a saved trace that it does not contain"
+        : `\`${target?.slice(0, 80)}\`, which this model does not have`;
+    return { title, detail: `The link refers to ${lacking}. ${result.name} was checked instead.` };
+  }
+  if (sender?.saw === undefined || sender.saw === fingerprint(result)) return undefined;
+  return {
+    title,
+    detail: "The text or the settings differ here, or the version of Lockstep, or one search was stopped early.",
+  };
+}
 
 const failure = (error: Error): CheckAnswer => ({
   notice:
@@ -44,14 +66,25 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
   const explorer = createExplorer(reader);
   const permission = signal<Permission>("none");
   const target = signal<string>();
-  const wantedPosition = signal<string>();
+  /** What the first result of the open model is to show. */
+  const wanted = signal<OpenOptions>({});
   const survey = signal<FileSurvey>();
+  /** The texts that `survey` describes. */
+  const surveyedFiles = signal<Texts>();
+  /** Covers the displayed result until the user has read it. */
+  const mismatch = signal<NoVerdict>();
   const notice = signal<NoVerdict>();
   /** The check that is in progress. */
   const running = signal<StartedCheck>();
   const progress = signal("");
   /** The check whose result is displayed, and the texts that its line numbers refer to. */
-  const shown = signal<{ check: StartedCheck; model: OpenModel; files: Texts; hasSpace: boolean }>();
+  const shown = signal<{
+    check: StartedCheck;
+    model: OpenModel;
+    files: Texts;
+    hasSpace: boolean;
+    inputs: readonly string[];
+  }>();
   const isTyping = signal(false);
   const isWorking = computed(() => running.value !== undefined || Boolean(shown.value?.check.longCalls.value));
   const isSlow = signal(false);
@@ -64,6 +97,12 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
 
   const paths = computed(
     () => survey.value?.paths ?? workspace.link.value?.files.map(([path]) => path) ?? [workspace.model.value.path],
+  );
+
+  const own = computed(() => (shown.value?.model === workspace.model.value ? shown.value : undefined));
+  /** The displayed result, unless it is outdated. */
+  const current = computed(() =>
+    running.value || isTyping.value || notice.value ? undefined : own.value && reader.result.value,
   );
 
   function clearStale(instead?: NoVerdict): void {
@@ -83,18 +122,20 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     clearStale();
     notice.value = "notice" in answer ? answer.notice : undefined;
     if ("notice" in answer) return;
-    const { result, hasSpace, isUncounted } = answer;
+    const { result, hasSpace, isUncounted, inputs } = answer;
     const { ask, askAtLength, abandon } = check;
     const oracleOf = (run: number) => ({
       watch: (expression: string) => askAtLength(async (service, id) => service.watch(id, run, expression)),
       alternatives: (step: number) => askAtLength((service, id) => service.alternatives(id, run, step)),
       decisions: (step: number) => askAtLength((service, id) => service.decisions(id, run, step)),
     });
-    shown.value = { check, model: workspace.model.value, files, hasSpace };
+    shown.value = { check, model: workspace.model.value, files, hasSpace, inputs };
     reader.show([result], oracleOf);
-    const [inResult = "", inSpace = ""] = wantedPosition.value?.split("/") ?? [];
+    const [inResult = "", inSpace = ""] = wanted.value.at?.split("/") ?? [];
     reader.goTo(inResult);
-    wantedPosition.value = undefined;
+    reader.watched.value = wanted.value.watched ?? reader.watched.value;
+    mismatch.value = mismatchOf(wanted.value, result, survey.value);
+    wanted.value = {};
     explorer.connect(
       hasSpace
         ? { ask: (method, ...args) => ask((service, id) => service.space(id, method, args) as Promise<never>), abandon }
@@ -110,6 +151,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
 
   function cancel(): void {
     clearTimeout(keyPause);
+    mismatch.value = undefined;
     isTyping.value = false;
     running.value = undefined;
   }
@@ -119,23 +161,25 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
       cancel();
       const files = workspace.files.value;
       const limits = permission.value === "full" ? undefined : linkLimits;
-      const { opened, command, shell, paths = {} } = workspace.site.peek();
+      const { command, shell, paths = {} } = workspace.site.peek();
       const saved = Object.entries(paths).filter(([path]) => files.get(path) === workspace.siteFiles.peek().get(path));
-      const isOpened = workspace.model.value.project === siteProject && workspace.model.value.path === opened?.path;
       const order = {
         path: workspace.model.value.path,
         files,
         target: target.value,
         limits,
-        overrides: isOpened ? opened?.overrides : undefined,
-        trace: isOpened ? opened?.trace : undefined,
+        ...workspace.given.peek(),
         terminal: command === undefined ? undefined : { command, shell, saved: new Map(saved) },
       };
       const check = client.start(order, shown.value?.check.id ?? 0, (update) => {
         // Progress messages use a separate channel and may arrive after the result.
         if (check !== latest) return;
-        if ("survey" in update) survey.value = update.survey;
-        else progress.value = update.progress;
+        if ("progress" in update) progress.value = update.progress;
+        else
+          batch(() => {
+            survey.value = update.survey;
+            surveyedFiles.value = files;
+          });
       });
       latest = check;
       running.value = check;
@@ -163,8 +207,8 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
       workspace.open(model);
       permission.value = reason ? "none" : "full";
       target.value = opening.target;
-      wantedPosition.value = opening.at;
-      survey.value = latest = undefined;
+      wanted.value = opening;
+      survey.value = surveyedFiles.value = latest = undefined;
       isStale = true;
       if (!reason) return start();
       cancel();
@@ -197,6 +241,22 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     notice.value = undefined;
   });
 
+  /** Waits until `paths` has the files that the current text uses. Throws a `RangeError` if no check will find them. */
+  async function surveyed(): Promise<void> {
+    const isKnown = () => {
+      const known = surveyedFiles.value ?? new Map(workspace.link.value?.files);
+      return paths.value.every((path) => known.get(path) === workspace.files.value.get(path));
+    };
+    let stopWaiting = () => {};
+    await new Promise<void>((resolve) => {
+      stopWaiting = effect(() => {
+        if (isKnown() || !(running.value || isTyping.value)) resolve();
+      });
+    });
+    stopWaiting();
+    if (!isKnown()) throw new RangeError("Check the model first");
+  }
+
   function stop(): void {
     client.stop();
     if (!isTyping.value) return;
@@ -217,18 +277,30 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     isSlow,
     /** Replaces the second line of the verdict. */
     status: computed(() => (isSlow.value && (running.value || isTyping.value) ? progress.value : undefined)),
-    /** The position in the result and the state explorer. While there is no result, it is the requested position. */
+    /** The target, the result and the position in it, as in a link. While there is no result, the requested ones. */
     place: computed(() =>
-      shown.value?.model === workspace.model.value
-        ? [reader.address.value, explorer.address.value].filter(Boolean).join("/")
-        : wantedPosition.value,
+      own.value
+        ? {
+            check: current.value && survey.value?.isFallback ? undefined : target.value,
+            at: [reader.address.value, explorer.address.value].filter(Boolean).join("/"),
+            saw: current.value && fingerprint(current.value),
+          }
+        : { check: target.value, at: wanted.value.at, saw: wanted.value.sender?.saw },
     ),
+    watched: computed(() => (own.value ? reader.watched.value : wanted.value.watched)),
+    /** The files that a link must contain. */
+    inputs: computed(() =>
+      [...new Set([...paths.value, ...(own.value?.inputs ?? [])])].filter((path) => workspace.files.value.has(path)),
+    ),
+    mismatch,
+    surveyed,
     open,
     run,
     stop,
     choose: (key: string): void =>
       batch(() => {
         target.value = key;
+        wanted.value = {};
         run();
       }),
   };

@@ -25,12 +25,11 @@ function download(path: string, text: string): void {
 }
 
 function FileTools({ workspace, live, editor }: PageSession) {
-  const { shownPath, isEdited, aside, text } = workspace;
+  const { shownPath, isEdited, restorable, text } = workspace;
   const path = shownPath.value;
   const paths = [...new Set([...live.paths.value, path])];
   const nameOf = (one: string) =>
     paths.some((other) => other !== one && fileName(other) === fileName(one)) ? one : fileName(one);
-  const canRestore = !isEdited(path) && aside.value !== undefined;
   return (
     <div class="file-tools">
       <select aria-label="File in the editor" onChange={(event) => (shownPath.value = event.currentTarget.value)}>
@@ -42,12 +41,19 @@ function FileTools({ workspace, live, editor }: PageSession) {
       </select>
       <button
         type="button"
-        class="revert"
-        title={canRestore ? "Restore your edits" : "Revert to the original text; you can restore your edits later"}
-        disabled={!canRestore && !isEdited(path)}
-        onClick={canRestore ? workspace.restore : workspace.revert}
+        title="Revert to the original text; you can restore your edits later"
+        disabled={!isEdited(path)}
+        onClick={workspace.revert}
       >
-        {canRestore ? "Restore" : "Revert"}
+        Revert
+      </button>
+      <button
+        type="button"
+        title="Restore edits that were set aside; the current ones are set aside instead"
+        disabled={restorable.value.length === 0}
+        onClick={workspace.restore}
+      >
+        Restore
       </button>
       <button type="button" onClick={editor.format}>
         Format
@@ -69,10 +75,13 @@ function FileTools({ workspace, live, editor }: PageSession) {
 
 /** Notices about things that are not visible in the current file. */
 function Notices({ workspace, live, action, showLocation }: PageSession) {
-  const { shownPath, isEdited, areKept, isOvertaken } = workspace;
+  const { shownPath, isEdited, areKept, isOvertaken, restorable } = workspace;
   const path = shownPath.value;
   const lines = action.value;
   const edited = live.paths.value.find((other) => other !== path && isEdited(other));
+  const overtaken = live.paths.value.find((other) => other !== path && isOvertaken(other));
+  const count = restorable.value.length;
+  const discard = () => confirm("Delete the edits that are set aside for this file?") && workspace.discardSetAside();
   const link = (text: string, onClick: () => void) => (
     <button type="button" class="link" onClick={onClick}>
       {text}
@@ -80,10 +89,21 @@ function Notices({ workspace, live, action, showLocation }: PageSession) {
   );
   return (
     <div class="remark" role="status">
-      {isOvertaken.value && <p class="by-fault">The file has changed. Use Restore to recover your edits.</p>}
-      {!areKept.value && isEdited(path) && (
-        <p class="by-fault">This browser cannot save your edits. Download the file to keep them.</p>
+      {count > 0 && (
+        <p class={isOvertaken(path) ? "by-fault" : undefined}>
+          {isOvertaken(path) && "The file has changed. "}
+          {count === 1
+            ? "An edited version is set aside. Restore brings it back. "
+            : `${count} edited versions are set aside. Restore brings back each in turn. `}
+          {link("Discard", discard)}
+        </p>
       )}
+      {overtaken && (
+        <p class="by-fault">
+          {link(fileName(overtaken), () => (shownPath.value = overtaken))} has changed. Your edits to it are set aside.
+        </p>
+      )}
+      {!areKept.value && <p class="by-fault">This browser cannot save your edits. Use Download to keep them.</p>}
       {edited && <p>Checked with your edits to {link(fileName(edited), () => (shownPath.value = edited))}</p>}
       {lines && lines.path !== path && (
         <p>This step is in {link(`${fileName(lines.path)}:${lines.first}`, () => showLocation(lines))}</p>

@@ -68,6 +68,19 @@ function Notice({ session: { live, showLocation }, notice }: Pick<Props, "sessio
   );
 }
 
+const Mismatch = ({ session: { live } }: Pick<Props, "session">) => (
+  <>
+    <div class="headline">
+      <h1>
+        <VerdictSymbol tone="open" />
+        {live.mismatch.value?.title}
+      </h1>
+    </div>
+    <p class="soft">{live.mismatch.value?.detail}</p>
+    <StartButton label="Show this result" start={() => (live.mismatch.value = undefined)} />
+  </>
+);
+
 export function ResultPane(props: Props) {
   const { live, workspace, showLocation } = props.session;
   const { reader, explorer, notice } = live;
@@ -84,7 +97,15 @@ export function ResultPane(props: Props) {
     <Result
       reader={reader}
       onLocation={showLocation}
-      notice={notice.value ? <Notice session={props.session} notice={notice.value} /> : waiting}
+      notice={
+        notice.value ? (
+          <Notice session={props.session} notice={notice.value} />
+        ) : live.mismatch.value ? (
+          <Mismatch session={props.session} />
+        ) : (
+          waiting
+        )
+      }
       status={showsProgress && <Status {...props} />}
       tools={isCutShort && <StartButton label="Run without limits" start={() => live.run("full")} />}
       states={hasSpace && <Space explorer={explorer} />}

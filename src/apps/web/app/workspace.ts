@@ -2,7 +2,8 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { Site } from "../../../output/view/index.ts";
 import type { Sources, Texts } from "../checking/protocol.ts";
-import { createDrafts, type Draft, type Project } from "./drafts.ts";
+import { createDrafts, editsOf, type Project } from "./drafts.ts";
+import type { Given, LinkContent } from "./link.ts";
 
 export const siteProject = "site";
 export const untitled = "untitled.spec";
@@ -49,20 +50,31 @@ export function createWorkspace(first: Site) {
 
   const original = computed(() => originals.value.get(shownPath.value) ?? "");
   const text = computed(() => files.value.get(shownPath.value) ?? "");
-  const draft = computed(() => new Map(project.value.drafts).get(shownPath.value));
-  /** Whether the file has changed since the draft was made. */
-  const isDraftOutdated = computed(() => draft.value && ![draft.value.base, text.value].includes(draft.value.text));
-  /** Edits of the shown file that are not in effect but can be restored. */
-  const aside = computed(() => {
-    const kept = isDraftOutdated.value ? draft.value?.text : draft.value?.aside;
-    return kept === text.value || kept === original.value ? undefined : kept;
+  const drafts = computed(() => new Map(project.value.drafts));
+  /** Whether the file has changed since its draft was made. */
+  const isOvertaken = (path: string): boolean => {
+    const draft = drafts.value.get(path);
+    return draft !== undefined && ![draft.base, files.value.get(path)].includes(draft.text);
+  };
+  /** The edits of the shown file that are not in effect. */
+  const setAside = computed(() => {
+    const draft = drafts.value.get(shownPath.value);
+    return draft?.base === original.value ? draft.setAside : editsOf(draft);
   });
+  const restorable = computed(() => setAside.value.filter((one) => one !== text.value && one !== original.value));
 
-  function write(next: Omit<Draft, "base">): void {
-    const drafts = new Map(project.value.drafts).set(shownPath.value, { ...next, base: original.value });
-    if (next.text === original.value && next.aside === undefined) drafts.delete(shownPath.value);
-    save(model.value.project, { ...project.value, drafts: [...drafts] });
+  function write(text: string, aside: readonly string[]): void {
+    const setAside = [...new Set(aside)].filter((one) => one !== original.value);
+    const next = new Map(drafts.value).set(shownPath.value, { base: original.value, text, setAside });
+    if (text === original.value && setAside.length === 0) next.delete(shownPath.value);
+    save(model.value.project, { ...project.value, drafts: [...next] });
   }
+
+  /** The settings and the trace that came with the open model, from the command line or from its link. */
+  const given = computed((): Given => {
+    const origin = project.value.link ?? site.value.opened;
+    return origin?.path === model.value.path ? { overrides: origin.overrides, trace: origin.trace } : {};
+  });
 
   return {
     site,
@@ -73,8 +85,9 @@ export function createWorkspace(first: Site) {
     shownPath,
     files,
     text,
-    aside,
-    isOvertaken: isDraftOutdated,
+    restorable,
+    given,
+    isOvertaken,
     isEdited,
     shown: computed((): Sources => ({ path: shownPath.value, files: files.value })),
     link: computed(() => project.value.link),
@@ -83,13 +96,18 @@ export function createWorkspace(first: Site) {
         model.value = opened;
         shownPath.value = opened.path;
       }),
-    addLink({ path, files }: Sources): OpenModel {
+    addLink(path: string, { files, overrides, trace }: LinkContent): OpenModel {
       const id = Math.random().toString(36).slice(2);
-      save(id, { link: { path, files: withNewlines(files) }, drafts: [] });
+      save(id, { link: { path, files: withNewlines(files), overrides, trace }, drafts: [] });
       return { project: id, path };
     },
-    edit: (edited: string) => write({ text: edited, aside: aside.value }),
-    revert: () => write({ text: original.value, aside: text.value }),
-    restore: () => write({ text: aside.value ?? text.value }),
+    edit: (edited: string) => write(edited, setAside.value),
+    revert: () => write(original.value, [text.value, ...setAside.value]),
+    /** The current text joins the end of the queue, so that each text comes back in turn. */
+    restore(): void {
+      const [first = text.value, ...rest] = restorable.value;
+      write(first, [...rest, text.value]);
+    },
+    discardSetAside: () => write(text.value, []),
   };
 }

@@ -45,7 +45,7 @@ function progressText(phase: string, progress: ProgressStatistics | string): str
 export function createCheckService() {
   /** Keyed by check id. */
   const results = new Map<number, CheckedTarget & { readonly space?: LiveSpace }>();
-  let report: (update: CheckUpdate) => void;
+  let report: (update: CheckUpdate) => unknown;
   let lastReportTime = 0;
   let hasPaused = false;
   const host = createBrowserEnvironment((phase) => ({
@@ -69,14 +69,21 @@ export function createCheckService() {
     const library = textLibrary((path) => order.files.get(path));
     const survey = surveyFile(order, library);
     if (survey.paths.length === 0) return { notice: { title: "The file no longer exists", detail: order.path } };
-    report({ survey });
+    const reported = report({ survey });
     const { value, diagnostics } = await checkTarget(order, survey.chosen, library, world);
+    // Updates use a separate channel, and the page needs the survey before the answer.
+    await reported;
     if (!value) return { notice: noticeOf(diagnostics) };
     const { live, subject, count } = value;
     const traces = live.runs.map(({ trace }) => trace);
     results.set(id, { ...value, space: subject && liveSpace(subject.job, subject.machine, world.now, traces) });
     const result = { ...live.data, notes: [...live.data.notes, ...notesOnOthers(survey)] };
-    return { result, hasSpace: subject !== undefined, isUncounted: count !== undefined };
+    return {
+      result,
+      inputs: [...library.texts.keys()],
+      hasSpace: subject !== undefined,
+      isUncounted: count !== undefined,
+    };
   }
 
   const runOf = (id: number, run: number) => results.get(id)!.live.runs[run]!;

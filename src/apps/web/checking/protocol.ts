@@ -49,6 +49,8 @@ export interface FileSurvey {
   readonly paths: readonly string[];
   readonly targets: readonly Target[];
   readonly chosen?: Target;
+  /** Whether the file lacks the requested target, so that `chosen` is its default one. */
+  readonly isFallback: boolean;
 }
 
 /**
@@ -72,6 +74,8 @@ export type CheckAnswer =
   | { readonly notice: NoVerdict }
   | {
       readonly result: ResultData;
+      /** The files that were read. For a saved trace, they may include earlier texts of bundled models. */
+      readonly inputs: readonly string[];
       /** Whether there is a state space to explore. A family has one only if a member is shown. */
       readonly hasSpace: boolean;
       /**

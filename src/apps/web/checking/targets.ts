@@ -34,5 +34,10 @@ export function surveyFile({ path, target, trace }: CheckRequest, library: TextL
   const targets = units.filter(({ kind }) => kind === "model").flatMap(targetsOf);
   if (trace) targets.push({ key: savedTraceKey, model: trace.model, kind: "trace", name: trace.name });
   const chosen = targets.find(({ key, kind, name }) => key === target || (kind === "check" && name === target));
-  return { paths: [...library.texts.keys()], targets, chosen: chosen ?? targets[0] };
+  return {
+    paths: [...library.texts.keys()],
+    targets,
+    chosen: chosen ?? targets[0],
+    isFallback: target !== undefined && !chosen,
+  };
 }

@@ -41,18 +41,20 @@ export function ThemeButton() {
 
 interface Copied {
   readonly label: string;
+  /** Replaces the label after copying (default: `Copied`). */
+  readonly done?: string;
   readonly text: () => string | Promise<string>;
   readonly class?: string;
 }
 
 /** Copies text to the clipboard. The button shows the outcome, at its original width, until it loses the focus. */
-export function CopyButton({ label, text, ...rest }: Copied) {
+export function CopyButton({ label, done = "Copied", text, ...rest }: Copied) {
   const outcome = useSignal("");
   async function copy(button: HTMLElement) {
     button.style.minWidth = `${button.getBoundingClientRect().width}px`;
     try {
       await navigator.clipboard.writeText(await text());
-      outcome.value = "Copied";
+      outcome.value = done;
     } catch (error) {
       outcome.value = error instanceof RangeError ? error.message : "Clipboard access denied";
     }

@@ -33,6 +33,24 @@ const json = async (flags: string, files?: Record<string, string>) =>
 const counter = (rest: string) => withText(rest, "model Counter\nstate x: 0..9 = 0\naction up when x < 5 { x += 1 }\n");
 
 describe("a scenario that violates a property", () => {
+  it.each([
+    ["6 div (2 - x) > 0", 75, "Ratio cannot be evaluated at step 2"],
+    ["x = 2 or 6 div (2 - x) > 0", 0, "run r passed"],
+  ])("is a model error only if `%s` cannot be evaluated", async (formula, exit, text) => {
+    const files = counter(`invariant Ratio: ${formula}\nrun r { up; up }`);
+    expect(await run("--scenario r", files)).toMatchObject({ exit, output: expect.stringContaining(text) });
+  });
+
+  it("names the property if its configuration leaves it out", async () => {
+    const files = counter(
+      "invariant Low: x < 1\ninvariant Any: x < 9\ncheck default {} checks Any expect holds\ncheck b {} expect violates Low\nrun r { up }",
+    );
+    expect(await run("--scenario r", files)).toMatchObject({
+      exit: 0,
+      output: expect.stringContaining("not checked: deadlock, Low"),
+    });
+  });
+
   it.each(["", "--all", "--scenario incident"])("fails under `%s` if nothing expects that", async (flags) => {
     const { exit, output } = await run(flags, withText(`run incident with { Checks = False } ${steps}`));
     expect(output).toContain("run incident violates NoOversell at step 6");
