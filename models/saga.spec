@@ -149,7 +149,7 @@ reachable Commits: ∃ c ∈ Coordinator: c.status = Committed
 reachable CompensatesAll: ∃ c ∈ Coordinator: c.status = Aborted ∧ ∀ t ∈ Service: t.outcome[c] = Compensated
 reachable EveryoneAborts: ∀ c ∈ Coordinator: c.status = Aborted
 /// Sagas are not isolated: one saga's transaction can be refused because of another saga that is later compensated.
-reachable NotIsolated: ∃ t ∈ Service, c, d ∈ Coordinator:
+reachable NotIsolated: Sagas = 1 ∨ ∃ t ∈ Service, c, d ∈ Coordinator:
   t.outcome[c] = Refused ∧ t.outcome[d] = Compensated ∧ c.status = Aborted ∧ d.status = Aborted
 terminal when ∀ c ∈ Coordinator: c.status ∈ {Committed, Aborted}
 

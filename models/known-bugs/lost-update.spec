@@ -15,6 +15,6 @@ process Transaction {
 invariant NoLostUpdate cites "Berenson, Bernstein, Gray, Melton, O'Neil & O'Neil, A Critique of ANSI SQL Isolation Levels, SIGMOD 1995", "P4": ∀ t ∈ committed, o ∈ Object:
   t.wrote[o] > 0 ∧ t.copies[o] ≠ None → t.wrote[o] = t.copies[o].value.number + 1
 
-check default { Objects = 1 } expect violates NoLostUpdate
+check default { } expect violates NoLostUpdate
 /// The lost update also violates serializability.
-check isolation { Objects = 1 } expect violates Isolation
+check isolation { } expect violates Isolation

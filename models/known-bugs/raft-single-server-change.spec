@@ -36,13 +36,15 @@ run twoChangesAtOnce {
   expect s1.role = Leader ∧ s1.currentTerm = 3 ∧ s1.log[1] ≠ committed[1].value.entry
 }
 
+/// A correct leader needs two entries to change the membership: one of its own term, and the change.
 check default {
   Servers = 4,
   Founders = 4,
   MaxTerm = 3,
-  MaxLog = 1,
+  MaxLog = 2,
   MaxElections = 3,
   MaxChanges = 2,
   loss.total = 0
 }
+  checks LeaderCompleteness
   expect violates LeaderCompleteness

@@ -30,4 +30,5 @@ run losesWhatItHasAcknowledged {
   expect s3.delivered = 1 ∧ s3.deliveries[1] ≠ s1.deliveries[1]
 }
 
-check default { InFlight = 2, restart.total = 1, loss.total = 0 } expect violates Agreement
+/// These channels are too small to decide `StableLeaderDelivers`.
+check default { InFlight = 2, restart.total = 1, loss.total = 0 } checks Agreement expect violates Agreement

@@ -8,7 +8,7 @@ import { describe, expect, it } from "vitest";
 import { digestOfSources } from "../../src/checker/driver/index.ts";
 import { createLibrary } from "../../src/host/files.ts";
 import { disk } from "../../src/host/host.ts";
-import { lower, releasedPrograms } from "../../src/language/ir/index.ts";
+import { configurations, lower, releasedPrograms } from "../../src/language/ir/index.ts";
 import { checkResult as check } from "../check-result.ts";
 import { createSession } from "../e2e/docs/session.ts";
 import { copyOfFixture, fixtures } from "./fixtures.ts";
@@ -20,9 +20,12 @@ it.each(kept)("released/%s compiles with the files of its release", (name) => {
   const [first] = releasedPrograms(`released/${name}`, library);
   expect(name.startsWith(first!.release)).toBe(true);
   const { program } = first!;
-  expect([...library.diagnostics, ...program.units.flatMap((unit) => lower(program, unit, []).diagnostics)]).toEqual(
-    [],
-  );
+  // A scenario may name a process that only the default configuration has.
+  const settingsOf = (unit) => configurations(unit).find(({ name }) => name === "default")?.settings ?? [];
+  expect([
+    ...library.diagnostics,
+    ...program.units.flatMap((unit) => lower(program, unit, settingsOf(unit)).diagnostics),
+  ]).toEqual([]);
 });
 
 const root = "a2a68938/released-texts";
