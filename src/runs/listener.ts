@@ -1,9 +1,7 @@
 /** The results of a command as structured events, for diagrams and for MCP responses. */
 
 import type { Diagnostic } from "../base/source/index.ts";
-import type { Finding } from "../checker/counterexample/index.ts";
-import type { Job, JobResult, SelectedScenario } from "../checker/driver/index.ts";
-import type { Machine } from "../checker/interpreter/index.ts";
+import type { JobResult, ReplayedJob, SelectedScenario } from "../checker/driver/index.ts";
 import type { SearchesResult, SimulatedRuns } from "../output/report/conformance/index.ts";
 import type { Exploration } from "../output/report/explore/index.ts";
 import type { Checked, Conclusion, FamilySummary } from "../output/report/index.ts";
@@ -48,7 +46,7 @@ export type CommandEvent =
    */
   | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelResultEvent }
   | { readonly kind: "mutation"; readonly result: MutationResult }
-  | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
+  | { readonly kind: "replay"; readonly file: string; readonly replayed: ReplayedJob }
   | ({ readonly kind: "scenario" } & SelectedScenario)
   | ProofEvent
   | CodeResultEvent

@@ -1,6 +1,7 @@
 /** Converts the results of a command to the fields of a tool answer. */
 
-import { type Finding, fullNetworkHint, fullNetworkOf } from "../../checker/counterexample/index.ts";
+import { explainFinding, type Finding, fullNetworkHint, fullNetworkOf } from "../../checker/counterexample/index.ts";
+import type { ReplayedJob } from "../../checker/driver/index.ts";
 import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { SystemOutcome } from "../../conformance/system/index.ts";
 import type { Model } from "../../language/ir/index.ts";
@@ -44,6 +45,8 @@ import { suspectsOf } from "./repair/index.ts";
 export type AnswerPart = Partial<ToolAnswer> & {
   /** Whether `next` asks for more work, although the check passes. */
   readonly needsReview?: boolean;
+  /** Whether `verdict` replaces the one that the exit code stands for. */
+  readonly isOfWholeCall?: boolean;
 };
 
 const adviceFor = {
@@ -96,6 +99,27 @@ const expectedViolation: AnswerPart = {
   next: "The file expects a violation, and it was found, so the model does not hold there. Report that, with the bounds and notes in `report`.",
 };
 
+/** The verdict is about the model. The exit code of the command is about the trace, and would make a bug a pass. */
+function partOfReplay({ job, machine, result, other, answer }: ReplayedJob): AnswerPart {
+  const finding =
+    result.kind === "confirmed" && !explainFinding(result.finding, machine).isWitness ? result.finding : other?.finding;
+  const verdict = !finding
+    ? "inconclusive"
+    : finding.kind === "deadlock" || finding.kind === "error"
+      ? finding.kind
+      : "violated";
+  const span = result.kind === "impossible" ? result.span : undefined;
+  return {
+    verdict,
+    isOfWholeCall: true,
+    results: [{ name: job.name, verdict, why: answer }],
+    places: span ? [answerLocation({ role: "stops the trace", span })] : [],
+    next: finding
+      ? adviceOn(finding, job.model)
+      : "A replay tries only the saved steps. Call `check` without `replay` to rule out other violations.",
+  };
+}
+
 function adviceOn(finding: Finding, model: Model): string {
   if (finding.kind === "error" && finding.failure.kind === "assertion") return adviceFor.violated;
   const network = finding.kind === "error" && fullNetworkOf(finding.failure, model);
@@ -139,9 +163,10 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         ...warningsField(event.conclusion.warnings ?? []),
       };
     case "family":
-    case "replay":
     case "scenario":
       return {};
+    case "replay":
+      return partOfReplay(event.replayed);
     case "mutation":
       return partOfMutation(event.result);
     case "errors":

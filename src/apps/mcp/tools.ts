@@ -79,12 +79,16 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
     {
       description:
         "Checks every reachable state of a model. Returns the verdict and its bounds, errors with their fixes, or a counterexample with source locations.",
-      input: toolInput("check", ["config", "only", "all", "mutate", "grow", "maxStates", "maxMemory", "reduce"], {
-        ...model,
-        set,
-        fullStates: z.boolean().optional().describe("show full states in a counterexample, not only the changes"),
-        suggestSeconds,
-      }).refine(({ path, text }) => (path ?? text) !== undefined, "pass `path` or `text`"),
+      input: toolInput(
+        "check",
+        ["config", "only", "all", "mutate", "grow", "replay", "maxStates", "maxMemory", "reduce"],
+        {
+          ...model,
+          set,
+          fullStates: z.boolean().optional().describe("show full states in a counterexample, not only the changes"),
+          suggestSeconds,
+        },
+      ).refine(({ path, text }) => (path ?? text) !== undefined, "pass `path` or `text`"),
     },
     (given) => callOfModel({ ...given, trace: given.fullStates && "full" }),
   ),

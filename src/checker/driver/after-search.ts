@@ -99,6 +99,7 @@ export function conclude(result: JobResult, { job, request, search, watch }: Pre
   // properties changes the level at which a violation stops it.
   const isCounted =
     job.isAsWritten && !request.compares && (verdict.findings.length === 0 || !(request.continue || job.wanted));
+  const missing = isOwn ? missingViolation(outcomes, verdict) : undefined;
   // If time ran out before the scenarios finished, the verdict is inconclusive.
   const lacksScenarios = unfinished.some(({ task }) => task === "scenarios");
   return {
@@ -109,8 +110,7 @@ export function conclude(result: JobResult, { job, request, search, watch }: Pre
     expectation:
       request.compares && comparable.length > 0 ? checkExpectationBeside(others, comparable, verdict) : undefined,
     ...(unsought.length > 0 && { unsought }),
-    mismatch:
-      (isOwn ? missingViolation(outcomes, verdict) : undefined) ??
-      (isCounted ? countMismatch(outcomes, verdict) : undefined),
+    ...(missing && { ruledOut: missing.outcomes }),
+    mismatch: missing ?? (isCounted ? countMismatch(outcomes, verdict) : undefined),
   };
 }

@@ -94,7 +94,7 @@ export function mayEndSearch({ configuration, isAsWritten }: Job, compares: bool
 }
 
 /** An `expect` clause may name an axiom without its theory. */
-const isNamed = (name: string, text: string): boolean => name === text || name.endsWith(`.${text}`);
+export const isNamed = (name: string, text: string): boolean => name === text || name.endsWith(`.${text}`);
 
 /**
  * Returns the expected counts if the search found different ones. Counts are compared only after a complete search

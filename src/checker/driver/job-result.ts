@@ -44,6 +44,8 @@ export interface JobResult extends Pick<Vacuity, "usedParts"> {
    * already explains that.
    */
   readonly mismatch?: Expectation;
+  /** The violations or the deadlock that the file expects, if a complete search has ruled them out. Others may remain. */
+  readonly ruledOut?: Expectation["outcomes"];
   /** Present only for random walks. */
   readonly simulation?: Simulation;
   /** Present only for a disk-backed search. */

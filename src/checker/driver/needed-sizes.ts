@@ -12,7 +12,7 @@ import {
 import {
   encodeFinding,
   type Finding,
-  replayChoices,
+  replay,
   replaySteps,
   stateAt,
   withSavedSamples,
@@ -36,7 +36,7 @@ function replayOn(model: Model | undefined, finding: Finding) {
   const encoded = encodeFinding(finding, noSource);
   if (!model || !encoded) return undefined;
   const machine = createMachine(withSavedSamples(withGoals(model), encoded.document));
-  return { machine, document: encoded.document, result: replayChoices(encoded.document, encoded.origin, machine) };
+  return { machine, document: encoded.document, result: replay(encoded.document, encoded.origin, machine) };
 }
 
 /** The same finding at other sizes, if it occurs there. */
@@ -73,7 +73,7 @@ export function withNeededSizes(
 export function runWithinBounds(finding: Finding, own: Model): "same states" | "other states" | undefined {
   if (finding.kind !== "violated") return undefined;
   const { machine, document, result } = replayOn(own, finding)!;
-  const trace = result.kind === "stale" ? result.trace : undefined;
+  const trace = result.kind === "possible" ? result.trace : undefined;
   if (trace?.steps.length !== finding.trace.steps.length) return undefined;
   const { inside } = asSearchable(machine);
   if (!trace.steps.map((_, at) => inside(stateAt(trace, at))).every((one) => "value" in one && one.value))

@@ -1,18 +1,30 @@
 /** Replays a saved trace on its model, without a search. */
 import type { Phase } from "../../base/source/index.ts";
-import { modelToReplay, readDocument, replay, replayChoices, type TraceOrigin } from "../counterexample/index.ts";
+import {
+  explainFinding,
+  type Finding,
+  modelToReplay,
+  type Replay,
+  readDocument,
+  replay,
+  type TraceOrigin,
+  violationOnSteps,
+} from "../counterexample/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { type ReplayRequest, type ReportingLibrary, replayOnFittingText } from "./replayed-texts.ts";
-import type { Job } from "./selection.ts";
+import { checksProperty, type Job, selectFromProgram } from "./selection.ts";
 import { parseSettings } from "./settings.ts";
 
 export interface ReplayedJob {
   /** It has an earlier text of a bundled model, if the trace needs that. */
   readonly job: Job;
   readonly machine: Machine;
-  readonly result: ReturnType<typeof replay>;
-  /** The number of steps in the file. */
-  readonly savedSteps: number;
+  readonly result: Replay;
+  /** A violation other than the saved one, on the steps that are possible. */
+  readonly other?: { readonly finding: Finding; readonly machine: Machine };
+  /** The result and `other` in one sentence, and its details. */
+  readonly answer: string;
+  readonly notes: readonly string[];
 }
 
 /** The arguments of `--config`, `--set` and `--fault`. */
@@ -29,7 +41,7 @@ export function settingsOfReplay(origin: TraceOrigin, given: GivenSettings): Req
   return { config: origin.configuration, set: [...origin.set, ...set], fault: [...origin.fault, ...fault] };
 }
 
-/** It is an error if not even the initial state fits the model at `path`. */
+/** Opens the text of a trace, and replays it on the model at `path`. */
 export function replaySavedTrace(
   { name, text }: { readonly name: string; readonly text: string },
   path: string,
@@ -44,21 +56,48 @@ export function replaySavedTrace(
   const { value: settings, diagnostics: invalid } = parseSettings(set, fault);
   if (!settings) return { diagnostics: invalid };
   const isOverridden = Boolean(given.config ?? (given.set?.length || given.fault?.length));
-  const replayed = replayJob({ path, document, origin, model: origin.model, config, settings, isOverridden }, library);
-  if (!replayed.value) return replayed;
-  const { job, result } = replayed.value;
-  if (result.kind !== "stale" || result.trace) return replayed;
-  const hint = "restore the model's earlier text, or check the model to find a new trace";
-  return { diagnostics: [{ rule: "usage", message: `${name} does not fit ${job.name}: ${result.reason}`, hint }] };
+  return replayJob({ path, document, origin, model: origin.model, config, settings, isOverridden }, library);
 }
 
-/** With `isOverridden`, only the steps have to match, and not the saved states. */
+/** Decides what has become of a saved trace, for every command and tool. */
 export function replayJob(request: ReplayRequest, library: ReportingLibrary): Phase<ReplayedJob> {
-  const { document, origin, isOverridden } = request;
-  return replayOnFittingText(request, library, (job) => {
+  const { document, origin } = request;
+  const { value, diagnostics } = replayOnFittingText(request, library, (job) => {
     const machine = createMachine(modelToReplay(job.model, document));
-    const result = (isOverridden ? replayChoices : replay)(document, origin, machine);
-    const staleReason = result.kind === "stale" ? result.reason : undefined;
-    return { job, machine, result, savedSteps: document.states.length - 1, staleReason };
+    const result = replay(document, origin, machine);
+    return { job, machine, result, staleReason: result.kind === "confirmed" ? result.difference : result.reason };
   });
+  if (!value) return { diagnostics };
+  const { job, machine, result } = value;
+  const isWitness = origin.kind === "witness";
+  if (result.kind === "confirmed") {
+    const answer = `the steps still lead to the ${isWitness ? "claim" : "violation"}`;
+    const differences = result.notes.length > 0 ? result.notes : [result.difference ?? []].flat();
+    return { value: { job, machine, result, answer, notes: differences }, diagnostics };
+  }
+  const { other, doubt } = otherViolation(job, request);
+  const leadToOther = other && `lead to another violation: ${explainFinding(other.finding, other.machine).title}`;
+  const replayed = { job, machine, result, other };
+  if (result.kind === "impossible") {
+    const isThatStep = other?.finding.kind === "error" && other.finding.failure.span.start === result.span?.start;
+    const notes = [...result.notes, ...(leadToOther && !isThatStep ? [`the steps before it ${leadToOther}`] : [])];
+    return { value: { ...replayed, answer: result.reason, notes }, diagnostics };
+  }
+  const objection = result.isUndecided || isWitness ? result.reason : doubt;
+  const outcome = leadToOther ? `and ${leadToOther}` : objection ? `but ${objection}` : "and violate nothing";
+  const notes = [...(outcome.endsWith(result.reason) ? [] : [result.reason]), ...result.notes];
+  return { value: { ...replayed, answer: `all steps are possible, ${outcome}`, notes }, diagnostics };
+}
+
+/** The job's model has the history and the records that the saved property needs, so the others get their own model. */
+function otherViolation(
+  { path, program }: Job,
+  { document, model, config, settings }: ReplayRequest,
+): Pick<ReplayedJob, "other"> & { readonly doubt?: string } {
+  const choice = { model, config, settings, all: false, only: [], continue: true };
+  const job = selectFromProgram(path, program(), choice).value?.jobs[0];
+  if (!job) return { doubt: "the other properties cannot be checked" };
+  const machine = createMachine(modelToReplay(job.model, document));
+  const found = violationOnSteps(document, machine, checksProperty("deadlock", job));
+  return found && "kind" in found ? { other: { finding: found, machine } } : { doubt: found?.reason };
 }

@@ -49,7 +49,7 @@ export function replayOnFittingText<Outcome extends { readonly staleReason?: str
   const isFinal = (outcome: Outcome): boolean => isOverridden || outcome.staleReason === undefined;
   if (newest && isFinal(newest)) return { value: newest, diagnostics: [] };
 
-  const problem = newest ? `the trace is stale: ${newest.staleReason}` : errors[0]?.message;
+  const problem = newest ? newest.staleReason : errors[0]?.message;
   const reason = isCurrent && problem !== undefined ? `; with the current text, ${problem}` : "";
   for (const released of releasedPrograms(path, library)) {
     const program = withEarlierTextWarning(

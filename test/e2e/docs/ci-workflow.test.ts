@@ -94,7 +94,7 @@ afterAll(() => reader.end());
 
 it("has a workflow for every checking command", () => {
   const names = new Set(commands.map((command) => wordsOf(command)[1]));
-  expect([...names].join(" ")).toBe("models prove --replay compare simulate explore conform history code");
+  expect([...names].join(" ")).toBe("models prove compare simulate explore conform history code --replay");
 });
 
 it.each(commands)("%s passes, and can write reports", { tags: "slow" }, async (command) => {

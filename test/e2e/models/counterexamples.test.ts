@@ -27,7 +27,11 @@ describe.each(saved)("counterexamples/%s", (name) => {
   });
 
   it("still reproduces", () => {
-    expect(replay(document, origin, machineOf(path, { config: origin.configuration })).kind).toBe("confirmed");
+    expect(replay(document, origin, machineOf(path, { config: origin.configuration }))).toEqual({
+      kind: "confirmed",
+      finding: expect.anything(),
+      notes: [],
+    });
   });
 
   it("shows the violation that its configuration expects", () => {
@@ -40,7 +44,7 @@ describe.each(saved)("counterexamples/%s", (name) => {
 
   if (path.includes("as-written"))
     it("does not reproduce on the corrected configuration", () => {
-      expect(replay(document, origin, machineOf(path, { config: "twin" })).kind).toBe("stale");
+      expect(replay(document, origin, machineOf(path, { config: "twin" })).kind).not.toBe("confirmed");
     });
 });
 

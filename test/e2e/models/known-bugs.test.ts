@@ -59,9 +59,9 @@ describe.each(bugs)(`${folder}/%s`, (name) => {
     const opened = readDocument(readFileSync(saved, "utf8"));
     if ("failure" in opened) throw new Error(opened.failure);
     const { document, origin } = opened;
-    expect(replay(document, origin, machine).kind).toBe("confirmed");
+    expect(replay(document, origin, machine)).toEqual({ kind: "confirmed", finding: expect.anything(), notes: [] });
     const settings = configurationsOf(path).find(({ name: config }) => config === "default")?.settings ?? [];
     const right = createMachine(modelOfUnit(correct, unitOf(correct), settings));
-    expect(replay(document, origin, right).kind).toBe("stale");
+    expect(replay(document, origin, right).kind).not.toBe("confirmed");
   });
 });

@@ -66,13 +66,13 @@ function replayDifferences({ findings }: Verdict, job: Job): readonly string[] {
       };
       const whole = answer(document.states);
       const lines =
-        typeof whole === "string" || whole.kind === "stale"
+        typeof whole === "string" || whole.kind !== "confirmed"
           ? [`replay: ${typeof whole === "string" ? whole : whole.reason}`]
-          : [];
+          : [whole.difference ?? []].flat().map((text) => `replay: ${text}`);
       if (finding.kind !== "violated" || finding.property.kind !== "invariant" || document.states.length < 2)
         return lines;
       const part = answer(document.states.slice(0, -1));
-      return typeof part === "string" || part.kind === "stale"
+      return typeof part === "string" || part.kind !== "confirmed"
         ? lines
         : [...lines, "replay: confirmed without the last state"];
     }),

@@ -25,6 +25,7 @@ import {
   diagnosticText,
   diskJson,
   expectationOf,
+  fixedText,
   footnoteLines,
   footnotesOf,
   formatCounterexample,
@@ -103,6 +104,8 @@ export function printResult(
   const { job, machine, verdict, runs, expectation } = result;
   const { paint, print, width } = context;
   const asExpected = expectation?.met === true;
+  const fixed = fixedText(result);
+  if (fixed && !request.asRun) print(`${paint.good("✓")} ${fixed}\n`);
   if (request.asRun) {
     const named = job.isNarrowedByUser ? witnessesOf(result) : [];
     for (const finding of [...verdict.findings, ...named]) printAsRun(finding, job, machine, printedRuns, context);

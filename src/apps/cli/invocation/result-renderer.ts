@@ -17,8 +17,8 @@ import {
   executeScenario,
   type LiveResult,
   liveFamily,
-  liveReplay,
   liveResult,
+  liveSavedTrace,
   mermaid,
   type ResultData,
   standalone,
@@ -39,7 +39,7 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
     case "family":
       return liveFamily(event.summary, event.member && liveResult(event.member.result, event.member.asked));
     case "replay":
-      return liveReplay(event.finding, event.machine, event.job.name);
+      return liveSavedTrace(event.file, event.replayed);
     case "scenario":
       return executeScenario(event).live;
     case "code":

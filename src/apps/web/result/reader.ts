@@ -32,10 +32,10 @@ const isFinding = (run: RunData): boolean => run.kind === "finding" || run.tone 
 
 /**
  * Start on the steps if there is a violation. If there are only witnesses, start on the summary, which shows the bounds
- * of the verdict.
+ * of the verdict. So does a fixed model, whose scenario of the bug now fails.
  */
 const firstView = (result: ResultData | undefined): View =>
-  result?.runs.some((run) => isFinding(run) || result.asked.length === 0) ? "steps" : "summary";
+  !result?.fixed && result?.runs.some((run) => isFinding(run) || result.asked.length === 0) ? "steps" : "summary";
 
 const indexOrFirst = <Item>(items: readonly Item[], ...tests: ((item: Item) => boolean)[]): number =>
   tests.map((test) => items.findIndex(test)).find((index) => index >= 0) ?? 0;

@@ -17,13 +17,15 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
   // A passing scenario is the whole result, unless a warning leaves that open.
   const isOverruled =
     run?.kind === "scenario" && run.tone === "good" && result.asked.length === 0 && result.tone !== "good";
-  const headed = isOverruled ? undefined : run;
+  const warning = result.warnings.filter(isWarning).length;
+  // A warning may say that the fix has only disabled the steps.
+  const fixed = result.fixed ? ({ tone: warning > 0 ? "open" : "good", title: result.fixed } as const) : undefined;
+  const headed = (isOverruled ? undefined : run) ?? fixed;
   const title = headed?.title ?? result.verdict;
   // For a failure, notes that only qualify a success are shown in the summary instead.
   const notes = result.notes.filter(({ tone }) => tone || result.tone !== "bad");
   // For a log or code, a line number without a file name would seem to refer to that log or code.
   const isOfModel = result.asked.length > 0;
-  const warning = result.warnings.filter(isWarning).length;
   const others = result.warnings.length - warning + result.notes.length - notes.length;
   const counts = { warning, note: view === "summary" ? 0 : others };
   return (

@@ -89,6 +89,6 @@ export function validateTemporalTrace(
   const back = loop === 0 ? initial : steps[loop - 1]?.target;
   if (!back || machine.key(last) !== machine.key(back)) return "its loop does not close";
   const unfair = fairnessOn(trace, behaviours, machine).find(({ how }) => how === "unmet");
-  if (unfair) return `the trace violates ${unfair.strength} fairness of ${unfair.name}`;
+  if (unfair) return `${unfair.strength} fairness of ${unfair.name} rules out its loop`;
   return checkFormula();
 }

@@ -92,7 +92,7 @@ export const networkName = (model: Model, network: Network): string =>
   model.networks.length === 1 ? "network" : `network ${network.id + 1}`;
 
 /** Returns a name such as `ResourceManager.prepare`, `Coordinator.on Ready` or `tick`. */
-export const actionName = (label: Label): string =>
+export const actionName = (label: Pick<Label, "action">): string =>
   label.action.process ? `${label.action.process.name}.${label.action.name}` : label.action.name;
 
 /**

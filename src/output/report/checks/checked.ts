@@ -149,7 +149,7 @@ const verdictRules = {
     exit: exitCodes.missed,
     title: "A saved counterexample is out of date",
     explanation:
-      "The model has changed: the saved steps are no longer possible, or no longer end in the violation. Save a new counterexample with `--trace-out`, or delete the file if the bug is fixed.",
+      "The model has changed: the saved steps are no longer possible, or no longer lead to the violation. Save a new counterexample with `--trace-out`, or delete the file if the bug is fixed.",
   },
   "rejected-trace": {
     exit: exitCodes.safety,

@@ -1,8 +1,10 @@
 /** Formats the expected and the actual result of a configuration, both in the syntax of an `expect` clause. */
 
 import { type Verdict, verdictKind } from "../../../checker/counterexample/index.ts";
-import type { Expectation, JobResult } from "../../../checker/driver/index.ts";
+import { type Expectation, isNamed, type JobResult } from "../../../checker/driver/index.ts";
+import { expectedViolations } from "../../../language/ir/index.ts";
 import { count } from "../text/numbers.ts";
+import { conditionOf } from "./conditions.ts";
 
 export interface ExpectationText {
   /** For example, `holds, states 288`. */
@@ -21,6 +23,24 @@ export const expectationText = ({ outcomes, met }: Expectation, verdict: Verdict
 export function expectationOf({ verdict, expectation, mismatch }: JobResult): ExpectationText | undefined {
   const compared = expectation ?? mismatch;
   return compared && expectationText(compared, verdict);
+}
+
+/**
+ * Says that what the file expects to be violated holds, as after a fix: `invariant Safety now holds`. It precedes all
+ * that fails because of the fix, such as a scenario that shows the bug. Undefined if the property holds only on a condition.
+ */
+export function fixedText({ job, verdict, ruledOut }: JobResult): string | undefined {
+  if (!ruledOut) return undefined;
+  const names = expectedViolations(job.configuration) ?? [];
+  const isExpected = ({ name }: { readonly name: string }): boolean => names.some((one) => isNamed(name, one));
+  if (verdict.properties.some((one) => isExpected(one) && conditionOf(one))) return undefined;
+  const properties = [...job.model.properties, ...job.model.behaviours.properties].filter(isExpected);
+  return (
+    [
+      ...properties.map(({ kind, name }) => `${kind} ${name} now holds`),
+      ...(ruledOut.some(({ kind }) => kind === "deadlocks") ? ["there is now no deadlock"] : []),
+    ].join(", and ") || undefined
+  );
 }
 
 type Outcome = Expectation["outcomes"][number];

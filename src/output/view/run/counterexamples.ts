@@ -87,7 +87,7 @@ export function liveScenario(result: RunResult, machine: Machine): readonly [Liv
 const isPrefix = (prefix: Trace, { initial, steps }: Trace): boolean =>
   prefix.initial === initial && prefix.steps.every((step, at) => step === steps[at]);
 
-const withoutSteps = (title: string): LiveRun => ({
+export const withoutSteps = (title: string): LiveRun => ({
   data: { ...emptyRun, title },
   watch: () => ({ values: [] }),
   decisions: () => [],

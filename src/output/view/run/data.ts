@@ -37,6 +37,8 @@ export interface ResultData {
   readonly tone: Tone;
   /** The verdict with its bounds: `Replica fails for Writes=2 with at most 1 crash`. */
   readonly verdict: string;
+  /** Set if the violation that the file expects is gone, and no other is found: `invariant Safety now holds`. It is shown first. */
+  readonly fixed?: string;
   /** Statistics such as `416 states` and `depth 8`. */
   readonly figures: readonly string[];
   /** Whether a reduction has made the figures smaller than the state space. */

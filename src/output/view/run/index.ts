@@ -6,7 +6,7 @@ export { lowerText, readExpression } from "./expression.ts";
 export { blockedLine, qualifiedValues, toneMarks, valueLine } from "./labels.ts";
 export { lineRange } from "./line-ranges.ts";
 export { mermaid } from "./mermaid.ts";
-export { liveFamily, liveReplay, liveResult, standalone } from "./result.ts";
+export { liveFamily, liveResult, standalone } from "./result.ts";
 export { liveSavedTrace } from "./saved-trace.ts";
 export { executeScenario } from "./scenario.ts";
 export { alternativesIn, stateData, stepText } from "./state.ts";

@@ -4,12 +4,10 @@
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { countsRepresentatives, type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
+import { countsRepresentatives, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
 import { checksProperty, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
-import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
-  boundsPhrase,
   type Checked,
   type CheckListOptions,
   checksOfResult,
@@ -19,6 +17,7 @@ import {
   expectationOf,
   type FamilySummary,
   type Footnote,
+  fixedText,
   footnotesOf,
   type NoteOptions,
   omissionNotes,
@@ -30,7 +29,6 @@ import {
   verdictTone,
   violatedSizesText,
 } from "../../report/index.ts";
-import { emptyResult } from "./blank.ts";
 import { liveFinding, liveScenario } from "./counterexamples.ts";
 import type { CheckData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
 import { diagnosticData, filesIn, lineRange } from "./line-ranges.ts";
@@ -58,6 +56,8 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   const notes: ResultData["notes"][number][] = footnotesOf(result, options, "full").map(noteData);
   if (verdict.findings.length === 0)
     notes.push(...omissionNotes(unselectedConfigurations(job)).map((text) => ({ text, tone: "open" as const })));
+  const fixed = fixedText(result);
+  if (fixed && verdict.findings.length > 0) notes.push({ text: fixed, tone: "good" });
   const sizes = violatedSizesText(result);
   if (sizes) notes.push({ text: sizes, tone: "bad" });
   const expectation = expectationOf(result);
@@ -79,6 +79,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       // An expected violation passes, and is still drawn as a counterexample.
       tone: verdict.findings.length > 0 ? "bad" : verdictTone(checks),
       verdict: text,
+      fixed: verdict.findings.length > 0 ? undefined : fixed,
       figures: size.split(" · "),
       isReduced: countsRepresentatives(verdict) || Boolean(verdict.partialOrder),
       notes,
@@ -123,15 +124,6 @@ function boundsOf(model: Model, { cut, fullNetworks = [] }: JobResult["verdict"]
     ...model.constraints.map((constraint) => quoted("constraint ", constraint)),
     ...full,
   ];
-}
-
-/** Converts a saved counterexample that a replay has confirmed. */
-export function liveReplay(finding: Finding, machine: Machine, name: string): LiveResult {
-  const { model } = machine;
-  const verdict = `${name} fails${boundsPhrase(model, { cut: 0 })}`;
-  return withRuns({ ...emptyResult, name, path: model.path, tone: "bad", verdict }, [
-    liveFinding(finding, machine, false),
-  ]);
 }
 
 /** Combines a result with its runs. `files` are shown even if no location refers to them. */

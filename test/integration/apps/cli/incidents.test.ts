@@ -363,7 +363,7 @@ describe("--replay with other settings", async () => {
     ["--set Checks=False", "-c default"],
   ])("finds that a trace of `%s` is impossible with `%s`", async (saved, flags) => {
     const { exit, output, errors } = await replay(saved, flags);
-    expect(output).toMatch(/step 6 \(Buyer.buy\) is no longer possible.*\n {2}with Checks=True \(saved with False\)/);
+    expect(output).toMatch(/step 6 \(Buyer.buy\) is no longer possible.*\n {2}with Checks=True \(saved with False\)/s);
     expect([exit, errors]).toEqual([1, ""]);
   });
 
@@ -429,7 +429,7 @@ describe("a reachable claim", () => {
       const replayed = await runLine("--replay w.itf.json", { ...incident, ...files });
       expect(replayed.output).toContain("w.itf.json is still a witness");
       expect((await runLine("--replay w.itf.json --set Items=3", { ...incident, ...files })).output).toContain(
-        "SoldOut is false in its last state",
+        "SoldOut is false after every step",
       );
     },
   );

@@ -34,16 +34,12 @@ it.each(stored)("opens %s, and explains each step", (file) => {
 const trace = "test/fixtures/saved-trace/counter.itf.json";
 
 it.each([
-  ["n < 3", "n < 1", "the model does not allow step 2 of the trace", "n < 1 is false", 2],
-  ["n < 2", "n < 9", "the trace is possible, but no longer shows its result", "Small holds", 3],
-])("says what has become of the trace if `%s` is now `%s`", (old, edited, title, why, states) => {
+  ["n < 3", "n < 1", "bad", "step 2 (raise) is no longer possible: n < 1 is false", "where n = 1", 2],
+  ["n < 2", "n < 9", "open", "all steps are possible, and violate nothing", "Small holds after every step", 3],
+  ["= 0", "= 1", "bad", "invariant Small violated", "the initial state differs: n is 1, but the trace has 0", 2],
+])("says what has become of the trace if `%s` is now `%s`", (old, edited, tone, title, note, states) => {
   const { data } = open(trace, (model) => model.replace(old, edited)).run!;
-  expect(data).toMatchObject({ tone: "open", title, remarks: [{ lines: [expect.stringContaining(why)] }] });
+  expect(data).toMatchObject({ tone, title });
+  expect(data.remarks[0]!.lines).toContain(note);
   expect(data.steps).toHaveLength(states);
-});
-
-it("reports a trace whose first state does not fit", () => {
-  expect(open(trace, (model) => model.replace("= 0", "= 1")).diagnostics).toMatchObject([
-    { message: expect.stringMatching(/^counter.itf.json does not fit Counter: .* n is 1, but the trace has 0/) },
-  ]);
 });

@@ -107,7 +107,7 @@ it.each(["", "overflow block", "overflow drop"])(
     expectOutcome(await session.run(["m.spec", "--scenario", "violatesOnce"]), holds);
     session.files.set("m.spec", shop(overflow, "", chargedOnce, "charges := 1") + output);
     expectOutcome(await session.run(["m.spec", "--scenario", "violatesOnce"]), 1, "billing.charges = 2");
-    expectOutcome(await session.run(["--replay", "m.itf.json"]), 1, "billing.charges is 1");
+    expectOutcome(await session.run(["--replay", "m.itf.json"]), 1, "all steps are possible, and violate nothing");
   },
 );
 

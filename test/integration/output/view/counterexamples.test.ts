@@ -36,7 +36,7 @@ function replayed(name: string) {
   };
   const machine = createMachine(selectJobs(join("counterexamples", source), library, choice).value!.jobs[0]!.model);
   const result = replay(opened.document, opened.origin, machine);
-  if (result.kind === "stale") throw new Error(result.reason);
+  if (result.kind !== "confirmed") throw new Error(result.reason);
   return { machine, finding: result.finding };
 }
 

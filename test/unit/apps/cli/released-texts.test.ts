@@ -86,7 +86,7 @@ describe.each([
   it("says why the current text does not serve", async () => {
     const session = await saved("mine.spec");
     upgrade(session, byTwo);
-    expect((await replay(session)).text).toContain("with the current text, the trace is stale: step 1 (up) leads to");
+    expect((await replay(session)).text).toContain("with the current text, step 1 (up) leads to");
   });
 
   it("uses the current text if it replays with both", async () => {

@@ -1,22 +1,22 @@
 /** Tests that a replay confirms a saved trace only if a search of the changed model could report it. */
 import { expect, test } from "vitest";
-import { encodeTrace, replay, type TraceOrigin } from "../../../../src/checker/counterexample/index.ts";
+import { encodeTrace, type Replay, replay, type TraceOrigin } from "../../../../src/checker/counterexample/index.ts";
 import { machineOf, walk } from "./fixtures.ts";
 
 const model = "model Counter\nstate x: 0..3 = 0\naction up when x < 3 { x += 1 }\n";
 const trace = walk(machineOf(model), "up", "up", "up");
 
-test.each<[TraceOrigin["kind"], string, "confirmed" | "stale"]>([
+test.each<[TraceOrigin["kind"], string, Replay["kind"]]>([
   ["deadlock", "terminal when x = 2", "confirmed"],
-  ["deadlock", "terminal when x = 3", "stale"],
-  ["deadlock", "constraint x < 3", "stale"],
+  ["deadlock", "terminal when x = 3", "possible"],
+  ["deadlock", "constraint x < 3", "possible"],
   ["violated", "invariant P: x < 3 constraint x < 3", "confirmed"],
-  ["violated", "invariant P: x < 3 constraint x < 2", "stale"],
+  ["violated", "invariant P: x < 3 constraint x < 2", "impossible"],
   ["violated", "property P: always x < 3 constraint x < 3", "confirmed"],
-  ["violated", "property P: always x < 3 constraint x != 1", "stale"],
-  ["violated", "reachable P: x < 3", "stale"],
+  ["violated", "property P: always x < 3 constraint x != 1", "impossible"],
+  ["violated", "reachable P: x < 3", "possible"],
   ["error", "action over when x = 3 { x += 1 }", "confirmed"],
-  ["error", "action over when x = 3 { x += 1 } constraint x < 3", "stale"],
+  ["error", "action over when x = 3 { x += 1 } constraint x < 3", "possible"],
   ["error", "constraint 1 div (3 - x) >= 0", "confirmed"],
   ["error", "terminal when 1 div (3 - x) >= 0", "confirmed"],
 ])("a trace of kind %s, with `%s`, is %s", (kind, declarations, outcome) => {

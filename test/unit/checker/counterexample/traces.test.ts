@@ -11,6 +11,7 @@ import {
   readDocument,
   reorder,
   replay,
+  replaySteps,
   storedDocument,
   type TraceOrigin,
 } from "../../../../src/checker/counterexample/index.ts";
@@ -131,7 +132,7 @@ describe("replay", () => {
   if ("failure" in opened) throw new Error(opened.failure);
   const answer = (changed: string) => {
     const result = replay(opened.document, opened.origin, machineOf(changed));
-    return result.kind === "stale" ? result.reason : result.kind;
+    return result.kind === "confirmed" ? (result.difference ?? result.kind) : result.reason;
   };
   test("confirms the trace on the same model", () => expect(answer(everything)).toBe("confirmed"));
   test("a saved file has only strings in `#meta` and is read like the previous format", () => {
@@ -160,12 +161,12 @@ describe("replay", () => {
     );
   });
   test("reports a step with a different effect", () => {
-    expect(answer(everything.replace("mood := Some(2)", "mood := Some(3)"))).toMatch(
-      /^step 1 \(P\.paint\) leads to a different state: p1\.mood is Some\(3\)/,
-    );
+    expect(
+      replaySteps(opened.document, machineOf(everything.replace("mood := Some(2)", "mood := Some(3)"))).reason,
+    ).toMatch(/^step 1 \(P\.paint\) leads to a different state: p1\.mood is Some\(3\)/);
   });
   test("reports that the property now holds", () => {
-    expect(answer(everything.replace("≠ Some(1)", "≠ Some(3)"))).toBe("Quiet holds in its last state");
+    expect(answer(everything.replace("≠ Some(1)", "≠ Some(3)"))).toBe("Quiet holds after every step");
   });
   test("reports a different initial state", () => {
     expect(answer(everything.replace("state level: 0..3 in 1..2", "state level: 0..3 = 0"))).toMatch(

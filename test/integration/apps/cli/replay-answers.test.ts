@@ -1,0 +1,173 @@
+/** Tests what `--replay` says about a saved trace after an edit of its model. */
+import { describe, expect, it } from "vitest";
+import { runLine } from "./option-effects.ts";
+
+async function replayAfter(text: string, edits: readonly string[], flags = "") {
+  const { files } = await runLine("m.spec --engine interpreter --trace-out t.itf.json", { "m.spec": text });
+  let edited = text;
+  for (let at = 0; at < edits.length; at += 2) {
+    expect(edited).toContain(edits[at]);
+    edited = edited.replace(edits[at]!, edits[at + 1]!);
+  }
+  const { exit, output, errors } = await runLine(`--replay t.itf.json ${flags}`.trim(), { ...files, "m.spec": edited });
+  return { exit, text: output + errors };
+}
+
+const stock = `model Stock
+param Buyers = 2
+state left: -1..1 = 1
+process Buyer as b[1..Buyers] {
+  durable hasSeen: Bool = False
+  action look when left > 0 { hasSeen := True }
+  action buy when hasSeen { hasSeen := False; left -= 1 }
+}
+terminal when True
+invariant NoOversell: left >= 0
+`;
+const counter = (rest: string) => `model Counter\nstate n: 0..3 = 0\n${rest}\n`;
+const rising = counter("action up when n < 3 { n += 1 }\nterminal when True\ninvariant Small: n < 3");
+const overflowing = counter("action up { n += 1 }\nterminal when True");
+const stuck = counter("action up when n < 2 { n += 1 }");
+const jumping = counter(
+  "action up when n < 3 { n += 1 }\nterminal when True\nstep invariant Low: n != old(n) + 1 or n < 2",
+);
+const retrying = counter(`state tries: 0..3 = 0
+action send_ when n = 0 { n := 1 }
+action retry when n = 1 { n := 0 }
+action finish when n = 1 { n := 2 }
+fair weak send_, retry, finish
+terminal when n = 2
+property Ends: eventually n = 2`);
+const sending = `model Sending
+message Put { v: 0..3 } from Client to Server
+network unordered capacity 2
+process Client as c { durable done: Bool = False
+  action put when not done { done := True; send Put { v: 1 } to s } }
+process Server as s { durable got: 0..3 = 0
+  on Put { got := msg.v } }
+terminal when True
+invariant Empty: s.got = 0
+`;
+
+describe("the steps still lead to the violation", () => {
+  it.each([
+    ["through other states", stock, ["hasSeen := False; ", ""]],
+    ["with more processes", stock, ["Buyers = 2", "Buyers = 3"]],
+    [
+      "without a variable",
+      stock,
+      [
+        "durable hasSeen: Bool = False",
+        "",
+        "{ hasSeen := True }",
+        "{ left := 1 }",
+        "when hasSeen { hasSeen := False;",
+        "{",
+      ],
+    ],
+    [
+      "for one value of a new variable",
+      rising,
+      ["state n", "state k: 0..2 in 0..2\nstate n", "when n < 3", "when k = 2 and n < 3"],
+    ],
+    ["for one value of a new pick", rising, ["n += 1", "pick d in 0..1; n += d"]],
+    ["from another initial state", rising, ["= 0", "= 1"]],
+    ["sooner, although a later step is blocked", rising, ["Small: n < 3", "Small: n < 1", "when n < 3", "when n < 2"]],
+    ["of a step invariant, sooner", jumping, ["or n < 2", "or n > 1"]],
+    ["that is a deadlock, sooner", stuck, ["n < 2", "n < 1"]],
+    ["that is a model error, sooner", overflowing, ["n += 1", "n += 2"]],
+    ["with another value in a message", sending, ["v: 1", "v: 2"]],
+    ["with a new field in a message", sending, ["v: 0..3 }", "v: 0..3, w: Bool }", "v: 1", "v: 1, w: True"]],
+    ["of a lasso that closes after several passes", retrying, ["{ n := 0 }", "{ n := 0; tries := min(3, tries + 1) }"]],
+  ])("%s", async (_, text, edits) => {
+    expect(await replayAfter(text, edits)).toEqual({
+      exit: 0,
+      text: expect.stringContaining("still a counterexample"),
+    });
+  });
+});
+
+describe("a step is no longer possible", () => {
+  it.each([
+    [
+      stock,
+      ["when hasSeen", "when hasSeen and left > 0"],
+      /step 4 \(Buyer.buy\) is no longer possible: left > 0 is false\n {2}at m.spec:7:\d+\n {2}where left = 0/,
+    ],
+    [overflowing, ["up {", "up when n < 3 {"], /step 4 \(up\) is no longer possible: n < 3 is false/],
+    [rising, ["{ n += 1 }", "{ require n < 1; n += 1 }"], /step 2 \(up\) is no longer possible: .*n < 1/],
+    [rising, ["action up", "action raise"], /step 1 \(up\) is no longer possible: the model has no such action/],
+    [sending, ["; send Put { v: 1 } to s", ""], /step 2 .* is no longer possible: no Put to s/],
+    [sending, ["on Put", "on Put when msg.v > 1"], /step 2 .* msg.v > 1 is false/],
+    [
+      retrying,
+      ["n = 1 { n := 0 }", "n = 1 and tries < 2 { n := 0; tries += 1 }"],
+      /step 2 \(retry\), in pass 3 of the loop, is no longer possible: tries < 2 is false/,
+    ],
+    [rising, ["when n < 3", "bound n < 2"], /step 3 \(up\) is not possible: its guard is true, but a bound cuts it/],
+    [rising, ["terminal", "constraint n < 1\nterminal"], /step 2 \(up\) starts in a state outside the constraints/],
+    [rising, ["n += 1", "n -= 1"], /step 1 \(up\) now fails: /],
+    [
+      rising,
+      ["when n < 3", "when n < 2", "terminal when True", ""],
+      /n < 2 is false.*the steps before it lead to another violation: deadlock/s,
+    ],
+  ])("case %#", async (text, edits, answer) => {
+    expect(await replayAfter(text, edits)).toEqual({ exit: 1, text: expect.stringMatching(answer) });
+  });
+});
+
+describe("all steps are possible", () => {
+  it.each([
+    ["and violate nothing", stock, ["left -= 1", "left := max(0, left - 1)"]],
+    ["and violate nothing", stuck, ["n < 2", "n < 3"]],
+    ["and violate nothing", overflowing, ["n += 1", "n := min(3, n + 1)"]],
+    ["and violate nothing", overflowing, ["0..3", "0..4"]],
+    ["and violate nothing", retrying, ["weak send_, retry, finish", "weak send_, retry\nfair strong finish"]],
+    ["and violate nothing", sending, ["v: 1", "v: 0"]],
+    [
+      "and violate nothing",
+      rising,
+      ["Small: n < 3", "Small: n < 4\ninvariant Known: n < 1\ncheck default {} checks Small expect holds"],
+    ],
+    [
+      "and lead to another violation: invariant Other",
+      rising,
+      ["Small: n < 3", "Small: n < 4\ninvariant Other: n != 1"],
+    ],
+    ["and lead to another violation: deadlock", rising, ["Small: n < 3", "Small: n < 4", "terminal when True", ""]],
+    ["and lead to another violation", rising, ["Small: n < 3", "Small: 6 div (3 - n) > 0"]],
+    [
+      "and lead to another violation: property Other",
+      retrying,
+      ["eventually n = 2", "eventually n = 1\nproperty Other: eventually n = 3"],
+    ],
+    ["but the model no longer has a property Small", rising, ["invariant Small: n < 3", ""]],
+    ["but its loop does not close", retrying, ["tries: 0..3", "tries: 0..999", "{ n := 0 }", "{ n := 0; tries += 1 }"]],
+    [
+      "but a bound or constraint cuts",
+      rising,
+      ["state n", "state k: 0..1 in 0..1\nstate n", "when n < 3 { n += 1 }", "bound k = 0 { n += k }"],
+    ],
+  ])("%s (case %#)", async (answer, text, edits) => {
+    expect(await replayAfter(text, edits)).toEqual({
+      exit: 1,
+      text: expect.stringContaining(`is stale: all steps are possible, ${answer}`),
+    });
+  });
+});
+
+it.each([
+  ["Small: n < 4", "", /^✓ invariant Small now holds\n/],
+  ["Small: n < 4\ninvariant Other: n < 2", "", /^✓ invariant Small now holds\n\n✗ invariant Other violated/],
+  ["Small: n < 4", " --max-states 2", /^(?!.*now holds)/s],
+  ["Small: n < 3\ninvariant Other: n < 9", " --only Other", /^(?!.*now holds)/s],
+])("a check that expects a violation, with `%s`%s", async (edited, flags, start) => {
+  const text = `${rising.replace("Small: n < 3", edited)}check default {} expect violates Small\n`;
+  expect((await runLine(`m.spec${flags}`, { "m.spec": text })).output).toMatch(start);
+});
+
+it("names the step in JSON", async () => {
+  const { text } = await replayAfter(rising, ["when n < 3", "when n < 2"], "--json");
+  expect(JSON.parse(text).replay).toMatchObject({ verdict: "stale", impossibleStep: 3 });
+});
