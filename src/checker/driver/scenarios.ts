@@ -89,9 +89,8 @@ function violationError(
   };
 }
 
-/** The warnings of a scenario that runs without a search. `job` is the one from which it was selected. */
-export const scenarioWarnings = (job: Job, selected: SelectedScenario): readonly Diagnostic[] =>
-  [job, selected.job].flatMap((one) => withUnusedPartsAsNotes(one.warnings, one));
+/** The warnings of a job whose scenarios run without a search. */
+export const scenarioWarnings = (job: Job): readonly Diagnostic[] => withUnusedPartsAsNotes(job.warnings, job);
 
 /** Runs the scenarios of a job. One with other settings gets no traces, since they would not fit `machine`. */
 export function runScenariosOf(job: Job, machine: Machine): readonly RunResult[] {

@@ -42,6 +42,7 @@ function runNamedScenarios(request: CheckRequest, context: CommandContext): Exit
     if ("diagnostics" in found) return refuse(...found.diagnostics);
     jobs.push(...found.jobs);
   }
+  context.warn(jobs.flatMap(scenarioWarnings));
   const names = jobs.flatMap((job) => declaredScenarios(job).map(({ name }) => name));
   const unknown = wanted.filter((name) => !names.includes(name));
   if (unknown.length > 0) return refuse(...unknown.map((name) => unknownScenario(name, names)));
@@ -50,12 +51,12 @@ function runNamedScenarios(request: CheckRequest, context: CommandContext): Exit
       .filter(({ name }) => wanted.includes(name))
       // A configuration on the command line replaces all that the scenario declares.
       .flatMap((own) => request.config?.map((configuration) => ({ ...own, configuration, settings: [] })) ?? own)
-      .map((scenario) => ({ from: job, ...selectScenario(job, scenario, given.value) })),
+      .map((scenario) => selectScenario(job, scenario, given.value)),
   );
   const errors = uniqueDiagnostics(selected.flatMap(({ diagnostics }) => diagnostics));
   if (errors.length > 0) return refuse(...errors);
-  const results = selected.map(({ from, value }) => {
-    context.warn(scenarioWarnings(from, value!));
+  const results = selected.map(({ value }) => {
+    context.warn(scenarioWarnings(value!.job));
     return { job: value!.job, ...runNamedScenario(value!, request, context) };
   });
   const traces = results.flatMap(({ job, result }) =>

@@ -91,7 +91,7 @@ export async function checkTarget(
     const scenario = selectScenario(job, declaredScenarios(job).find(({ name }) => name === target.name)!, given);
     if (!scenario.value) return { diagnostics: scenario.diagnostics };
     const { live, machine } = executeScenario(scenario.value);
-    const own = new WarningCollector().add(scenarioWarnings(job, scenario.value));
+    const own = new WarningCollector().add([job, scenario.value.job].flatMap(scenarioWarnings));
     const { warnings, failing } = judgeWarnings([], own, settings);
     return {
       value: { live: withWarnings(live, warnings, failing), subject: { job: scenario.value.job, machine } },
