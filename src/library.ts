@@ -28,4 +28,5 @@ export const postgres = /* @__PURE__ */ inMainRealm("postgres", own.postgres);
 export const program = /* @__PURE__ */ inMainRealm("program", own.program);
 export const prove = /* @__PURE__ */ inMainRealm("prove", /* @__PURE__ */ refusingDeepModels(own.prove));
 export const redis = /* @__PURE__ */ inMainRealm("redis", own.redis);
+export const server = /* @__PURE__ */ inMainRealm("server", own.server);
 export const simulate = /* @__PURE__ */ inMainRealm("simulate", /* @__PURE__ */ refusingDeepModels(own.simulate));

@@ -843,6 +843,22 @@ export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithChe
  * const { scope } = await prove("lock-proof.spec");
  */
 export declare function prove(model: string | URL | ModelText, options?: ProveOptions): Promise<ProveResult>;
+/**
+ * Lets Lockstep own a server in any language. Spread the result into a `system`. Each run starts the command with an empty
+ * folder and a free port, and waits until that accepts connections. The model's crashes, restarts and pauses then need no
+ * handlers, and a call that one of them breaks has an unknown outcome. No process or file outlives the check.
+ *
+ * The command runs in the calling file's folder, without a shell. `$PORT`, `$PEER_PORT`, `$FOLDER`, `$NAME` and the model's
+ * parameters are replaced in it, and the first three are in its environment too. Throws if an argument is invalid.
+ *
+ * @example
+ * const system = {
+ *   ...server("node store.mjs --port $PORT --data $FOLDER"),
+ *   actions: { put: ({ url }, { value }) => fetch(`${url}/${value}`, { method: "PUT" }) },
+ *   shows: async ({ url }) => (await fetch(url)).json(),
+ * };
+ */
+export declare function server<Client = undefined, Instance = RunningServer<Client>>(command: ServerCommand, options?: OwnedServerOptions<Client, Instance>): Pick<System<Instance>, "start">;
 /** Statistics of the runs at one cluster size. */
 export interface SimulatedSize {
   /** The parameters and fault budgets that differ from the protocol's own size. */
@@ -856,7 +872,7 @@ export interface SimulatedSize {
   readonly skipped?: string;
 }
 /** Options of {@link simulate}. */
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict" | "accept"> {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow" | "signal" | "maxTime" | "strict" | "accept" | "continue"> {
   /**
    * The number of runs at the protocol's own size, one per seed (default: 100, or as many as `maxTime` allows). Other
    * cluster sizes get fewer.
@@ -1306,6 +1322,8 @@ export interface Options {
   readonly replay?: readonly string[];
   /** For a definition with `system`: the seed that orders its calls (default 1). */
   readonly seed?: number;
+  /** For a definition with `system`: go on after a failure, avoid its step, and report each distinct one (default `false`). */
+  readonly continue?: boolean;
   /** The format version of `replay`, as written by `--test-out`. */
   readonly replayFormat?: string;
   /**
@@ -1315,6 +1333,27 @@ export interface Options {
   readonly maxTime?: number;
   /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
+}
+/** Options of {@link server}. */
+export interface OwnedServerOptions<Client = undefined, Instance = RunningServer<Client>> {
+  /** Further environment variables, whose values may use the same variables as the command. `undefined` removes one. */
+  readonly env?: {
+    readonly [name: string]: string | undefined;
+  };
+  /**
+   * Called after each start of the process, once its port accepts connections, and repeated while it throws. The server
+   * is ready when it returns, and the result is the server's `client`.
+   */
+  connect?(server: RunningServer<unknown>): Client | PromiseLike<Client>;
+  /**
+   * Called at the start of each run, when the server is ready. Its result is what the handlers get (default: the server).
+   * With `members`, it gets the first one.
+   */
+  setup?(server: RunningServer<Client>, parameters: NodeContext["parameters"], emit?: any): Instance | PromiseLike<Instance>;
+  /** Whether all runs share the processes and their folders. `setup` must then empty the data, or choose new keys. */
+  readonly shared?: boolean;
+  /** For a cluster: the names of the model's processes, such as `["m1", "m2", "m3"]`. Each gets a server of its own. */
+  readonly members?: readonly string[];
 }
 /**
  * The implementation of a process type, as a deterministic state machine. Its functions must be pure and synchronous:
@@ -1417,7 +1456,7 @@ export interface ProgramSystemDefinition extends Omit<SystemDefinition, "system"
  * @example
  * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
  */
-export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory" | "seed"> {
+export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory" | "seed" | "continue"> {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
    * `check types` generates.
@@ -1633,6 +1672,35 @@ export type Requests = (is: RequestShapes, me: NodeContext) => {
 export type Rules<K extends Kind = Untyped, O extends Extensions = object> = {
   readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<StepInputOf<K, O>, T>) => void;
 };
+/** A server process that Lockstep owns. Its folder and its ports stay the same when it is restarted. */
+export interface RunningServer<Client = undefined> {
+  /** Its entry in `members`, or else `server`. */
+  readonly name: string;
+  /** A free port, on which it must listen at 127.0.0.1. */
+  readonly port: number;
+  /** A second free port, for example for the other members of a cluster. */
+  readonly peerPort: number;
+  /** `http://127.0.0.1:PORT`. */
+  readonly url: string;
+  /** A folder for its data, which is empty at the first start. */
+  readonly folder: string;
+  /** What `connect` has returned for the current process. */
+  readonly client: Client;
+  /** Aborted when the current process is killed. Use it to close a client that would reconnect. */
+  readonly signal: AbortSignal;
+  /** All servers by name, including this one. */
+  readonly members: {
+    readonly [name: string]: RunningServer<Client>;
+  };
+  /** Sends SIGKILL to the process and its descendants, and waits for their end. */
+  kill(): Promise<void>;
+  /** Kills the process if it runs, starts it again, and waits until it is ready. */
+  restart(): Promise<void>;
+  /** Sends SIGSTOP. */
+  pause(): void;
+  /** Sends SIGCONT. */
+  resume(): void;
+}
 /**
  * Builds a `step` function from one handler per input type. Each handler receives a {@link Turn}, on which it records
  * its effects. Handlers must be synchronous: the step throws if one is `async` or a generator.
@@ -1656,6 +1724,8 @@ export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "
   /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
   readonly within?: Protocol["within"] | null;
 }
+/** A command line with variables such as `$PORT`, or a function that returns the program and its arguments. */
+export type ServerCommand = string | ((server: RunningServer<unknown>, parameters: NodeContext["parameters"]) => readonly string[]);
 /**
  * The effects of handling an input, applied in the order of these fields. A crash may occur between any two of them,
  * and between any two messages.
@@ -1760,6 +1830,15 @@ export interface System<Instance = any> {
    * `accept: ["unknown-outcome"]`.
    */
   unknown?(error: any): boolean;
+  /**
+   * Files that `--test-out` has saved, for bugs that are not fixed yet. They are found as the model is. Each test must still
+   * fail, and its last step is then avoided, with those arguments at that position. `everywhere` avoids its actions with
+   * all arguments at all positions instead, and so can hide another bug in them.
+   */
+  readonly knownFailures?: readonly (string | URL | {
+    readonly file: string | URL;
+    readonly everywhere: boolean;
+  })[];
 }
 /** What a check of a real system has covered. */
 export interface SystemCoverage {
@@ -1811,7 +1890,15 @@ export interface SystemCoverage {
     readonly omitted: readonly string[];
     readonly never: readonly string[];
   };
-  /** Set for a definition with `unknown`. */
+  /** Set if `server` handles a restart of the model, or has made file operations under the preload. */
+  readonly server?: {
+    /** How often a file operation waited for another call, and how often a fault struck before a write of a call. */
+    readonly stalls: number;
+    readonly faultsAtWrites: number;
+    /** How often a restart was killed and repeated. Absent if `server` handles no restart. */
+    readonly killedStarts?: number;
+  };
+  /** Set for a definition with `unknown` or `server`. */
   readonly unknown?: {
     /** The calls with an unknown outcome, and the pairs that the tours gave up because of them. */
     readonly calls: number;

@@ -22,7 +22,7 @@ export interface CompareOptions extends SearchOptions, VerdictOptions, Pick<Opti
   readonly model?: string;
 }
 
-export interface CompareContext extends Pick<SearchesRequest, "files" | "runner" | "onCalls"> {
+export interface CompareContext extends Pick<SearchesRequest, "files" | "runner" | "onCalls" | "onFailure"> {
   readonly environment: CheckerEnvironment;
   readonly syntax: OptionSyntax;
   /** Runs the searches somewhere else than in this process. */

@@ -4,7 +4,7 @@ import type { OptionSyntax } from "../base/options/index.ts";
 import type { Stop } from "../base/row-search/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
 import type { CheckerSupervisor, Job } from "../checker/driver/index.ts";
-import type { ComparisonInput, DivergenceContext } from "../conformance/compare/index.ts";
+import type { ComparisonInput, DivergenceContext, DivergenceExplanation } from "../conformance/compare/index.ts";
 import type { Options, Search } from "../conformance/protocol/definition/index.ts";
 import type { Files } from "../host/files.ts";
 import type { ComparisonResult, NamedSearch } from "../output/report/conformance/index.ts";
@@ -27,6 +27,12 @@ export interface ComparisonRequest<Loaded extends Definition = Definition> exten
   /** For a definition with `system`: the first seed, and the number of random walks to make instead of tours. */
   readonly seed?: number | undefined;
   readonly walks?: { readonly seeds: number | undefined };
+  /** For walks: the definition before their sizes were applied. */
+  readonly unsized?: Definition;
+  /** For a definition with `system`: whether to go on after a failure. */
+  readonly continues?: boolean | undefined;
+  /** Gets a failure of a `system` before it is shrunk. It returns a function, which is called afterwards. */
+  readonly onFailure?: ((unshrunk: DivergenceExplanation, seed: number) => () => void) | undefined;
   /** The option `accept`, which adds to the definition's list. */
   readonly accept?: Options["accept"];
   /** How the user gives settings, for advice (default: `flags`). */

@@ -22,7 +22,7 @@ import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { suitedGrow, suitedPartialDesign, usesFlags, validateSequences } from "./inherited-settings.ts";
 import { jobForCode, jobsOf, type ModelChoice, sourceOf, warningsOfJob } from "./jobs.ts";
 import { maskedComparison, maskFor } from "./masking.ts";
-import { prepareSystemComparison } from "./system-comparison.ts";
+import { prepareSystemComparison, type SavedReplay } from "./system-comparison.ts";
 
 export type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison };
 
@@ -56,7 +56,20 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   if (definition.kind === "system") {
     const problem = validateUnchecked(job, settings);
     if (problem !== undefined) return { problem };
-    return prepareSystemComparison({ ...request, definition: { ...definition, settings } }, job, warnings);
+    const replayAsSaved: SavedReplay = ({ calls, options: { search: name, config, set = {} } }) => {
+      const { set: texts, fault } = settingTexts(set);
+      return compareFile({
+        ...{ files, runner, replay: calls, definition: request.unsized ?? definition, accept: request.accept },
+        search: typeof name === "string" ? { name, isOneOfSeveral: false } : undefined,
+        choice: { ...(config !== undefined && { config }), settings: texts, faults: fault },
+      });
+    };
+    return prepareSystemComparison(
+      { ...request, definition: { ...definition, settings } },
+      job,
+      warnings,
+      replayAsSaved,
+    );
   }
   const protocol = ofSearch(definition.protocol);
   const { processes, goal } = protocol;

@@ -4,6 +4,7 @@
  */
 import { cached, type SecretMask } from "../base/support/index.ts";
 import type { CampaignResult } from "../conformance/simulation/index.ts";
+import type { Finding } from "../conformance/system/index.ts";
 import { maskedDiagnostic, secretMask } from "../host/secrets.ts";
 import type { Model } from "../language/ir/index.ts";
 import type { ComparisonReportInput, ComparisonResult } from "../output/report/conformance/index.ts";
@@ -33,13 +34,19 @@ type ComparisonFacts = ComparisonReportInput & Pick<ComparisonResult, "model">;
 export function maskedComparison<T extends ComparisonFacts>(facts: T): T {
   const mask = maskFor(facts.model, facts.code);
   const { statistics, system }: ComparisonFacts = facts;
-  const failure = system?.failure && withMasked(system.failure, ["explanation"], mask);
+  const masked = <One extends Pick<Finding, "failure">>(one: One): One => ({
+    ...one,
+    failure: withMasked(one.failure, ["explanation"], mask),
+  });
+  const findings = system?.findings.map((one) => ({ ...masked(one), repeats: one.repeats.map(masked) }));
   return {
     ...withMasked(facts, ["explanation"], mask),
     statistics: system
       ? statistics
       : withMasked(statistics, ["warnings", "readings", "undecidedStep", "undecidedGoalExplanation"], mask),
-    ...(system && { system: { ...withMasked(system, ["unfinished", "leftovers"], mask), failure } }),
+    ...(system && {
+      system: { ...withMasked(system, ["unfinished", "leftovers"], mask), findings, failure: findings![0]?.failure },
+    }),
   };
 }
 

@@ -46,6 +46,7 @@ export interface SearchOptions
     | "partial"
     | "engine"
     | "seed"
+    | "continue"
     | "replay"
   > {
   readonly set: readonly string[];
@@ -67,6 +68,7 @@ export const comparisonOf = <Loaded extends Definition>(
   },
   engine: options.engine,
   seed: options.seed,
+  continues: options.continue,
   accept: options.accept,
 });
 

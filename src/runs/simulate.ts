@@ -24,7 +24,7 @@ import {
 import { createPaint } from "../output/report/index.ts";
 import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
 import { inputModeOf, judgeSearch } from "./compare.ts";
-import type { NotCompared } from "./comparison-outcome.ts";
+import type { ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
 import { type Definition, type LoadedProtocol, type LoadedSystem, withSettings } from "./definition.ts";
 import { usesFlags } from "./inherited-settings.ts";
 import { maskedCampaign, maskedLogLine, maskFor } from "./masking.ts";
@@ -38,6 +38,7 @@ export interface SimulationOptions extends RunOptions, VerdictOptions, Pick<Prot
   readonly seeds?: number;
   readonly maxTime?: number;
   readonly validate?: ValidationMode;
+  readonly continue?: boolean;
 }
 
 /** What changes in the options to repeat a failure. */
@@ -48,7 +49,7 @@ export interface Repetition {
   readonly size: NonNullable<Protocol["set"]>;
 }
 
-export interface SimulateContext {
+export interface SimulateContext extends Pick<ComparisonRequest, "onFailure"> {
   readonly files: Files;
   readonly runner: CheckerSupervisor;
   readonly syntax: OptionSyntax;
@@ -113,16 +114,16 @@ async function walkSystem(
   options: SimulationOptions,
   extent: Extent,
   judge: MessageJudge,
-  { files, runner, syntax, again }: SimulateContext,
+  { files, runner, syntax, again, onFailure }: SimulateContext,
 ): Promise<SystemWalks | NotCompared> {
-  const sizes = await walkSizes({ ...comparisonOf(definition, options), files, runner, syntax }, extent);
+  const sizes = await walkSizes({ ...comparisonOf(definition, options), files, runner, syntax, onFailure }, extent);
   if (!("length" in sizes)) return sizes;
   const given = parseSettings(options.set, options.fault).value?.map(settingName) ?? [];
   const walked = sizes.map((one) => {
     const { seed, overlaps } = one.result.system!.coverage;
     const size = Object.fromEntries(Object.entries(one.set).filter(([name]) => !given.includes(name)));
     // Once calls overlap, a walk depends on those before it, and its timings on chance.
-    const result = { ...one.result, again: again({ size, ...(!overlaps && { seed }) }) };
+    const result = { ...one.result, again: again({ size, ...(!overlaps && !options.continue && { seed }) }) };
     return judgeSearch({ ...one, result }, judge);
   });
   const checks = walked.flatMap(({ result }) => checksWithDetails(result));

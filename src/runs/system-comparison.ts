@@ -4,11 +4,13 @@ import type { Diagnostic } from "../base/source/index.ts";
 import type { Job } from "../checker/driver/index.ts";
 import { createMachine } from "../checker/interpreter/index.ts";
 import { Values } from "../conformance/compare/index.ts";
-import { isProgramSystem, type System } from "../conformance/protocol/definition/index.ts";
+import { isProgramSystem, type System, serverPlanOf } from "../conformance/protocol/definition/index.ts";
 import {
   bindSystem,
   checkSystem,
   defaultTimeout,
+  type KnownResult,
+  LifecycleError,
   type Method,
   Positions,
   ProgramRunner,
@@ -20,26 +22,45 @@ import {
 import { NodeCallGuard } from "../host/call-guard.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import { secretMask } from "../host/secrets.ts";
+import { ServerRunner } from "../host/server/server-runner.ts";
 import { link } from "../language/ir/index.ts";
 import { comparisonResult } from "../output/report/conformance/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
 import type { LoadedSystem } from "./definition.ts";
 import { selectProperties, withDesignCheck } from "./design-check.ts";
-import { maskedComparison } from "./masking.ts";
+import { type KnownTest, readKnownTests } from "./known-failures.ts";
+import { maskedComparison, maskFor, ownFields } from "./masking.ts";
 
 const defaultMaxCandidates = 10_000;
+
+/** Replays a known failure with the settings of its own test. */
+export type SavedReplay = (test: KnownTest) => Promise<NotCompared | ComparedFile>;
+
+interface Subject {
+  readonly system: System;
+  readonly server: ServerRunner | undefined;
+  readonly positions: Positions;
+  readonly known: readonly KnownTest[];
+}
 
 /** The request's definition must have the settings of its search already. `warnings` are those about the model. */
 export function prepareSystemComparison(
   request: ComparisonRequest<LoadedSystem>,
   job: Job,
   warnings: readonly Diagnostic[],
+  replayAsSaved: SavedReplay,
 ): NotCompared | PreparedComparison {
   const { definition, files, runner } = request;
   const { system: given, settings } = definition;
   try {
     const program = isProgramSystem(given) ? new ProgramRunner(given, job.model, runner.cancellable) : undefined;
-    const system = program?.system ?? (given as System);
+    const plan = serverPlanOf(given);
+    const server = plan && new ServerRunner(given as System, plan, job.model, files.packageFolder);
+    const system = (program ?? server)?.system ?? (given as System);
+    // A known failure that runs as a test must fail. Any other saved test has no use for the list.
+    const known = readKnownTests(definition, files).filter(
+      ({ calls }) => !request.replay || calls.join("\n") === request.replay.map(secretMask().restored).join("\n"),
+    );
     const binding = bindSystem(job.model, system, declaredFaults(job, files));
     // A saved test repeats a known failure, which needs no more than its definition compared then.
     if (!request.replay) requireAnswers(job.model, system, binding);
@@ -47,9 +68,9 @@ export function prepareSystemComparison(
     const positions = runner.runBriefly(() => new Positions(createMachine(job.model), binding, limit));
     if ("stop" in positions) return positions.stop;
     const run = () =>
-      compare(request, job, positions.value, system)
+      compare(request, job, { system, server, known, positions: positions.value }, replayAsSaved)
         .then((compared) => ({ ...compared, warnings }))
-        .catch((error) => describeSetupError(error, program))
+        .catch((error) => describeSetupError(error, program, server))
         .finally(() => program?.end());
     return { job, run };
   } catch (error) {
@@ -57,8 +78,11 @@ export function prepareSystemComparison(
   }
 }
 
-function describeSetupError(error: unknown, program?: ProgramRunner): NotCompared {
-  if (error instanceof SetupError) return { diagnostics: [program?.setupFailure ?? error.diagnostic] };
+function describeSetupError(error: unknown, program?: ProgramRunner, server?: ServerRunner): NotCompared {
+  const output = error instanceof LifecycleError &&
+    server?.output[0] !== undefined && { found: server.output.join("\n"), isFoundList: true };
+  if (error instanceof SetupError)
+    return { diagnostics: [program?.setupFailure ?? { ...error.diagnostic, ...output }] };
   if (!(error instanceof TooManyCandidates)) throw error;
   return { problem: "the model has too many initial states; make it smaller, or raise `maxMatchStates`" };
 }
@@ -79,20 +103,30 @@ function methodOf({ replay, walks, seed = 1, definition }: ComparisonRequest<Loa
 async function compare(
   request: ComparisonRequest<LoadedSystem>,
   job: Job,
-  positions: Positions,
-  system: System,
+  { system, server, positions, known }: Subject,
+  replayAsSaved: SavedReplay,
 ): Promise<Omit<ComparedFile, "warnings">> {
   const { definition, runner, search } = request;
   const { settings, model: path } = definition;
   const method = methodOf(request);
   const { model: checked, ...scope } = selectProperties(job, settings.unchecked ?? []);
   const guard = new NodeCallGuard(system.timeout ?? defaultTimeout, runner);
-  const outcome = await checkSystem({
-    ...{ system, positions, method, guard, supervisor: runner },
+  const found = await checkSystem({
+    ...{ system, server, positions, method, guard, supervisor: runner },
+    knownFailures: known,
+    continues: request.continues === true,
+    onFailure({ explanation }, seed) {
+      runner.clear();
+      return request.onFailure?.(maskFor(job.model, definition.name).data(explanation, ownFields), seed) ?? (() => {});
+    },
     values: new Values(settings.values),
     accepted: [...(settings.accept ?? []), ...(request.accept ?? [])],
     properties: method.kind === "tours" ? [] : checked.properties,
-  }).finally(() => guard.close());
+  })
+    .finally(() => server?.end())
+    .finally(() => guard.close());
+  const isSettled = method.kind === "replay" || found.failure || found.unfinished;
+  const outcome = isSettled ? found : { ...found, known: await withSavedSettings(found.known, known, replayAsSaved) };
   const statistics = statisticsOf(outcome, positions);
   let result = comparisonResult(
     maskedComparison({
@@ -110,5 +144,20 @@ async function compare(
         ? await withDesignCheck(result, job, settings, runner)
         : comparisonResult({ ...result, design: { ...scope, mayBeUnfinished: false, isSampled: true } });
   const { isComplete } = statistics;
-  return { result, isComplete, replaySteps: outcome.savedCalls };
+  return { result, isComplete, replaySteps: outcome.findings[0]?.savedCalls };
+}
+
+/** A test that does not fail at the sizes of this search may have been saved at others. */
+async function withSavedSettings(
+  results: readonly KnownResult[],
+  tests: readonly KnownTest[],
+  replayAsSaved: SavedReplay,
+): Promise<readonly KnownResult[]> {
+  const settled: KnownResult[] = [];
+  for (const [at, one] of results.entries()) {
+    const again = one.result === "fails" ? undefined : await replayAsSaved(tests[at]!);
+    const [own] = (again && "result" in again && again.result.system?.known) || [];
+    settled.push({ ...one, result: own?.result ?? one.result });
+  }
+  return settled;
 }

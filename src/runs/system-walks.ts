@@ -20,7 +20,7 @@ export async function walkSizes(
   for (const [at, set] of sizes.entries()) {
     const share = runner.child(seeds === undefined ? { maxTime: runner.secondsLeft! / (sizes.length - at) } : {});
     const sized = withSettings(definition, { set: { ...settings.set, ...settings.runs, ...set } });
-    const question = { ...request, definition: sized, runner: share, walks: { seeds } };
+    const question = { ...request, definition: sized, unsized: definition, runner: share, walks: { seeds } };
     const prepared = prepareComparison(question);
     const compared = "run" in prepared ? await prepared.run() : prepared;
     if (!("result" in compared)) return compared;

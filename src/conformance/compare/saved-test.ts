@@ -6,7 +6,6 @@ import type { Options } from "../protocol/definition/index.ts";
 
 export interface SavedTest {
   readonly runner: "vitest" | "node:test";
-  readonly title: string;
   /** The counterexample report without colours, which becomes a comment. */
   readonly report: string;
   /** The import path of the definition, and a model that overrides the definition's or is used without one. */
@@ -18,14 +17,15 @@ export interface SavedTest {
   /** Set for a definition with `system`, with all its uncompared variables if the command has added any. */
   readonly system?: { readonly uncompared: readonly string[] | undefined } | undefined;
   readonly options: Pick<Options, "search" | "config" | "set" | "grow" | "strict" | "accept" | "sequences">;
-  readonly replaySteps: readonly string[];
+  /** One test is written for each. */
+  readonly failures: readonly { readonly title: string; readonly steps: readonly string[] }[];
 }
 
 /** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have the texts of version 1. */
 const replayVersion = 2;
 const replayFormat = `lockstep/replay/${replayVersion}`;
 /** The same for the calls of a definition with `system`. */
-const callsVersion = 3;
+const callsVersion = 4;
 const callsFormat = `lockstep/calls/${callsVersion}`;
 /** A real system may need longer than a test runner allows by default. Each of its calls has a limit of its own. */
 const systemTestMilliseconds = 600_000;
@@ -45,7 +45,7 @@ export function validateReplayFormat(format: unknown = replayFormat): string | u
 }
 
 export function savedTestText(test: SavedTest): string {
-  const { runner, title, report, code, programs = {}, uncompared = {}, system, options, replaySteps } = test;
+  const { runner, report, code, programs = {}, uncompared = {}, system, options, failures } = test;
   const text = (value: unknown) => JSON.stringify(value);
   const isDefinition = "definition" in code;
   const model = code.model === undefined ? "" : text(code.model);
@@ -59,8 +59,18 @@ export function savedTestText(test: SavedTest): string {
     return `${kind}: ${kind in uncompared ? `{ ...${process}, uncompared: ${text(uncompared[kind])} }` : process}`;
   });
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
+  const tests = failures.map(
+    ({ title, steps }) => `
+test(${text(title)}, ${system ? `{ timeout: ${systemTestMilliseconds} }, ` : ""}() =>
+  lockstep(${isDefinition ? whole : model}, {${entries.length > 0 ? ` ${entries.join(", ")} ` : ""}}, {
+${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(system ? callsFormat : replayFormat)},
+    replay: [
+${steps.map((step) => `      ${text(step)},\n`).join("")}    ],
+  }));
+`,
+  );
   return `/**
- * Saved by Lockstep. This test fails until the code is fixed:
+ * Saved by Lockstep. ${tests[1] ? "These tests fail" : "This test fails"} until the code is fixed:
  *
 ${report
   .replaceAll("*/", "* /")
@@ -70,12 +80,5 @@ ${report
  */
 import { lockstep${Object.keys(programs).length > 0 ? ", program" : ""} } from "lockstep";
 import { test } from ${text(runner)};
-${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}
-test(${text(title)}, ${system ? `{ timeout: ${systemTestMilliseconds} }, ` : ""}() =>
-  lockstep(${isDefinition ? whole : model}, {${entries.length > 0 ? ` ${entries.join(", ")} ` : ""}}, {
-${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(system ? callsFormat : replayFormat)},
-    replay: [
-${replaySteps.map((step) => `      ${text(step)},\n`).join("")}    ],
-  }));
-`;
+${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}${tests.join("")}`;
 }

@@ -6,6 +6,7 @@ import { type Binder, isFixed } from "../../language/ir/index.ts";
 import { type DomainScope, excludedArguments, type Values } from "../compare/index.ts";
 import type { Random } from "../simulation/index.ts";
 import { type HandledAction, SetupError } from "./binding.ts";
+import type { FilePoint } from "./owned-server.ts";
 
 /** An action with its process and arguments. The model need not enable it. */
 export interface Call {
@@ -16,12 +17,17 @@ export interface Call {
   readonly partners?: readonly Partner[];
   /** Whether to leave out `shows` afterwards, unless only that can tell which outcome the system has chosen. */
   readonly skipsShows?: boolean;
+  /** For a restart: each start that is killed before the one that may finish, at a write or after so many milliseconds. */
+  readonly killedAt?: readonly (FilePoint | number)[] | undefined;
 }
 
 export interface Partner {
   readonly call: Call;
-  /** In milliseconds from the start of the previous call, but at most until its end. `after` waits for that end. */
-  readonly delay: number | "after";
+  /**
+   * In milliseconds from the start of the previous call, but at most until its end. `after` waits for that end. The first
+   * partner may instead start at a file operation of the call, which waits for it.
+   */
+  readonly delay: number | "after" | FilePoint;
 }
 
 /** Whether a call has partners, each of which starts only when the previous call has returned. */
@@ -80,6 +86,13 @@ export class Calls {
     return [...new Set(calls.map((call) => cached(this.#interned, callKey(call, this.#machine), () => call)))];
   }
 
+  /** Lists the calls that have the given arguments, and any value of its domain for each that is undefined. */
+  completions(call: Call, given: readonly (Value | undefined)[], state: State): readonly Call[] {
+    return this.#list({ ...call, args: [] }, state, (at, included) =>
+      given[at] === undefined ? included() : [given[at]],
+    );
+  }
+
   /** Returns undefined if a parameter has no value. With `like`, it favours the arguments of that call, such as its key. */
   draw(handled: HandledAction, state: State, random: Random, like?: Call): Call | undefined {
     const call = {
@@ -102,15 +115,20 @@ export class Calls {
     return call;
   }
 
-  /** Lists the calls that begin with the arguments of `call`. */
-  #list(call: Call, state: State): readonly Call[] {
+  /** Lists the calls that begin with the arguments of `call`. `choose` replaces the values of each further parameter. */
+  #list(
+    call: Call,
+    state: State,
+    choose?: (at: number, included: () => readonly Value[]) => readonly Value[],
+  ): readonly Call[] {
     const { action } = call.handled;
     const parameter = action.parameters[call.args.length];
     if (!parameter) return [call];
     const scope = this.#scope(call, state);
     const calls: Call[] = [];
-    for (const value of this.#withExcluded(call, parameter, this.#domain(parameter, scope), scope))
-      if (calls.push(...this.#list({ ...call, args: [...call.args, value] }, state)) > maxCallsPerAction)
+    const included = (): readonly Value[] => this.#domain(parameter, scope);
+    for (const value of choose?.(call.args.length, included) ?? this.#withExcluded(call, parameter, included(), scope))
+      if (calls.push(...this.#list({ ...call, args: [...call.args, value] }, state, choose)) > maxCallsPerAction)
         throw tooManyArguments(parameter);
     return calls;
   }

@@ -1,9 +1,8 @@
 /** Checks a real system against a model by tours, by walks, or by replaying saved calls. */
 
-import { Cancelled, millisecondsBetweenPauses, type Stop, type Supervisor } from "../../base/support/index.ts";
+import { Cancelled, millisecondsBetweenPauses, type Stop } from "../../base/support/index.ts";
 import type { Property } from "../../language/ir/index.ts";
-import type { Values } from "../compare/index.ts";
-import { isProgramSystem, type System, type SystemCoverage } from "../protocol/definition/index.ts";
+import { isProgramSystem, type SystemCoverage } from "../protocol/definition/index.ts";
 import { createRandom, type Random } from "../simulation/index.ts";
 import { SetupError, unlistedAnswers } from "./binding.ts";
 import { type Call, Calls } from "./calls.ts";
@@ -12,6 +11,7 @@ import {
   AbandonedCall,
   type Cause,
   Driver,
+  type DriverInput,
   type FailedRun,
   type Leftovers,
   LifecycleError,
@@ -20,13 +20,16 @@ import {
   type Script,
 } from "./driver.ts";
 import { explainFailure, optOutLines, type SystemFailure } from "./explanation.ts";
-import { type CallGuard, defaultTimeout } from "./guarded-call.ts";
+import { FaultPoints } from "./fault-points.ts";
+import { type Finding, Findings } from "./findings.ts";
 import { Identification } from "./identification.ts";
+import { avoidKnownFailures, type KnownFailure, type KnownResult } from "./known-failures.ts";
 import { qualifiedName } from "./model-interface.ts";
-import { drawDelay, Overlaps } from "./overlaps.ts";
-import type { Move, Outcome, Positions } from "./positions.ts";
-import { readSavedCalls, savedTexts } from "./saved-calls.ts";
-import { repetitions, savedRunsOf, shrink } from "./shrink.ts";
+import { Overlaps } from "./overlaps.ts";
+import type { Outcome } from "./positions.ts";
+import { Replays } from "./replays.ts";
+import { savedRunsIn, savedTexts } from "./saved-calls.ts";
+import { type ShrunkRun, savedRunsOf, shrink } from "./shrink.ts";
 import { withSuccessions } from "./successions.ts";
 import { Tally } from "./tally.ts";
 import { Tours } from "./tours.ts";
@@ -40,17 +43,18 @@ export type Method =
   | { readonly kind: "walks"; readonly seed: number; readonly seeds: number | undefined }
   | { readonly kind: "replay"; readonly calls: readonly string[] };
 
-export interface SystemCheckInput {
-  readonly system: System;
-  readonly positions: Positions;
-  readonly values: Values;
+export interface SystemCheckInput extends DriverInput {
   readonly method: Method;
   /** The properties to evaluate at each step of the model. */
   readonly properties: readonly Property[];
   /** The entries of `accept`. */
   readonly accepted: readonly string[];
-  readonly guard: CallGuard;
-  readonly supervisor: Supervisor;
+  /** For a replay, this is empty, or else has only the replayed test. */
+  readonly knownFailures: readonly KnownFailure[];
+  /** Whether to go on after a failure. */
+  readonly continues: boolean;
+  /** Gets a failure before it is shrunk, with its seed. It returns a function, which is called afterwards. */
+  onFailure(unshrunk: SystemFailure, seed: number): () => void;
 }
 
 /** Why a check without a failure is not finished. */
@@ -81,8 +85,11 @@ export interface SystemOutcome {
   readonly partlySeen?: readonly string[] | undefined;
   /** What the run that a limit has ended left behind. */
   readonly leftovers?: Leftovers;
-  readonly failure?: SystemFailure;
-  readonly savedCalls?: readonly string[];
+  readonly known: readonly KnownResult[];
+  /** The first of `findings`. */
+  readonly failure?: SystemFailure | undefined;
+  /** The distinct failures. There are several only if the check continues. */
+  readonly findings: readonly Finding[];
 }
 
 const defaultRandomCalls = 2000;
@@ -95,6 +102,8 @@ const budgets = { walks: { factor: 1, minOfRun: 20 }, overlaps: { factor: 1.5, m
 const minLateShare = 0.25;
 /** One walk in this many is a long one without overlaps. */
 const walksPerPlainWalk = 8;
+/** The time limit of shrinking, for a new failure and for one like an earlier one. */
+const shrinkingSeconds = { first: 30, repeat: 3 };
 
 /** Throws `SetupError`. */
 export const checkSystem = (input: SystemCheckInput): Promise<SystemOutcome> => new SystemCheck(input).run();
@@ -105,9 +114,13 @@ class SystemCheck {
   readonly #calls: Calls;
   readonly #tally: Tally;
   readonly #overlaps: Overlaps;
-  /** Varies the delays of replayed overlaps. */
-  readonly #jitter = createRandom(0);
-  readonly #phases: { tours?: Tours; identification?: Identification } = {};
+  readonly #points: FaultPoints;
+  readonly #replays: Replays;
+  readonly #findings: Findings;
+  #phases: { tours?: Tours; identification?: Identification } = {};
+  #known: readonly KnownResult[] = [];
+  readonly #firstSeed: number;
+  /** The seed of the tours, or of the current walk. */
   #seed: number;
   /** The `waitingShare` before the latest overlaps. */
   #overlappedShare = 0;
@@ -117,64 +130,90 @@ class SystemCheck {
   #shownAt = 0;
 
   constructor(input: SystemCheckInput) {
-    const { system, positions, values, guard, supervisor, method } = input;
+    const { positions, server, method } = input;
     this.#input = input;
-    this.#driver = new Driver(system, positions, values, guard, supervisor);
+    this.#driver = new Driver(input);
     this.#calls = new Calls(positions.machine, positions.binding.handled);
     this.#tally = new Tally(positions.transitions);
     this.#overlaps = new Overlaps(positions, this.#calls, this.#driver.handlers);
-    this.#seed = "seed" in method ? method.seed : 0;
+    this.#points = new FaultPoints(positions, this.#driver.handlers, server);
+    this.#replays = new Replays(positions, this.#calls, this.#points, (script, options) => this.#run(script, options));
+    this.#findings = new Findings(positions);
+    this.#firstSeed = "seed" in method ? method.seed : 0;
+    this.#seed = this.#firstSeed;
   }
 
   async run(): Promise<SystemOutcome> {
-    const { method, positions, system, accepted } = this.#input;
-    const ending = await this.#search().catch((error: unknown): Unfinished => {
+    const { method, positions, system } = this.#input;
+    const unfinished = await this.#searchAll().catch((error: unknown): Unfinished | undefined => {
       if (error instanceof Cancelled) return { kind: "stop", stop: { limit: error.limit, isForced: false } };
       if (error instanceof TooManyCandidates) return { kind: "maxMatchStates" };
-      throw error instanceof LifecycleError ? this.#withOptOut(error) : error;
+      if (!(error instanceof SetupError && this.#findings.all[0]))
+        throw error instanceof LifecycleError ? this.#withOptOut(error) : error;
+      this.#findings.endWith(error.message);
+      return undefined;
     });
-    const tally = this.#tally;
+    if (unfinished) this.#findings.endWith("a limit was reached");
+    const [tally, findings] = [this.#tally, this.#findings.all];
     const coverage = {
       method: method.kind,
-      seed: this.#seed,
-      ...coverageOf(system, positions.binding, tally, { ...this.#phases, overlaps: this.#overlaps }),
+      seed: findings[0]?.seed ?? this.#firstSeed,
+      ...coverageOf(this.#input, positions.binding, tally, { ...this.#phases, overlaps: this.#overlaps }),
     };
-    if (!ending || "kind" in ending)
-      return {
-        coverage,
-        tally,
-        unfinished: ending ?? (this.#hasCostlyOverlap ? { kind: "costlyOverlap" } : undefined),
-        unlistedAnswers: system.answers?.[0]
-          ? unlistedAnswers(positions.machine.model, positions.binding).map(qualifiedName)
-          : [],
-        isProgram: isProgramSystem(system),
-        asksComplete: system.complete === true,
-        skipsIdentification: system.identify === false,
-        setsOverlap: system.overlap !== undefined,
-        timers: positions.binding.timers.map(qualifiedName),
-        unidentified: this.#phases.identification?.givenUp,
-        partlySeen: this.#phases.tours?.partlySeen,
-        leftovers: this.#driver.leftovers,
-      };
-    const shrunk =
-      method.kind === "replay"
-        ? { run: ending, repeats: 0, failures: 0, isFinished: true }
-        : await this.#shrink(ending);
-    const calls = shrunk.run.calls.map(({ call }) => call);
-    const runs = method.kind === "replay" ? readSavedCalls(method.calls, []).runs : savedRunsOf(shrunk);
-    const { skipsFirstShows, cause } = shrunk.run;
+    const common = { coverage, tally, known: this.#known, findings };
+    if (findings[0]) return { ...common, failure: findings[0].failure };
     return {
-      coverage,
-      tally,
-      failure: explainFailure(shrunk, {
-        positions,
-        system,
-        accepted,
-        isReplay: method.kind === "replay",
-        hasOverlapped: tally.overlaps.total > 0,
-      }),
-      savedCalls: savedTexts(calls, { skipsFirstShows, needsKnownOutcomes: cause.kind === "unknown", runs }),
+      ...common,
+      unfinished: unfinished ?? (this.#hasCostlyOverlap ? { kind: "costlyOverlap" } : undefined),
+      unlistedAnswers: system.answers?.[0]
+        ? unlistedAnswers(positions.machine.model, positions.binding).map(qualifiedName)
+        : [],
+      isProgram: isProgramSystem(system),
+      asksComplete: system.complete === true,
+      skipsIdentification: system.identify === false,
+      setsOverlap: system.overlap !== undefined,
+      timers: positions.binding.timers.map(qualifiedName),
+      unidentified: this.#phases.identification?.givenUp,
+      partlySeen: this.#phases.tours?.partlySeen,
+      leftovers: this.#driver.leftovers,
     };
+  }
+
+  /** After each failure, the tours begin again, and so does the failed walk. */
+  async #searchAll(): Promise<Unfinished | undefined> {
+    const { method, positions, knownFailures, continues } = this.#input;
+    const { results, unexpected } = await avoidKnownFailures(knownFailures, this.#replays, positions);
+    this.#known = results;
+    if (method.kind === "replay" && results[0] && !unexpected) return undefined;
+    for (let ending = unexpected ?? (await this.#search()); ; ending = await this.#search()) {
+      if (!ending || "kind" in ending) return ending;
+      const run = await this.#report(ending);
+      if (!continues || method.kind === "replay" || !this.#findings.avoid(run)) return undefined;
+    }
+  }
+
+  /** Shrinks a failure, and adds it to the findings. */
+  async #report(failed: FailedRun): Promise<FailedRun> {
+    const { method, positions, system, accepted, onFailure } = this.#input;
+    const isReplay = method.kind === "replay";
+    const explain = (one: ShrunkRun): SystemFailure =>
+      explainFailure(one, { positions, system, accepted, isReplay, hasOverlapped: this.#tally.overlaps.total > 0 });
+    let shrunk: ShrunkRun = { run: failed, repeats: 0, failures: 0, isFinished: true };
+    if (!isReplay) {
+      const unshrunk = explain(shrunk);
+      const isRepeat = this.#findings.has(unshrunk, failed);
+      const onShrunk = isRepeat ? undefined : onFailure(unshrunk, this.#seed);
+      shrunk = await this.#shrink(failed, shrinkingSeconds[isRepeat ? "repeat" : "first"]).finally(onShrunk);
+    }
+    const { calls, skipsFirstShows, cause } = shrunk.run;
+    const runs = isReplay ? savedRunsIn(method.calls) : savedRunsOf(shrunk);
+    const settings = { skipsFirstShows, needsKnownOutcomes: cause.kind === "unknown", runs };
+    const saved = savedTexts(
+      calls.map(({ call }) => call),
+      settings,
+    );
+    this.#findings.add({ failure: explain(shrunk), savedCalls: saved, seed: this.#seed }, shrunk.run);
+    return shrunk.run;
   }
 
   /** A system that cannot be started or stopped gives no run to shrink, so any default that was used may be the cause. */
@@ -199,7 +238,7 @@ class SystemCheck {
     const { positions, supervisor } = this.#input;
     const random = createRandom(this.#seed);
     const tours = new Tours(positions, this.#calls, this.#tally, random);
-    this.#phases.tours = tours;
+    this.#phases = { tours };
     while (tours.needsRun) {
       const failed = (await this.#run(tours.script)) ?? (await this.#overlapIfNew());
       if (failed) return failed;
@@ -250,7 +289,9 @@ class SystemCheck {
       const random = createRandom(this.#seed);
       const scriptOf = (): Script => overlaps.script(random, { mayEndEarly: true });
       const failed = await this.#unlessCostly(this.#randomCalls(scriptOf, random, budget));
-      if (failed) return failed;
+      if (!failed) continue;
+      this.#overlappedShare = before;
+      return failed;
     }
     return undefined;
   }
@@ -279,19 +320,17 @@ class SystemCheck {
   }
 
   async #walk(seeds = Infinity): Promise<FailedRun | undefined> {
-    for (let seed = this.#seed; seed < this.#seed + seeds; seed++) {
-      const [random, isPlain] = [createRandom(seed), (seed - this.#seed + 1) % walksPerPlainWalk === 0];
+    for (const first = this.#firstSeed; this.#seed < first + seeds; this.#seed++) {
+      const [random, isPlain] = [createRandom(this.#seed), (this.#seed - first + 1) % walksPerPlainWalk === 0];
       const walk = walkScript(this.#input.positions, this.#calls, random, { onCut: this.#tally.addCut });
       try {
         const failed = await (isPlain || this.#hasCostlyOverlap
           ? this.#randomRun(walk, random)
           : this.#unlessCostly(this.#randomRun(this.#overlaps.oncePossible(walk, random), random)));
-        if (!failed) continue;
-        this.#seed = seed;
-        return failed;
+        if (failed) return failed;
       } catch (error) {
         if (error instanceof AbandonedCall || this.#driver.leftovers.stopError) throw error;
-        if (error instanceof Cancelled && error.limit === "time" && seeds === Infinity && seed > this.#seed) break;
+        if (error instanceof Cancelled && error.limit === "time" && seeds === Infinity && this.#seed > first) break;
         throw error;
       }
     }
@@ -303,8 +342,9 @@ class SystemCheck {
   }
 
   /** Leaves out `shows` after half of the calls and half of the starts, because a read may repair or warm the system. */
-  async #randomRun(script: Script, random: Random): Promise<FailedRun | undefined> {
+  async #randomRun(planned: Script, random: Random): Promise<FailedRun | undefined> {
     const { system, positions } = this.#input;
+    const script = this.#points.addTo(planned, random);
     // With `settle`, an effect may come after its call has returned.
     const joining = (one: Script): Script =>
       system.skipShows === false || system.settle ? one : withSuccessions(one, positions);
@@ -323,34 +363,8 @@ class SystemCheck {
   }
 
   async #replay(texts: readonly string[]): Promise<FailedRun | Unfinished | undefined> {
-    const { steps, runs: wanted = repetitions, ...settings } = readSavedCalls(texts, this.#calls.handled);
-    const calls = steps.map(({ meanings }) => meanings);
-    let [completed, stale] = [0, 0];
-    // A system that makes random choices may take a path on which a call is impossible.
-    for (let runs = 0; completed < wanted && runs < (completed > 0 ? 4 * wanted : 4 * repetitions); runs++) {
-      const skipped: number[] = [];
-      const failed = await this.#run(this.#scriptOf(calls, skipped), settings);
-      if (failed) return failed;
-      if (skipped[0] === undefined) completed++;
-      else stale = skipped[0];
-    }
-    return completed > 0 ? undefined : { kind: "stale", call: steps[stale]!.text };
-  }
-
-  /** Makes the first possible call of each list. If there is none, it adds the index to `skipped`. */
-  #scriptOf(calls: readonly (readonly Call[])[], skipped: number[] = []): Script {
-    const { positions } = this.#input;
-    const varied = (call: Call): Call => withVariedDelays(call, this.#driver.handlers.durationOf, this.#jitter);
-    return function* (start) {
-      let position = start;
-      for (const [at, meanings] of calls.entries()) {
-        const move = meanings
-          .map((call) => positions.move(position, varied(call)))
-          .find((one): one is Move => "call" in one);
-        if (move) position = yield move;
-        else skipped.push(at);
-      }
-    };
+    const { failures, stale } = await this.#replays.run(texts);
+    return failures[0]?.run ?? (stale === undefined ? undefined : { kind: "stale", call: stale });
   }
 
   async #run(script: Script, options: RunOptions = {}): Promise<FailedRun | undefined> {
@@ -386,15 +400,15 @@ class SystemCheck {
 
   /** Makes calls again, without counting them. */
   async #repeat(calls: readonly Call[], fails: RunListener, options?: RunOptions): Promise<FailedRun | undefined> {
-    const script = this.#scriptOf(calls.map((call) => [call]));
+    const script = this.#replays.scriptOf(calls);
     const listener: RunListener = (outcome, last) => this.#violationIn(outcome) ?? fails(outcome, last);
     const again = await this.#driver.run(script, listener, options);
     if (again && again.cause.kind !== "difference") await this.#driver.ruleOutInterrupt();
     return again;
   }
 
-  #shrink(failed: FailedRun): ReturnType<typeof shrink> {
-    const { positions, system, supervisor } = this.#input;
+  #shrink(failed: FailedRun, seconds: number): Promise<ShrunkRun> {
+    const { positions, server, guard, supervisor } = this.#input;
     let runs = 0;
     const replay = (calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined> => {
       supervisor.show(`shrinking a failure, run ${++runs}, length ${calls.length}`);
@@ -405,7 +419,9 @@ class SystemCheck {
     };
     return shrink(failed, {
       positions,
-      timeout: system.timeout ?? defaultTimeout,
+      seconds,
+      now: guard.now,
+      isSlow: server !== undefined,
       maySkipShows: this.#maySkipShows,
       replay,
       leftovers: () => this.#driver.leftovers,
@@ -441,12 +457,3 @@ class SystemCheck {
 /** The model's properties need not hold after a step that a process took while it was down. */
 const isOutsideModel = (candidate: Candidate): boolean =>
   pathTo(candidate).some(({ effects }) => effects.some(({ step, isForced }) => step && isForced));
-
-/** A replay keeps each delay that once failed, or draws a new one, since the system's speed varies too. */
-function withVariedDelays(call: Call, durationOf: (call: Call) => number, random: Random): Call {
-  const partners = call.partners?.map((one, at, all) => {
-    if (one.delay === "after" || random.chance(1 / 3)) return one;
-    return { ...one, delay: drawDelay(durationOf(all[at - 1]?.call ?? call), random) };
-  });
-  return partners ? { ...call, partners } : call;
-}

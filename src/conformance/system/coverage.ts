@@ -1,14 +1,15 @@
 /** Collects what a check of a system has covered, for its reports. */
-import type { System, SystemCoverage } from "../protocol/definition/index.ts";
+import type { SystemCoverage } from "../protocol/definition/index.ts";
 import { type Binding, type HandledAction, isTime } from "./binding.ts";
 import { actorsOf } from "./calls.ts";
+import type { DriverInput } from "./driver.ts";
 import type { Identification } from "./identification.ts";
 import type { Overlaps } from "./overlaps.ts";
 import type { Tally } from "./tally.ts";
 import type { Tours } from "./tours.ts";
 
 export function coverageOf(
-  system: System,
+  { system, server }: Pick<DriverInput, "system" | "server">,
   { handled }: Binding,
   tally: Tally,
   phases: { readonly tours?: Tours; readonly identification?: Identification; readonly overlaps: Overlaps },
@@ -29,12 +30,17 @@ export function coverageOf(
     always: namesOf((one) => tally.unanswered.has(one) && !tally.answered.has(one)),
   };
   const identification = phases.identification?.coverage;
+  const { killedStarts, ...holds } = tally.server;
+  const restarts = [...(server?.faults ?? [])].some(({ kind }) => kind === "restart");
   return {
     ...{ runs: tally.runs, calls: tally.calls, answered: namesOf(({ answer }) => answer) },
     ...(system.events !== undefined && { events: tally.events }),
     ...(phases.tours && { tours: phases.tours.coverage }),
     ...(identification && { identification }),
     ...((system.overlap || phases.overlaps.arePossible) && { overlaps }),
+    ...((restarts || holds.stalls + holds.faultsAtWrites > 0) && {
+      server: { ...holds, ...(restarts && { killedStarts }) },
+    }),
     ...(system.unknown && { unknown }),
   };
 }

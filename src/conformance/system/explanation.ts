@@ -96,7 +96,8 @@ interface FailureContext {
 export function explainFailure(shrunk: ShrunkRun, context: FailureContext): SystemFailure {
   const { positions, system } = context;
   const { run, repeats, failures } = shrunk;
-  const { rule, span, title, notes, candidate, differences = [], details } = endingOf(run, positions, system);
+  const { rule, span, title, notes, candidate, differences = [], ...ending } = endingOf(run, positions, system);
+  const details = ending.details ?? outputLines(run);
   const [path, isRace] = [pathTo(candidate), hasOverlap(run)];
   // A race that does not repeat cannot be shrunk, and only the end of its long run is worth reading.
   const skipped = isRace && repeats > 0 && failures === 0 ? run.calls.findLastIndex(({ call }) => isOverlap(call)) : 0;
@@ -129,6 +130,12 @@ export function explainFailure(shrunk: ShrunkRun, context: FailureContext): Syst
   };
   return { rule, span, repeats, failures, isRace, optOuts, path, machine: positions.machine, explanation };
 }
+
+/** What a server prints explains an error, but hardly a wrong value. */
+const outputLines = ({ cause, output }: FailedRun): readonly string[] | undefined =>
+  output[0] !== undefined && (cause.kind === "exit" || cause.kind === "unknown" || "result" in cause)
+    ? ["the server's last output", ...output.map((line) => `  ${line}`)]
+    : undefined;
 
 /** Shrinking has removed each overlap and each skipped `shows` that the failure does not need. No default chooses saved calls. */
 function optOutsOf(
@@ -242,6 +249,14 @@ function endingOf({ calls, cause }: FailedRun, positions: Positions, system: Sys
     const rule = kind === "assertion" ? "assertion" : "model-error";
     return { rule, span, title: `the model fails at ${name}`, notes: [why(message, span), hint], candidate };
   }
+  if (cause.kind === "exit")
+    return {
+      rule: "rejected-code",
+      span: last!.call.handled.action.span,
+      title: `at ${name}, ${cause.text}`,
+      notes: [],
+      candidate,
+    };
   const { result } = cause;
   const blamed = last?.made.filter(({ end, error, isUnknown }) => ("error" in result ? error && !isUnknown : !end));
   const culprits = blamed?.[0] ? blamed.slice(0, "error" in result ? 1 : undefined).map(({ call }) => call) : undefined;

@@ -23,6 +23,10 @@ export function undrivableConstruct({ messages, actions, faults }: Model): Diagn
   return fault && refusal(fault.span, `\`fault ${fault.kind}\``, "model the hostile requests as actions");
 }
 
+/** Whether an action is a fault whose handler `server` can supply. */
+export const isProcessFault = ({ kind, name }: Action): boolean =>
+  kind !== "action" && ["crash", "restart", "pause", "resume"].includes(name);
+
 /** The variables that the user has declared, including ghosts. */
 export const declaredVariables = ({ variables }: Model): readonly Variable[] =>
   variables.filter(({ role }) => role === "field");

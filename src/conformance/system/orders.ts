@@ -28,6 +28,10 @@ export interface MadeCall {
   readonly error?: string;
   /** Whether the definition's `unknown` accepts that error. */
   readonly isUnknown?: boolean;
+  /** The file operation at which it was held, such as `before rename a.tmp to a`. */
+  readonly heldAt?: string;
+  /** For a restart: when each start was killed. */
+  readonly kills?: readonly string[];
 }
 
 /** A run ends with this many pending calls. Each weakens the check, and multiplies its cost. */

@@ -59,6 +59,7 @@ export class Overlaps {
   readonly #calls: Calls;
   readonly #durationOf: (call: Call) => number;
   readonly #hasWaited: (handled: HandledAction) => boolean;
+  readonly #operationsOf: Handlers["operationsOf"];
   readonly #actions: readonly HandledAction[];
   readonly #faults: readonly HandledAction[];
   readonly #conflicts: Conflicts;
@@ -78,13 +79,14 @@ export class Overlaps {
   constructor(
     positions: Positions,
     calls: Calls,
-    { durationOf, hasWaited }: Pick<Handlers, "durationOf" | "hasWaited">,
+    { durationOf, hasWaited, operationsOf }: Pick<Handlers, "durationOf" | "hasWaited" | "operationsOf">,
   ) {
     const listed = calls.handled.filter(({ mayOverlap }) => mayOverlap);
     this.#positions = positions;
     this.#calls = calls;
     this.#durationOf = durationOf;
     this.#hasWaited = hasWaited;
+    this.#operationsOf = operationsOf;
     this.#actions = listed.filter(({ action }) => action.kind === "action");
     this.#faults = listed.filter(({ action }) => action.kind !== "action");
     this.#conflicts = new Conflicts(positions, calls, this.#actions);
@@ -310,7 +312,7 @@ export class Overlaps {
     const { transitions } = this.#positions;
     const isRepair = !transitions.isRunning(position.candidates[0]!.state, fault.handled.action, fault.self);
     const keyOf = ({ action }: HandledAction): string => `${fault.handled.action.id} during ${action.id}`;
-    const writes = this.#actions.filter((one) => mayWrite(one, transitions));
+    const writes = this.#actions.filter((one) => mayWrite(one, transitions) || this.#operationsOf(one).writes > 0);
     const targets = isRepair || writes.length === 0 || random.chance(0.1) ? this.#actions : writes;
     return firstOf((tries) => {
       const target = tries < maxDraws / 2 ? this.#leastServed(targets, keyOf, random) : undefined;
@@ -318,7 +320,8 @@ export class Overlaps {
       if (!drawn) return undefined;
       const isAtProcess = drawn.handled.action.process === fault.handled.action.process && random.chance(0.8);
       const call = isAtProcess ? { ...drawn, self: fault.self } : drawn;
-      const alone = targets === writes && this.#moveOf(position, call);
+      // A compaction writes files, although it changes nothing in the model.
+      const alone = targets === writes && mayWrite(call.handled, transitions) && this.#moveOf(position, call);
       if (alone && keepsPosition(alone, position)) return undefined;
       const [first, second] =
         !transitions.isDown(position.candidates[0]!.state, call) && random.chance(0.8) ? [call, fault] : [fault, call];

@@ -12,6 +12,7 @@
 import { assert, cached, distinct, groupBy } from "../../base/support/index.ts";
 import type { Failure, Machine, State, Value } from "../../checker/interpreter/index.ts";
 import type { Bound } from "../../language/ir/index.ts";
+import { AvoidedSteps } from "./avoided-steps.ts";
 import { type Binding, SetupError } from "./binding.ts";
 import { type Call, membersOf } from "./calls.ts";
 import type { View } from "./observation.ts";
@@ -21,6 +22,7 @@ import {
   continuing,
   type NoMove,
   type Obstacle,
+  statesBefore,
   TooManyCandidates,
   Transitions,
 } from "./transitions.ts";
@@ -73,12 +75,15 @@ export class Positions {
   readonly binding: Binding;
   readonly transitions: Transitions;
   readonly initial: readonly Outcome[];
+  /** These steps are impossible. */
+  readonly avoided: AvoidedSteps;
   readonly #maxCandidates: number;
 
   constructor(machine: Machine, binding: Binding, maxCandidates: number) {
     this.machine = machine;
     this.binding = binding;
     this.transitions = new Transitions(machine, binding);
+    this.avoided = new AvoidedSteps(this.transitions);
     this.#maxCandidates = maxCandidates;
     const { states, failures } = machine.initialStates();
     const { events } = binding;
@@ -106,8 +111,19 @@ export class Positions {
     if (position.bound) return { cut: position.bound };
     const isAlone = !call.partners && pendingCalls(position) === 0;
     const move = isAlone ? this.#moveAlone(position, call) : this.#moveInAnyOrder(position, call);
-    return "call" in move || "cut" in move ? move : { call, isEnabled: true, outcomes: [], ...move };
+    if ("cut" in move) return move;
+    const whole: Move = "call" in move ? move : { call, isEnabled: true, outcomes: [], ...move };
+    const ends = (): readonly Candidate[] => whole.orders?.ends ?? whole.outcomes.flatMap((one) => one.explanations);
+    const isKilled = call.killedAt ?? call.partners?.some((one) => one.call.killedAt);
+    return (isKilled && !ends().every(this.#mayBeKilled)) || this.avoided.covers(position.candidates, call, ends)
+      ? { cut: undefined }
+      : whole;
   }
+
+  readonly #mayBeKilled = (end: Candidate): boolean =>
+    end.effects.every(
+      ({ call }, at) => !call.killedAt || this.transitions.isRepeatable(statesBefore(end, at)[0]!, call),
+    );
 
   /** The end of each order of the calls that a move has made, whatever their answers and times. */
   endsOf({ candidates }: Position, { orders }: Move, made: readonly MadeCall[]): readonly Candidate[] {

@@ -46,12 +46,26 @@ export function* serialForms({ calls }: FailedRun, maySkipShows: boolean): Gener
       });
 }
 
+/** The forms of a step in which a restart is killed not at all, or only once. */
+export function withFewerKills(call: Call | undefined): readonly Call[] {
+  if (!call) return [];
+  const { killedAt = [], partners = [] } = call;
+  const fewer = killedAt.length > 1 ? [undefined, ...killedAt.map((one) => [one])] : killedAt.map(() => undefined);
+  return [
+    ...fewer.map((some) => ({ ...call, killedAt: some })),
+    ...partners.flatMap((partner, at) =>
+      withFewerKills(partner.call).map((one) => ({ ...call, partners: partners.with(at, { ...partner, call: one }) })),
+    ),
+  ];
+}
+
 /**
- * The simpler forms of a step. One calls `shows`. An overlap is made one call at a time in either order, without one call,
+ * The simpler forms of a step. One calls `shows`, and some kill fewer starts. An overlap is made one call at a time in either order, without one call,
  * or with one call before or after the others.
  */
 export function* simplerForms(call: Call | undefined, maySkipShows: boolean): Generator<readonly Call[]> {
   if (call?.skipsShows) yield [{ ...call, skipsShows: false }];
+  yield* withFewerKills(call).map((one) => [one]);
   if (!call?.partners) return;
   const members = membersOf(call);
   yield* [members, members.toReversed()];
@@ -69,24 +83,33 @@ export function* simplerForms(call: Call | undefined, maySkipShows: boolean): Ge
 /**
  * Returns runs that keep the calls from one suspected step on, and replace those before it by as few single calls as give
  * that step the same choices in the model. For two bookings of the last seat, that leaves the bookings of the other seats.
+ * A restart has the same choices everywhere, but loses only data that exists. So another run also keeps the model's state.
  */
 export async function shortcutsOf({ calls }: FailedRun, positions: Positions): Promise<readonly (readonly Call[])[]> {
-  const suspects = [...calls.keys()].filter((at) => calls[at]!.call.partners || calls[at]!.made[0]?.isUnknown);
+  const suspects = [...calls.keys()].filter(
+    (at) => calls[at]!.call.partners || calls[at]!.call.killedAt || calls[at]!.made[0]?.isUnknown,
+  );
   const shortcuts: (readonly Call[])[] = [];
   for (const at of new Set([...suspects.slice(-suspectedOverlaps), calls.length - 1].reverse())) {
     if (at < 0 || (suspects.length > 0 && !suspects.includes(at))) continue;
     const { call, from } = calls[at]!;
-    const wanted = choicesOf(from, call, positions);
     const path = pathTo(from.candidates[0]!);
     const start = positions.initial.find(({ candidates }) => candidates.includes(path[0]!))!;
-    let route: readonly Call[] = path.flatMap(({ effects }) => effects.flatMap((one) => (one.step ? one.call : [])));
-    const keep = (shorter: readonly Call[]): boolean => {
-      const isEnough = choicesOf(positionAfter(start, shorter, positions), call, positions) === wanted;
-      if (isEnough) route = shorter;
-      return isEnough;
-    };
-    if (!keep([])) await removeRanges(() => route, keep);
-    shortcuts.push([...route, ...calls.slice(at).map((one) => one.call)]);
+    const whole = path.flatMap(({ effects }) =>
+      effects.flatMap((one) => (one.step ? { ...one.call, killedAt: undefined } : [])),
+    );
+    const stateOf = ({ candidates }: Position): string => positions.transitions.describe(candidates[0]!.state).key;
+    for (const describe of [(position: Position) => choicesOf(position, call, positions), stateOf]) {
+      const wanted = describe(from);
+      let route: readonly Call[] = whole;
+      const keep = (shorter: readonly Call[]): boolean => {
+        const isEnough = describe(positionAfter(start, shorter, positions)) === wanted;
+        if (isEnough) route = shorter;
+        return isEnough;
+      };
+      if (!keep([])) await removeRanges(() => route, keep);
+      shortcuts.push([...route, ...calls.slice(at).map((one) => one.call)]);
+    }
   }
   const keyOf = (run: readonly Call[]): string => run.map((call) => callKey(call, positions.machine)).join();
   return distinct(shortcuts, keyOf);

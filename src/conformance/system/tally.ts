@@ -24,6 +24,7 @@ export class Tally {
   /** `ordered`: the system showed which of two calls took effect first. `reversed`: that was the one that started later. */
   readonly overlaps = { total: 0, withFault: 0, ordered: 0, reversed: 0 };
   readonly overlapped = new Set<HandledAction>();
+  readonly server = { stalls: 0, faultsAtWrites: 0, killedStarts: 0 };
   unknownCalls = 0;
   /** The actions that were enabled at a call with an unknown outcome, and at one with a known outcome. */
   readonly unanswered = new Set<HandledAction>();
@@ -80,7 +81,9 @@ export class Tally {
   /** A step that has failed has no explanations. */
   addCalls({ made, from }: RunStep, explanations: readonly Candidate[] = []): void {
     this.calls += Math.max(made.length, 1);
-    for (const { call, isUnknown } of made) {
+    if (made[0]?.heldAt) this.server[made[1]?.call.handled.action.kind === "action" ? "stalls" : "faultsAtWrites"]++;
+    for (const { call, isUnknown, kills = [] } of made) {
+      this.server.killedStarts += kills.length;
       const isEnabled = ({ state }: Candidate): boolean => this.#transitions.take(state, call).steps.length > 0;
       if (isUnknown) this.unknownCalls++;
       if (isUnknown && from.candidates.some(isEnabled)) this.unanswered.add(call.handled);

@@ -31,12 +31,14 @@ export function rowsOf(
   const urgent = candidate.steps
     .filter((step) => !stepsOfCalls.includes(step))
     .map(({ label }) => actionText(label, show));
-  const late = candidate.effects.filter(({ call }) => given[0] && !made.some((one) => one.call === call));
+  // A single call may be a copy of the one that was planned, with another `skipsShows`.
+  const isAlone = made.length === 1 && candidate.previous!.pending.length === 0;
+  const late = candidate.effects.filter(({ call }) => given[0] && !isAlone && !made.some((one) => one.call === call));
   const culprits = cause && made.length > 1 ? culpritsOf(cause, made) : [];
   return made.map((one, at): Row => {
     const { call, start, end, isUnknown } = one;
     const isLast = at === made.length - 1;
-    const effect = candidate.effects.find((other) => other.call === call);
+    const effect = candidate.effects.find((other) => isAlone || other.call === call);
     const own = effect
       ? [effect.step ? actionText(effect.step.label, show) : "disabled"]
       : isUnknown
@@ -54,6 +56,8 @@ export function rowsOf(
       ...(isLast && cause && !isStateKnown(cause) && { unshown: true }),
       actions: cause?.kind === "model" ? ["fails"] : [...own, ...(isLast ? urgent : [])],
       changes: [
+        ...(one.heldAt ? [`its server waits ${one.heldAt}`] : []),
+        ...(one.kills ?? []).map((moment) => `a start is killed ${moment}`),
         ...endingOf(one, made.length > 1 && given.length > 0, positions),
         ...(isLast ? late.map(({ call }) => `the pending ${callText(call, machine)} takes effect (model)`) : []),
         ...(isLast && emitted.length > 0 ? [`emits ${eventsText(emitted, positions.binding, machine)}`] : []),

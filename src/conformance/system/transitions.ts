@@ -93,6 +93,15 @@ export function pathTo(last: Candidate): readonly Candidate[] {
   return path.reverse();
 }
 
+/** The states in which one of a candidate's effects may have come. A refusal has no place among the urgent actions. */
+export function statesBefore({ previous, steps, effects }: Candidate, at: number): readonly State[] {
+  const indexOf = (effect: Effect | undefined): number => (effect ? steps.indexOf(effect.step!) : -1);
+  const next = effects.slice(at).find(({ step }) => step);
+  const last = next ? indexOf(next) : steps.length;
+  const first = effects[at]!.step ? last : indexOf(effects.slice(0, at).findLast(({ step }) => step)) + 1;
+  return [previous!.state, ...steps.map(({ target }) => target)].slice(first, last + 1);
+}
+
 export class Transitions {
   readonly machine: Machine;
   readonly binding: Binding;
@@ -189,6 +198,23 @@ export class Transitions {
     return effects.map(({ step, answer }) => {
       const target = step && withFlags(step.target, (flag) => state.get(flag, call.self));
       return { call, answer, step: step && { ...step, target: target! }, isForced: true };
+    });
+  }
+
+  /**
+   * Whether a restart that is killed and repeated is still one restart, because a second one changes nothing. That is not
+   * so with `on restart { epoch += 1 }`, since a correct server may have stored the new epoch before it is killed.
+   */
+  isRepeatable(state: State, restart: Call): boolean {
+    const { steps } = this.take(state, restart);
+    const keys = new Set(steps.map(({ target }) => this.describe(target).key));
+    const killed = (target: State): State =>
+      this.#replaced(state, ({ variable, owner }) =>
+        variable.role === "field" && variable.storage !== "volatile" ? target.get(variable, owner) : undefined,
+      );
+    return steps.every(({ target }) => {
+      const again = this.take(killed(target), restart).steps;
+      return again.length > 0 && again.every((one) => keys.has(this.describe(one.target).key));
     });
   }
 

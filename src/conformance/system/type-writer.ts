@@ -6,6 +6,7 @@ import { isTime } from "./binding.ts";
 import {
   canHoldEvents,
   declaredVariables,
+  isProcessFault,
   qualifiedName,
   shortestName,
   undrivableConstruct,
@@ -69,7 +70,8 @@ export interface ${name}<${generics.join(", ")}> extends ${base}<${this.#instanc
   /** The required keys may be plain, qualified, or qualified where they are ambiguous. Every mixture would be 2^n types. */
   #actions(): string {
     const { actions, processes } = this.#model;
-    const required = actions.filter(({ urgent }) => !urgent);
+    // `server` supplies the handlers of these faults.
+    const required = actions.filter((action) => !action.urgent && !isProcessFault(action));
     const styles = [({ name }: Action) => name, (action: Action) => shortestName(action, actions), qualifiedName];
     const choices = styles.map((style) => required.map(style));
     const isOptional = (key: string): boolean => choices.some((keys) => !keys.includes(key));

@@ -4,6 +4,7 @@ export type { ExportDefaultDeclaration, ExportNamedDeclaration, Node } from "@ba
 export { assignedGlobals, globalObjectNames } from "./assigned-globals.ts";
 export { mayBeReadInBackground } from "./background-uses.ts";
 export { factsOf, hasPrivateMembers, isNative, mentions, sourceOf } from "./function-facts.ts";
+export { literalCalls } from "./literal-calls.ts";
 export { isOptionalProperty } from "./optional-properties.ts";
 export { returnsValue } from "./returned-values.ts";
 export { type FunctionSyntax, isInFunction, parseFile, type Reference, Syntax } from "./syntax.ts";

@@ -3,9 +3,11 @@
  * and replays only that trace.
  */
 
-import { dirname, relative } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { savedTestText } from "../../../conformance/compare/index.ts";
+import { type SavedTest, savedTestText } from "../../../conformance/compare/index.ts";
+import type { Finding } from "../../../conformance/system/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { pathOfProtocolModel } from "../../../host/model-path.ts";
 import { saveOutput } from "../../../host/outputs.ts";
@@ -45,14 +47,15 @@ export function saveTest(
   return [];
 }
 
-/** Generates the test for vitest if it is installed or the file is TypeScript, and for `node:test` otherwise. */
+/** Generates the test for vitest if the file can import that or the file is TypeScript, and for `node:test` otherwise. */
 function testText(
   path: string,
   { wanted, definition, result, replaySteps }: Saved,
   { run, sequence, uncompared, set, grow, fault, model, config, strict, accept }: LockstepRequest,
   host: Host,
 ): string {
-  const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
+  const packageFolders = createRequire(resolve(path)).resolve.paths("vitest")!;
+  const hasVitest = /\.[cm]?tsx?$/.test(path) || packageFolders.some((folder) => host.kind(join(folder, "vitest")));
   const relativeToTest = (file: string) =>
     relative(dirname(path), file)
       .replaceAll("\\", "/")
@@ -65,7 +68,6 @@ function testText(
   const protocol = definition.kind === "protocol" ? definition.protocol : undefined;
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",
-    title: result.explanation?.title ?? "the code conforms to the model",
     report: comparisonText(result, createPaint(false), 100),
     code: wanted.endsWith(".spec")
       ? { model: relativeToTest(definition.model) }
@@ -86,8 +88,22 @@ function testText(
       sequences: sequence && protocol?.sequences,
       set: settings.length === 0 ? undefined : Object.fromEntries(settings),
     },
-    replaySteps,
+    failures: result.system
+      ? failuresOf(result.system.findings)
+      : [{ title: result.explanation?.title ?? "the code conforms to the model", steps: replaySteps }],
   });
+}
+
+/** A title that has been used gets a number, so that a report can name each test. */
+function failuresOf(findings: readonly Finding[]): SavedTest["failures"] {
+  const uses = new Map<string, number>();
+  return findings
+    .flatMap((one) => [one, ...one.repeats])
+    .map(({ failure: { explanation }, savedCalls }) => {
+      const use = (uses.get(explanation.title) ?? 0) + 1;
+      uses.set(explanation.title, use);
+      return { title: use > 1 ? `${explanation.title} (${use})` : explanation.title, steps: savedCalls };
+    });
 }
 
 /** Splits a setting such as `Clients=3`, `crash.total: 2` or `Server=python3 server.py` into name and value. */

@@ -1,5 +1,6 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
+import { resolve } from "node:path";
 import { shellQuote } from "../../../base/options/index.ts";
 import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -12,6 +13,7 @@ import { stoppedWhileLoading } from "../../../output/report/conformance/index.ts
 import { type Checked, type ExitCode, exitCodes, printable, verdictMark } from "../../../output/report/index.ts";
 import type { NotCompared } from "../../../runs/comparison.ts";
 import { type LoadedProtocol, type LoadedSystem, loadDefinition, withSettings } from "../../../runs/definition.ts";
+import { knownFailureFiles } from "../../../runs/known-failures.ts";
 import { conclude } from "./conclude.ts";
 import type { CommandContext } from "./context.ts";
 import type { ReportRequest } from "./reports.ts";
@@ -31,6 +33,7 @@ export interface CodeRequest {
   readonly workers?: number;
   /** The URL of the job queue. It may contain a password, so it is never printed. */
   readonly queue?: string;
+  readonly testOut?: string;
 }
 
 export interface RecordedProtocol extends LoadedProtocol {
@@ -48,7 +51,9 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
   if (request.json) host.reserveOutput?.();
   const load = async () => {
     const loaded = await (request.queue === undefined ? codeOf : recordedCodeOf)(wanted, request, host);
-    return "diagnostic" in loaded ? loaded : withDeclarations(loaded, request);
+    return "diagnostic" in loaded
+      ? loaded
+      : (refusedTestOut(loaded, request, host) ?? withDeclarations(loaded, request));
   };
   if (!host.withDeadline) return load();
   const loaded = await host.withDeadline(load, (request.maxTime ?? Infinity) * 1000);
@@ -86,6 +91,15 @@ export function concludeWhileLoading(
 }
 
 const usage = (message: string, hint?: string): Failure => ({ diagnostic: { rule: "usage", message, hint } });
+
+/** The known failures would be lost, since a check saves only the others. */
+function refusedTestOut(code: LoadedCode, { testOut }: CodeRequest, host: Host): Failure | undefined {
+  if (code.kind !== "system" || testOut === undefined) return undefined;
+  const isListed = knownFailureFiles(code, host).some(({ path }) => path && resolve(path) === resolve(testOut));
+  return isListed
+    ? usage(`refusing to overwrite \`${testOut}\`, which \`knownFailures\` lists`, "choose another path, and list both")
+    : undefined;
+}
 
 const namesIn = (texts: readonly string[]): readonly string[] =>
   texts.flatMap((text) => text.split(",")).map((one) => one.trim());

@@ -194,6 +194,8 @@ export interface Options {
   readonly replay?: readonly string[];
   /** For a definition with `system`: the seed that orders its calls (default 1). */
   readonly seed?: number;
+  /** For a definition with `system`: go on after a failure, avoid its step, and report each distinct one (default `false`). */
+  readonly continue?: boolean;
   /** The format version of `replay`, as written by `--test-out`. */
   readonly replayFormat?: string;
   /**

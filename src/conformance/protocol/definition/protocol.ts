@@ -15,7 +15,10 @@ import type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
  * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
  */
 export interface Protocol<Kinds = UntypedKinds>
-  extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory" | "seed"> {
+  extends Omit<
+    Options,
+    "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory" | "seed" | "continue"
+  > {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
    * `check types` generates.

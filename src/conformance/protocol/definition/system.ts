@@ -77,6 +77,12 @@ export interface System<Instance = any> {
    * `accept: ["unknown-outcome"]`.
    */
   unknown?(error: any): boolean;
+  /**
+   * Files that `--test-out` has saved, for bugs that are not fixed yet. They are found as the model is. Each test must still
+   * fail, and its last step is then avoided, with those arguments at that position. `everywhere` avoids its actions with
+   * all arguments at all positions instead, and so can hide another bug in them.
+   */
+  readonly knownFailures?: readonly (string | URL | { readonly file: string | URL; readonly everywhere: boolean })[];
 }
 
 /** A definition with a real system in place of `processes`. */
@@ -169,7 +175,15 @@ export interface SystemCoverage {
     readonly omitted: readonly string[];
     readonly never: readonly string[];
   };
-  /** Set for a definition with `unknown`. */
+  /** Set if `server` handles a restart of the model, or has made file operations under the preload. */
+  readonly server?: {
+    /** How often a file operation waited for another call, and how often a fault struck before a write of a call. */
+    readonly stalls: number;
+    readonly faultsAtWrites: number;
+    /** How often a restart was killed and repeated. Absent if `server` handles no restart. */
+    readonly killedStarts?: number;
+  };
+  /** Set for a definition with `unknown` or `server`. */
   readonly unknown?: {
     /** The calls with an unknown outcome, and the pairs that the tours gave up because of them. */
     readonly calls: number;

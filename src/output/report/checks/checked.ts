@@ -145,6 +145,12 @@ const verdictRules = {
     explanation:
       "The result of a `check` differs from its `expect` clause. Fix the model, or update the clause if it is out of date.",
   },
+  "fixed-failure": {
+    exit: exitCodes.missed,
+    title: "A known failure passes",
+    explanation:
+      "A saved test that the definition lists in `knownFailures` does not fail any more, so its step need not be avoided. Take it out of the list. It is then an ordinary regression test.",
+  },
   stale: {
     exit: exitCodes.missed,
     title: "A saved counterexample is out of date",

@@ -81,12 +81,11 @@ it("reports a saved trace that is no longer possible", async () => {
 it("formats a saved trace as a test file", () => {
   const text = savedTestText({
     runner: "node:test",
-    title: "the code takes a step that the model does not allow",
     report: "✗ a report */",
     code: { definition: "./lock/index.js" },
     programs: { Client: "node client.js" },
     options: { set: { Clients: 2 } },
-    replaySteps: ["c1: ask"],
+    failures: [{ title: "the code takes a step that the model does not allow", steps: ["c1: ask"] }],
   });
   expect(text).toBe(`/**
  * Saved by Lockstep. This test fails until the code is fixed:

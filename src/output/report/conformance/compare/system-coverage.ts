@@ -80,6 +80,24 @@ export function raceOmissions({
   ];
 }
 
+export const serverOmissions = ({ coverage: { server, method } }: SystemOutcome): readonly Omission[] => [
+  server?.killedStarts === 0 &&
+    method !== "replay" && [
+      "a kill during a restart",
+      "no random call was a restart that the model lets repeat without a further effect",
+    ],
+];
+
+export function serverNotes({ server }: SystemCoverage): readonly string[] {
+  const { stalls = 0, faultsAtWrites = 0, killedStarts = 0 } = server ?? {};
+  const parts = [
+    stalls > 0 && plural(stalls, "stalled file operation"),
+    faultsAtWrites > 0 && `${plural(faultsAtWrites, "fault")} before a write`,
+    killedStarts > 0 && `${plural(killedStarts, "kill")} during a restart`,
+  ].filter(Boolean);
+  return parts[0] ? [parts.join(" · ")] : [];
+}
+
 /** With fewer overlaps whose order showed, it may be chance that none was reversed. */
 const minOrderedOverlaps = 20;
 

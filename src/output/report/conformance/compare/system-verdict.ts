@@ -2,20 +2,34 @@
 
 import { optionNamer } from "../../../../base/options/index.ts";
 import type { SystemCoverage } from "../../../../conformance/protocol/definition/index.ts";
-import type { SystemOutcome } from "../../../../conformance/system/index.ts";
+import type { Finding, SystemOutcome } from "../../../../conformance/system/index.ts";
 import { type Checked, type CheckOutcome, type Omission, omissions } from "../../checks/checked.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import { undecidedByStop } from "../../verdict/verdict-line.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
+import { knownFailureChecks, knownFailureNotes } from "./known-failures.ts";
 import { claimNotes, cutNotes, extentOf } from "./search-extent.ts";
-import { identificationNotes, raceOmissions, sequencesLeft, timingNotes, tourOmissions } from "./system-coverage.ts";
+import {
+  identificationNotes,
+  raceOmissions,
+  sequencesLeft,
+  serverNotes,
+  serverOmissions,
+  timingNotes,
+  tourOmissions,
+} from "./system-coverage.ts";
 
 export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome): readonly Checked[] {
   const { code, file, search, statistics } = facts;
   const suite = { suite: suiteOf(code, search), file };
   const main: Checked = { ...suite, name: `behaves like ${facts.name}`, ...outcomeOf(facts, system) };
-  if (system.failure) return [{ ...main, ...(system.failure.span && { place: system.failure.span }) }];
+  if (system.failure)
+    return system.findings.map(({ failure: { rule, explanation, span } }, at) => ({
+      ...suite,
+      name: at === 0 ? main.name : `${main.name}, apart from the ${plural(at, "failure")} before`,
+      ...{ verdict: "violated", rule, reason: explanation.title, ...(span && { place: span }) },
+    }));
   const { sampled = [], uncompared = [], assumedValid = [] } = statistics;
   const { timers = [], unlistedAnswers = [] } = system;
   const isRebooted =
@@ -29,6 +43,7 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
   ];
   return [
     main,
+    ...knownFailureChecks(system.known, suite),
     ...assumptionChecks({ sampled }, suite),
     ...omissions(suite, declared, "not requested"),
     ...omissions(suite, [
@@ -38,13 +53,13 @@ export function systemChecks(facts: ComparisonReportInput, system: SystemOutcome
       ],
       ...tourOmissions(system),
       ...raceOmissions(system),
+      ...serverOmissions(system),
     ]),
   ];
 }
 
 function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): CheckOutcome {
-  const { failure, unfinished, coverage, tally } = system;
-  if (failure) return { verdict: "violated", rule: failure.rule, reason: failure.explanation.title };
+  const { unfinished, coverage, tally } = system;
   const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
   const { tours, identification } = coverage;
   const untried = plural(tours?.untried ?? 0, "untried pair");
@@ -65,6 +80,7 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
         `the model or \`overlap\` no longer allows the saved call \`${unfinished.call}\` there; save the test again`,
       );
   }
+  if (coverage.method === "replay" && system.known[0]) return { verdict: "holds" };
   const unanswered = coverage.unknown?.always ?? [];
   // The failure of a saved test may lie in what a call does after it has timed out.
   if (coverage.method === "replay" ? tally.unknownCalls === tally.calls && unanswered[0] : unanswered[0])
@@ -86,8 +102,11 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
 
 export const noDifference = (code: string, model: string): string => `no difference found between ${code} and ${model}`;
 
-export const systemFailureVerdict = ({ code, name }: ComparisonReportInput, { failure }: SystemOutcome): string =>
-  failure?.rule === "rejected-code" ? `${code} differs from ${name}` : `in a run of ${code}, ${name} fails`;
+export const systemFailureVerdict = (
+  { code, name }: ComparisonReportInput,
+  { failure, findings }: SystemOutcome,
+): string =>
+  `${failure?.rule === "rejected-code" ? `${code} differs from ${name}` : `in a run of ${code}, ${name} fails`}${findings[1] ? ` in ${findings.length} ways` : ""}`;
 
 /** Says where the calls of a failure come from. */
 export const systemOrigin = ({ coverage: { method, seed } }: SystemOutcome): string =>
@@ -109,13 +128,14 @@ export const systemSizeText = (outcomes: readonly SystemOutcome[], seconds: numb
 /** The notes that follow the statistics, unless there is a failure. */
 export function systemNotes(
   { statistics, search, asked }: ComparisonReportInput,
-  { coverage, unfinished, partlySeen = [], leftovers: { stopError, runningCall } = {} }: SystemOutcome,
+  { coverage, known, unfinished, partlySeen = [], leftovers: { stopError, runningCall } = {} }: SystemOutcome,
 ): readonly string[] {
   const { tours, answered } = coverage;
   const { isComplete, never } = statistics;
   const extent = extentOf([statistics]);
   const isAlone = isComplete && !search?.isOneOfSeveral;
   return [
+    ...knownFailureNotes(known),
     coverageText(coverage),
     ...(unfinished && tours?.untried
       ? [
@@ -124,6 +144,7 @@ export function systemNotes(
       : []),
     ...identificationNotes(coverage, statistics),
     ...timingNotes(coverage),
+    ...serverNotes(coverage),
     ...(answered.length > 0 ? [`answers compared: ${answered.join(", ")}`] : []),
     ...(coverage.events === undefined ? [] : [`${plural(coverage.events, "event")} compared`]),
     ...(isComplete && tours?.unseenOutcomes
@@ -149,7 +170,18 @@ function coverageText({ tours, method, seed, unknown }: SystemCoverage): string 
 }
 
 /** The field `system` of the JSON document. */
-export const systemFields = ({ coverage, failure, savedCalls }: SystemOutcome): object => ({
-  ...coverage,
-  ...(failure && { replay: savedCalls, repeats: failure.repeats, repeatedFailures: failure.failures }),
-});
+export function systemFields({ coverage, known, findings: [first, ...further] }: SystemOutcome): object {
+  const fieldsOf = ({ failure, savedCalls }: Finding): object => ({
+    replay: savedCalls,
+    repeats: failure.repeats,
+    repeatedFailures: failure.failures,
+  });
+  return {
+    ...coverage,
+    ...(first && fieldsOf(first)),
+    ...(further[0] && {
+      furtherFailures: further.map((one) => ({ seed: one.seed, ...fieldsOf(one), violation: one.failure.explanation })),
+    }),
+    ...(known[0] && { knownFailures: known.map(({ file, title, result }) => ({ file, title, result })) }),
+  };
+}

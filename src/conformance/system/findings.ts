@@ -1,0 +1,118 @@
+/**
+ * Collects the failures of a check that continues. Two are *alike* if the same actions fail in the same way: with the same
+ * error, or in the same variables by the same line of the model. The later one is then a *repeat*, which gets one line.
+ */
+import { culpritIn } from "./avoided-steps.ts";
+import { callText, membersOf } from "./calls.ts";
+import type { FailedRun } from "./driver.ts";
+import type { SystemFailure } from "./explanation.ts";
+import { thrownText } from "./guarded-call.ts";
+import type { Positions } from "./positions.ts";
+
+interface Failure {
+  readonly failure: SystemFailure;
+  readonly savedCalls: readonly string[];
+  readonly seed: number;
+}
+
+export interface Finding extends Failure {
+  readonly repeats: readonly Failure[];
+}
+
+interface Group {
+  readonly members: Failure[];
+  readonly notes: { readonly label: string; readonly text: string }[];
+}
+
+/**
+ * After so many failures that are alike, their actions are avoided everywhere. Races get fewer, since each takes long to
+ * shrink, and a list of their positions could never be complete.
+ */
+const maxAlike = { calls: 50, races: 4 };
+const maxFailures = 200;
+const maxListedRepeats = 5;
+
+export class Findings {
+  readonly #positions: Positions;
+  readonly #groups = new Map<string, Group>();
+  #latest: Group | undefined;
+  #count = 0;
+
+  constructor(positions: Positions) {
+    this.#positions = positions;
+  }
+
+  get all(): readonly Finding[] {
+    return Array.from(this.#groups.values(), ({ members: [first, ...repeats], notes }) => {
+      const { explanation } = first!.failure;
+      const unlisted = repeats.length - maxListedRepeats;
+      const more = unlisted > 0 ? [{ label: "also", text: `${unlisted} more runs fail in this way` }] : [];
+      const failure = {
+        ...first!.failure,
+        explanation: { ...explanation, notes: [...explanation.notes, ...notes, ...more] },
+      };
+      return { ...first!, failure, repeats };
+    });
+  }
+
+  has(failure: SystemFailure, run: FailedRun): boolean {
+    return this.#groups.has(kindOf(failure, run));
+  }
+
+  add(found: Failure, run: FailedRun): void {
+    const kind = kindOf(found.failure, run);
+    const group = this.#groups.get(kind) ?? { members: [], notes: [] };
+    this.#groups.set(kind, group);
+    const repeats = group.members.push(found) - 1;
+    const steps = run.calls.map(({ call }) =>
+      membersOf(call)
+        .map((one) => callText(one, this.#positions.machine))
+        .join(" with "),
+    );
+    const shown = steps.length > 8 ? ["…", ...steps.slice(-8)] : steps;
+    if (repeats > 0 && repeats <= maxListedRepeats)
+      group.notes.push({ label: "also", text: `fails in this way at the end of ${shown.join("; ")}` });
+    this.#latest = group;
+    this.#count++;
+  }
+
+  /** Avoids the last step of the run that was added last. Returns false if the check cannot go on. */
+  avoid(run: FailedRun): boolean {
+    const [last, culprit] = [run.calls.at(-1), culpritIn(run.calls)];
+    if (!last || !culprit) return this.endWith("every run begins with this");
+    if (run.stopError ?? run.runningCall) return this.endWith("this run has not ended cleanly");
+    if (this.#count >= maxFailures) return this.endWith(`${maxFailures} runs have failed`);
+    this.#positions.avoided.add(last);
+    const { members, notes } = this.#latest!;
+    const isRace = culprit.call.partners ?? culprit.call.killedAt;
+    if (members.length < maxAlike[isRace ? "races" : "calls"]) return true;
+    this.#positions.avoided.add(culprit, { everywhere: true });
+    const names = membersOf(culprit.call).map(({ handled }) => handled.action.name);
+    notes.push({
+      label: "note",
+      text: `after ${members.length} such failures, ${names.join(" with ")} was avoided everywhere; to do the same for a known failure, list it as \`{ file, everywhere: true }\``,
+    });
+    return true;
+  }
+
+  /** Says why there may be further failures. */
+  endWith(reason: string): false {
+    this.#latest?.notes.push({ label: "note", text: `the check did not continue to its end: ${reason}` });
+    return false;
+  }
+}
+
+function kindOf({ span, explanation }: SystemFailure, { calls, cause }: FailedRun): string {
+  const actionsOf = (step: FailedRun["calls"][number] | undefined): readonly string[] =>
+    (step ? membersOf(step.call) : [])
+      .map(({ handled, killedAt }) => `${handled.action.id}${killedAt ? "k" : ""}`)
+      .sort();
+  const [last, culprit] = [calls.at(-1), culpritIn(calls)];
+  const result = "result" in cause ? cause.result : undefined;
+  const error = cause.kind === "exit" ? cause.text : result && "error" in result ? thrownText(result.error) : "";
+  // In a race, it is chance which call comes first, and which shows the damage.
+  const isRace = culprit?.call.partners !== undefined;
+  const place = isRace ? [] : [actionsOf(last), span?.start, explanation.differences.map(({ what }) => what)];
+  // Numbers and random names, such as those of a temporary file, differ each time.
+  return JSON.stringify([actionsOf(culprit), cause.kind, error.replace(/\w*\d\w*/g, ""), place]);
+}
