@@ -155,7 +155,7 @@ it("reports a race, and what a pass has overlapped, in every format", async () =
   ]);
   expect(read("r.xml")).toContain("a ├───┤");
   expect(read("r.html")).toContain("b starts: incr");
-  expect(read("t.mjs")).toContain('replayFormat: "lockstep/calls/3"');
+  expect(read("t.mjs")).toContain('replayFormat: "lockstep/calls/4"');
   expect(JSON.parse(node(line, "1").stdout).lockstep.system.overlaps.omitted).toEqual(["reset"]);
   expect(read("r.xml")).toContain("timings are sampled");
 });

@@ -13,7 +13,7 @@ function overlapsOf(seed: number, text: string, handlers: string, others: object
   const actions = Object.fromEntries(handlers.split(" ").map((name) => [name, Object]));
   const binding = bindSystem(machine.model, { start: Object, shows: Object, actions, ...others }, []);
   const [positions, random] = [new Positions(machine, binding, 10_000), createRandom(seed)];
-  const timing = { durationOf: () => 1, hasWaited: () => true };
+  const timing = { durationOf: () => 1, hasWaited: () => true, operationsOf: () => ({ all: 0, writes: 0 }) };
   const overlaps = new Overlaps(positions, new Calls(machine, binding.handled), timing);
   const found = [];
   for (let calls = 0; calls < 1000; ) {
