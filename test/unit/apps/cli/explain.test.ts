@@ -110,3 +110,42 @@ it.each([
     expect(host.written.map(({ text }) => text).join(""), name).toBe("The text of the page.\n");
   }
 });
+
+const pageWithTopics = `<!-- topic: whole -->
+# Page
+
+<!-- topic: above -->
+<!-- topic: second-name -->
+## One
+
+\`\`\`sh
+# A comment
+\`\`\`
+
+### Part of one
+
+## Two
+<!-- topic: below -->
+
+Text.
+
+## Empty
+
+<!-- topic: third -->
+## Three
+`;
+const sectionOne = "## One\n\n```sh\n# A comment\n```\n\n### Part of one\n";
+
+it.each([
+  ["above", sectionOne],
+  ["code/second-name", sectionOne],
+  ["docs/code/below.md", "## Two\n\nText.\n"],
+  ["third", "## Three\n"],
+  ["whole", pageWithTopics.replace(/<!--.*\n/g, "")],
+])("prints only the section with the topic of `%s`", async (name, section) => {
+  const host = newHost();
+  host.files.set("package/docs/code/page.md", pageWithTopics);
+  expect(await main(["explain", name], host)).toBe(0);
+  expect(host.written.map(({ text }) => text).join("")).toBe(section);
+  expect(explainTopic(name, host).report).toContain(section.split("\n")[0]);
+});
