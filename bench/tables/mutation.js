@@ -27,7 +27,7 @@ const models = {
   "the first tutorial's lock": onPage("docs/tutorials/model.md", "lock.spec"),
   "the proof tutorial's lock": onPage("docs/tutorials/proof.md", "lock.spec"),
   "the tutorials' workshop": onPage("docs/tutorials/http-service.md", "workshop.spec"),
-  "the tutorials' booking": onPage("docs/tutorials/pure-functions.md", "models/booking.spec"),
+  "the tutorials' booking": onPage("docs/code/compare.md", "models/booking.spec"),
   Raft: () => "models/raft.spec",
 };
 

@@ -65,7 +65,7 @@ proof default { }
 
 /** The tutorial's server, corrected to store the holder before it sends the grant. */
 const server = /^```python file=server.py\n(.*?)^```/ms
-  .exec(read("docs/tutorials/other-languages.md"))![1]!
+  .exec(read("docs/code/compare.md"))![1]!
   .replace(/(.*"Grant".*\n)(.*\n)/, "$2$1");
 
 let reader: Reader;

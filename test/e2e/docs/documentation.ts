@@ -20,4 +20,4 @@ export function documentation(): readonly string[] {
 
 /** Whether new users copy from the page, so that its checks must have no warning. */
 export const isStartingPoint = (page: string): boolean =>
-  /^(?:README\.md|docs\/tutorials\/|docs\/tools\/ci\.md|examples\/|skills\/)/.test(page);
+  /^(?:README\.md|docs\/tutorials\/|docs\/code\/compare\.md|docs\/tools\/ci\.md|examples\/|skills\/)/.test(page);

@@ -27,7 +27,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     // For any other guest, the action changes nothing.
     "cancel without `guest in seated or guest in waiting`",
   ],
-  "lock.spec of docs/tutorials/pure-functions.md": lockSurvivors,
+  "lock.spec of docs/code/compare.md": lockSurvivors,
   "lock.spec of docs/tutorials/model.md": [
     // `current` matters only while there is a holder, and each grant sets it. The reset only saves states.
     "Server.on Release without `current := 0`",
@@ -45,7 +45,11 @@ const floods = [
 
 /** The last version of each model on a page that is meant to hold. */
 const shownModels: ReadonlyMap<string, string> = new Map(
-  ["README.md", ...readdirSync("docs/tutorials").map((name) => `docs/tutorials/${name}`)].flatMap((page) =>
+  [
+    "README.md",
+    "docs/code/compare.md",
+    ...readdirSync("docs/tutorials").map((name) => `docs/tutorials/${name}`),
+  ].flatMap((page) =>
     readPage(readFileSync(page, "utf8")).blocks.flatMap((block) =>
       block.kind === "spec" && !block.extendsOutput && (block.expect ?? "holds") === "holds"
         ? [[`${block.file ?? `line ${block.line}`} of ${page}`, block.text] as const]

@@ -97,7 +97,7 @@ function edited(previous: string, info: string, body: string): string {
 }
 
 /**
- * Files that this page's examples import from another page: `<!-- lock.spec of docs/tutorials/pure-functions.md -->`.
+ * Files that this page's examples import from another page: `<!-- lock.spec of docs/code/compare.md -->`.
  */
 const importedFiles = (text: string): readonly FileBlock[] =>
   [...text.matchAll(/^<!-- (\S+) of (\S+) -->$/gm)].map(([comment, file = "", page = ""]) => {

@@ -1,5 +1,5 @@
 /**
- * Tests the minimal use of the library, from `docs/tutorials/pure-functions.md`, in a project that has only the
+ * Tests the minimal use of the library, from `docs/code/compare.md`, in a project that has only the
  * installed package: with Vitest and TypeScript, and with `node --test` and CommonJS.
  */
 import { execFile, execFileSync, spawn } from "node:child_process";

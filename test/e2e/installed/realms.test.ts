@@ -37,8 +37,6 @@ const examples = documentation().flatMap((page) => {
   return blocks.flatMap(({ file, text, line }, at) => {
     if (!file?.endsWith(".mjs") || !text.includes('from "lockstep')) return [];
     const output = commands.find(({ command }) => command === `node ${file}`)?.output;
-    // That page builds its program with Go.
-    if (text.includes('program("./server")')) return [];
     if (!output && !text.includes(testImport)) return [];
     const files = Object.fromEntries(blocks.slice(0, at).flatMap((one) => (one.file ? [[one.file, one.text]] : [])));
     const name = `${path.basename(page, ".md")}-${line}`;
@@ -88,7 +86,7 @@ const jestPasses = /^Tests: +(\d+) passed, \1 total/m;
 it("finds the examples of the library's reference and of the tutorials", () => {
   const pages = examples.map(({ name }) => name.replace(/-\d+$/, ""));
   expect(pages.filter((page) => page === "library")).toHaveLength(6);
-  expect(pages).toEqual(expect.arrayContaining(["async-code", "formats", "protocol-api", "pure-functions"]));
+  expect(pages).toEqual(expect.arrayContaining(["async-code", "formats", "protocol-api", "compare"]));
 });
 
 it.each([

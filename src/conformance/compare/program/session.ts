@@ -1,6 +1,6 @@
 /**
  * The wire protocol of a stateful program: the greeting, and the requests `boot`, `step` and `drop`. It is specified in
- * `docs/reference/external-programs.md`.
+ * `docs/reference/protocol-api.md`.
  */
 
 import { canonicalText, type FieldValue, isRecord, type Self } from "../../protocol/runtime/index.ts";

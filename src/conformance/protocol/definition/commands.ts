@@ -50,11 +50,12 @@ export interface CommandClient extends Client {
   print(line: string): void;
   /** Lets the shell continue, while this command runs until it returns, until `stop`, or until the shell exits. */
   detach(): void;
-  /** Reads a UTF-8 file. If that fails, the command ends with a usage error. */
+  /** Reads a text file, plain or gzip, in the encodings of logs. If that fails, the command ends with a usage error. */
   readFile(path: string): string;
   /**
-   * Reads all records of a JSON, CSV, Avro or Parquet file. If the file is unreadable or malformed, the command ends
-   * with a usage error. Lockstep always provides this method; a client that a test builds may omit it.
+   * Reads all records of a JSON, CSV, Avro or Parquet file, which may be compressed with gzip. If the file is unreadable
+   * or malformed, the command ends with a usage error. Lockstep always provides this method; a client that a test builds
+   * may omit it.
    */
   readRecords?(path: string, options: RecordOptions): readonly FileRecord[];
   /**
@@ -70,6 +71,17 @@ export interface CommandClient extends Client {
 
 /** The format of a file of records, and the top-level fields to read. All other fields are ignored. */
 export interface RecordOptions {
+  /**
+   * - `json`: one array of objects, or one object on each line. Integers above 2^53 are rounded.
+   * - `csv`: a header that names the columns, and cells that are separated by commas and may be quoted.
+   * - `avro`: an object container file, with the codec `null`, `deflate` or `snappy`. A logical type is read as the type
+   *   that stores it, so a decimal is returned as bytes.
+   * - `parquet`: with Snappy, gzip, Zstandard, Brotli, LZ4 or no compression. A timestamp or date is the integer that
+   *   stores it (nanoseconds for `INT96`), and a decimal is rounded to a number.
+   *
+   * Damage that leaves a file well-formed can go unnoticed, as when an Avro file is cut exactly at the end of a block.
+   * Checksums within Zstandard data are not verified.
+   */
   readonly format: "json" | "csv" | "avro" | "parquet";
   /** The fields that each record must have. A null or an empty cell counts as missing. */
   readonly required: readonly string[];
@@ -87,13 +99,20 @@ export interface FileRecord {
 
 /** How a protocol adds and removes nodes, for the shell commands `join NODE` and `leave NODE`. */
 export interface Membership {
-  /** The nodes that start with a new cluster (default: all). The others have no process until they join. */
+  /**
+   * The nodes that start with a new cluster (default: all). The others have no process until they join. With `--data`,
+   * every node that has run before starts too.
+   */
   initial?(nodes: Client["nodes"], parameters: NodeContext["parameters"]): readonly string[];
   /** Adds a node. The shell first starts the node's process, unless it is running. */
   join(node: string, client: CommandClient): CommandRun;
   /** Removes a node. If that succeeds, the shell stops the node's process. */
   leave(node: string, client: CommandClient): CommandRun;
-  /** Whether simulation gives each seed a second run, in which nodes join and leave (default: true). */
+  /**
+   * Whether simulation gives each seed a second run, in which up to eight changes are made, one at a time (default:
+   * true). All nodes run throughout it, whether or not they have joined, and a command that throws is a violation. If
+   * the model has crashes without a restart, that run has no crashes.
+   */
   readonly simulate?: boolean;
 }
 

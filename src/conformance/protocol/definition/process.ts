@@ -156,7 +156,10 @@ export interface Options {
    * 100,000 distinct states. At the limit, the result is inconclusive and the promise rejects, unless `partial` is set.
    */
   readonly maxStates?: number;
-  /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
+  /**
+   * Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). `maxStates` then
+   * defaults to 100,000.
+   */
   readonly partial?: boolean;
   /** Fail on advice too, and not only on warnings (default `false`). */
   readonly strict?: boolean;
@@ -203,7 +206,10 @@ export interface Options {
    * and the promise rejects.
    */
   readonly maxTime?: number;
-  /** Cancels the search. The promise then rejects with the signal's reason. */
+  /**
+   * Cancels the search between two steps. The promise then rejects with the signal's reason. Only `maxTime` can stop a
+   * step that never returns.
+   */
   readonly signal?: AbortSignal;
 }
 

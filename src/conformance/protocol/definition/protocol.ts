@@ -21,7 +21,8 @@ export interface Protocol<Kinds = UntypedKinds>
   > {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
-   * `check types` generates.
+   * `check types` generates. Of several models in a file, the first is used. `{ ...Raft, config: "small" }` also selects
+   * a configuration, unless the definition has its own `config`.
    */
   readonly model: string | URL | Model<Kinds>;
   /** The implementation of each process type. */
@@ -149,7 +150,10 @@ export interface Capacity {
    * parts of the state rather than copies, because only what has changed is measured again.
    */
   data(state: any, me: NodeContext): { readonly [name: string]: unknown } | undefined;
-  /** For a node that accepts requests whose data other nodes hold: what it has accepted, but they may not have yet. */
+  /**
+   * For a node that accepts requests whose data other nodes hold: what it has accepted, but they may not have yet. A
+   * node with a large backlog may ignore a request, so its clients must retry.
+   */
   backlog?(state: any, me: NodeContext): unknown;
   /** Whether a request may grow the data to 1.5 times the limit, such as a read that goes through the log. */
   mayUseReserve?(request: any, state: any): boolean;
