@@ -992,7 +992,10 @@ export interface Capacity {
   data(state: any, me: NodeContext): {
     readonly [name: string]: unknown;
   } | undefined;
-  /** For a node that accepts requests whose data other nodes hold: what it has accepted, but they may not have yet. */
+  /**
+   * For a node that accepts requests whose data other nodes hold: what it has accepted, but they may not have yet. A
+   * node with a large backlog may ignore a request, so its clients must retry.
+   */
   backlog?(state: any, me: NodeContext): unknown;
   /** Whether a request may grow the data to 1.5 times the limit, such as a read that goes through the log. */
   mayUseReserve?(request: any, state: any): boolean;
@@ -1067,11 +1070,12 @@ export interface CommandClient extends Client {
   print(line: string): void;
   /** Lets the shell continue, while this command runs until it returns, until `stop`, or until the shell exits. */
   detach(): void;
-  /** Reads a UTF-8 file. If that fails, the command ends with a usage error. */
+  /** Reads a text file, plain or gzip, in the encodings of logs. If that fails, the command ends with a usage error. */
   readFile(path: string): string;
   /**
-   * Reads all records of a JSON, CSV, Avro or Parquet file. If the file is unreadable or malformed, the command ends
-   * with a usage error. Lockstep always provides this method; a client that a test builds may omit it.
+   * Reads all records of a JSON, CSV, Avro or Parquet file, which may be compressed with gzip. If the file is unreadable
+   * or malformed, the command ends with a usage error. Lockstep always provides this method; a client that a test builds
+   * may omit it.
    */
   readRecords?(path: string, options: RecordOptions): readonly FileRecord[];
   /**
@@ -1199,13 +1203,20 @@ export interface Kind {
 }
 /** How a protocol adds and removes nodes, for the shell commands `join NODE` and `leave NODE`. */
 export interface Membership {
-  /** The nodes that start with a new cluster (default: all). The others have no process until they join. */
+  /**
+   * The nodes that start with a new cluster (default: all). The others have no process until they join. With `--data`,
+   * every node that has run before starts too.
+   */
   initial?(nodes: Client["nodes"], parameters: NodeContext["parameters"]): readonly string[];
   /** Adds a node. The shell first starts the node's process, unless it is running. */
   join(node: string, client: CommandClient): CommandRun;
   /** Removes a node. If that succeeds, the shell stops the node's process. */
   leave(node: string, client: CommandClient): CommandRun;
-  /** Whether simulation gives each seed a second run, in which nodes join and leave (default: true). */
+  /**
+   * Whether simulation gives each seed a second run, in which up to eight changes are made, one at a time (default:
+   * true). All nodes run throughout it, whether or not they have joined, and a command that throws is a violation. If
+   * the model has crashes without a restart, that run has no crashes.
+   */
   readonly simulate?: boolean;
 }
 /** States of a stateful program that have different input histories, and were explored as one. */
@@ -1284,7 +1295,10 @@ export interface Options {
    * 100,000 distinct states. At the limit, the result is inconclusive and the promise rejects, unless `partial` is set.
    */
   readonly maxStates?: number;
-  /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
+  /**
+   * Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). `maxStates` then
+   * defaults to 100,000.
+   */
   readonly partial?: boolean;
   /** Fail on advice too, and not only on warnings (default `false`). */
   readonly strict?: boolean;
@@ -1331,7 +1345,10 @@ export interface Options {
    * and the promise rejects.
    */
   readonly maxTime?: number;
-  /** Cancels the search. The promise then rejects with the signal's reason. */
+  /**
+   * Cancels the search between two steps. The promise then rejects with the signal's reason. Only `maxTime` can stop a
+   * step that never returns.
+   */
   readonly signal?: AbortSignal;
 }
 /** Options of {@link server}. */
@@ -1459,7 +1476,8 @@ export interface ProgramSystemDefinition extends Omit<SystemDefinition, "system"
 export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory" | "seed" | "continue"> {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
-   * `check types` generates.
+   * `check types` generates. Of several models in a file, the first is used. `{ ...Raft, config: "small" }` also selects
+   * a configuration, unless the definition has its own `config`.
    */
   readonly model: string | URL | Model<Kinds>;
   /** The implementation of each process type. */
@@ -1592,6 +1610,17 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
 }
 /** The format of a file of records, and the top-level fields to read. All other fields are ignored. */
 export interface RecordOptions {
+  /**
+   * - `json`: one array of objects, or one object on each line. Integers above 2^53 are rounded.
+   * - `csv`: a header that names the columns, and cells that are separated by commas and may be quoted.
+   * - `avro`: an object container file, with the codec `null`, `deflate` or `snappy`. A logical type is read as the type
+   *   that stores it, so a decimal is returned as bytes.
+   * - `parquet`: with Snappy, gzip, Zstandard, Brotli, LZ4 or no compression. A timestamp or date is the integer that
+   *   stores it (nanoseconds for `INT96`), and a decimal is rounded to a number.
+   *
+   * Damage that leaves a file well-formed can go unnoticed, as when an Avro file is cut exactly at the end of a block.
+   * Checksums within Zstandard data are not verified.
+   */
   readonly format: "json" | "csv" | "avro" | "parquet";
   /** The fields that each record must have. A null or an empty cell counts as missing. */
   readonly required: readonly string[];
