@@ -1,49 +1,23 @@
-// `npm run bench`: measures the tables of docs/reference/performance.md, one process at a time, and prints them.
+// `npm run bench`: measures the tables of the pages in result-pages.js, one process at a time, and prints them.
 //
 // A table has `columns` and `rows`. A row is a function of the build to measure and of a temporary folder. It returns
 // its `cells`, and the `cpu` seconds by which two builds are compared. A table with `names` lets `--rows` select rows.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { cpus, tmpdir, totalmem, type } from "node:os";
+import { mkdtempSync, rmSync } from "node:fs";
+import { cpus, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { root, rounded } from "./measure.js";
 import { hasRumur, missingCheckers } from "./other-checkers.js";
+import { pageOf, pages, writeTable } from "./result-pages.js";
 import * as checkers from "./tables/checkers.js";
-import * as code from "./tables/code.js";
-import * as cores from "./tables/cores.js";
-import * as growth from "./tables/growth.js";
-import * as includes from "./tables/includes.js";
-import * as lemmas from "./tables/lemmas.js";
-import * as logs from "./tables/logs.js";
-import * as loop from "./tables/loop.js";
-import * as models from "./tables/models.js";
-import * as mutation from "./tables/mutation.js";
-import * as picks from "./tables/picks.js";
-import * as rumur from "./tables/rumur.js";
-import * as walks from "./tables/walks.js";
+import { machine, tables } from "./tables/index.js";
 
-const tables = {
-  ...models,
-  ...loop,
-  ...lemmas,
-  ...mutation,
-  ...picks,
-  ...includes,
-  ...growth,
-  ...cores,
-  ...checkers,
-  ...rumur,
-  ...code,
-  ...walks,
-  ...logs,
-};
-const page = join(root, "docs/reference/performance.md");
 const usage = `usage: npm run bench -- [--write] [--against FOLDER] [--rows PATTERN] [TABLE …]
 
   TABLE             one of ${Object.keys(tables).join(", ")}; the default is all
-  --write           replace the tables in docs/reference/performance.md; needs an idle machine
+  --write           replace the tables in ${pages.join(" and ")}; needs an idle machine
   --against FOLDER  measure each row also with the built checkout in FOLDER, and print the ratio
   --rows PATTERN    measure only the rows of etcdBugs, explore, growth, lemmas, mutation, proofs, progress, simulation or writtenLemmas whose names match this regular expression`;
 
@@ -60,17 +34,6 @@ async function busyCores() {
   const [before, started] = [idle(), performance.now()];
   await sleep(1000);
   return cpus().length - (idle() - before) / (performance.now() - started);
-}
-
-/** Replaces the table that follows the comment `<!-- bench: NAME -->`. */
-function write(name, lines) {
-  const place = new RegExp(`(?<=<!-- bench: ${name} -->\\n\\n)(?:\\|.*\\n)+`);
-  const text = readFileSync(page, "utf8");
-  if (!place.test(text)) stop(`${page} has no table after \`<!-- bench: ${name} -->\`.`);
-  writeFileSync(
-    page,
-    text.replace(place, () => `${lines.join("\n")}\n`),
-  );
 }
 
 function measureTable({ columns, rows }, folder, other) {
@@ -95,15 +58,6 @@ function withRows(name, pattern) {
   return { columns, rows: matching };
 }
 
-const machine = {
-  columns: ["processor", "cores", "memory", "system", "Node"],
-  rows: [
-    () => ({
-      cells: [cpus()[0].model, cpus().length, `${Math.ceil(totalmem() / 2 ** 30)} GiB`, type(), process.versions.node],
-    }),
-  ],
-};
-
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
@@ -121,6 +75,8 @@ if (values.help) {
 if (names.some((name) => !(name in tables))) stop(usage);
 if (values.write && values.rows !== undefined) stop("--write replaces whole tables, so omit --rows.");
 const selected = names.map((name) => [name, withRows(name, values.rows)]);
+// A table without a place fails here, and not after it has been measured.
+const places = new Map(values.write ? names.map((name) => [name, pageOf(root, name)]) : []);
 if (values.write && names.some((name) => name in checkers) && missingCheckers().length > 0)
   stop(missingCheckers().join("\n"));
 if (values.write && names.includes("rumur") && !hasRumur()) stop("Install Rumur.");
@@ -132,11 +88,11 @@ execFileSync(process.execPath, ["build.js"], { cwd: root });
 const folder = mkdtempSync(join(tmpdir(), "lockstep-bench-"));
 try {
   const hardware = measureTable(machine, folder);
-  if (values.write) write("machine", hardware);
+  for (const page of new Set(places.values())) writeTable(root, page, "machine", hardware);
   for (const [name, table] of selected) {
     console.log(`\n${name}`);
     const lines = measureTable(table, folder, values.against);
-    if (values.write) write(name, lines);
+    if (values.write) writeTable(root, places.get(name), name, lines);
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });
