@@ -1,6 +1,6 @@
 /** Derives the sidebar from the manual's index: a group for each of its sections, with the pages that the section links to. */
 import { readdirSync } from "node:fs";
-import { basename, dirname } from "node:path/posix";
+import { basename } from "node:path/posix";
 import { indexPage, routeOf } from "./pages.js";
 
 const internalSection = "Internals";
@@ -63,12 +63,9 @@ export function navigationOf(pages) {
       commands.set(target, /^\* \[.*?\]\(\S+\) `(?:--)?(\w+)`/.exec(lines[line - 1])?.[1]);
   }
 
-  // A folder's README, such as that of the decision records, lists the pages of that folder in place of the index.
-  const isListedInFolder = (path) =>
-    path.split("/").length > 3 && pages.get(`${dirname(path)}/README.md`)?.links.some(({ target }) => target === path);
   const problems = readdirSync("docs", { recursive: true })
     .map((name) => `docs/${name.replaceAll("\\", "/")}`)
-    .filter((path) => path.endsWith(".md") && !listed.has(path) && !isListedInFolder(path))
+    .filter((path) => path.endsWith(".md") && !listed.has(path))
     .map((path) => `${path}: no section of ${indexPage} links to this page, so the sidebar would lack it`);
   problems.push(...titleProblems([...new Set(["README.md", ...listed])], pages));
 

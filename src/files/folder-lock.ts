@@ -5,6 +5,9 @@
  *
  * Nodes up to release e7064343 know only PID files: `lock.PID` while they look for others, and then `lock`. These are
  * honoured.
+ *
+ * Node has no `flock`. With one shared file, two processes could both remove a stale lock, the second removing the
+ * first one's new lock. A lease would expire while a search is suspended.
  */
 
 import { randomBytes, randomInt } from "node:crypto";

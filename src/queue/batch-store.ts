@@ -8,6 +8,9 @@
  *     lockstep:ID:workers   hash: the last status of each worker, with the server's time
  *
  * The set `lockstep:batches` lists the ids. All keys expire unless the client keeps renewing them.
+ *
+ * With a queue for each batch, a worker with another build refuses one batch without disturbing the others. Clients and
+ * workers poll, because pub/sub ignores database numbers, and Redis 7 denies it to new ACL users.
  */
 import type { Redis } from "ioredis";
 

@@ -1,6 +1,11 @@
 /**
  * The interface between the commands and the job queue. A command submits batches of jobs and receives their results; a
  * worker passes each job to an executor. Jobs and results are plain JSON, and mean nothing to the queue.
+ *
+ * A client runs its local loop unchanged, and waits for a job where it would work, because local runs depend on their
+ * order. Jobs run in child processes, so that they cannot block the renewal of locks. A protocol is named by hashes,
+ * never by a path. Each result lists the inputs that the code read, and the client compares them: a worker that could
+ * compare environment variables could also guess their values.
  */
 import type { Diagnostic } from "../base/source/index.ts";
 

@@ -1,6 +1,10 @@
 /**
  * Checks the invariants and assertions of the model to which code has been found to conform, with the same settings.
  * Lock-step itself runs without them, and without the ghosts that they read.
+ *
+ * Evaluating invariants on product states would miss those that read ghosts, and the states between the actions of one
+ * step. A model can be much larger than its product with the code, so the search has a limit that grows with the
+ * comparison. It has no audit and no vacuity warnings, and does not replace `check`.
  */
 import { explainFinding } from "../checker/counterexample/index.ts";
 import { type CheckerSupervisor, checkInvariants, fairRefinements, type Job } from "../checker/driver/index.ts";

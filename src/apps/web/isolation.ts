@@ -1,6 +1,7 @@
 /**
  * A service worker that adds the cross-origin isolation headers that a plain static host does not send. It caches
- * nothing.
+ * nothing. It takes effect from the next page load, and reloading at once would delay the first verdict. So a first
+ * visit uses one core.
  */
 import { isolationHeaders } from "../../output/view/index.ts";
 

@@ -1,7 +1,14 @@
 /**
  * Audits what the compiled engine reports as true. The interpreter replays every violation, but it is too slow to
  * repeat a whole search. So it compares a sample of states, with the user's own model and sizes. That makes the audit
- * an alarm for bugs in the engine, and not a proof that there are none (decision 0097).
+ * an alarm for bugs in the engine, and not a proof that there are none.
+ *
+ * The engine chooses layouts and algorithms by the size of a model, so a bug may appear only at a user's sizes. The
+ * audit runs the very module that searched, since one that was compiled for it could lack the bug. A disagreement is an
+ * internal error, because either evaluator may be wrong. Auxiliary searches are not audited, as no pass rests on them.
+ *
+ * The audit cannot find faults in what both evaluators share: parsing, lowering, the initial states, and the analyses
+ * for symmetry and dead data. Nor does it check the search for fair cycles. The fuzzers cover those.
  */
 import { isOutOfMemoryError, type SlicedWork, type Supervisor } from "../../base/support/index.ts";
 import type { LabelledStep, Verdict } from "../counterexample/index.ts";

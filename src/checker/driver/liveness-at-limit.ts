@@ -9,6 +9,7 @@
  *     `--simulate`              only walks, of a quarter as many states as those of the simulation had steps
  *
  * A round depends only on its size and the seed. So a run with that size as its state limit finds the same violation.
+ * The walks are there because many lassos lie at the end of a workload.
  */
 import { defaultSampleAbove, stepClasses, withSampling } from "../../language/ir/index.ts";
 import type { Finding, Verdict } from "../counterexample/index.ts";

@@ -2,6 +2,10 @@
  * Searches smaller configurations of a job exhaustively, for counterexamples that guided walks can follow. It starts
  * with the least values, and raises one at a time, up to the job's own. A violation there says nothing about the job:
  * `Quorum=1` breaks most protocols.
+ *
+ * Walks rarely find a bug that needs an exact split among many processes, but a tiny configuration often has it too.
+ * The budget is a share of the successors that the walks have computed, since a share of time would not be
+ * reproducible.
  */
 import type { Action, Model } from "../../language/ir/index.ts";
 import type { Finding, Verdict } from "../counterexample/index.ts";

@@ -2,6 +2,10 @@
  * Gives guided walks a share of an exhaustive search: early if it is wide, when it is about to run out of time, and after
  * it has run out of memory. A violation that early walks find ends the search. Otherwise the result of the walks counts
  * only if the search ends without one of its own.
+ *
+ * Walks before the search would slow every check, and change the counts and traces of small ones. Early walks run
+ * between two levels, so the number of workers affects neither. State and depth limits ask for a certain part of the
+ * state space, so reaching one starts no walks.
  */
 import type { Verdict } from "../counterexample/index.ts";
 import type { SearchStatistics } from "../search/index.ts";

@@ -1,4 +1,9 @@
-/** Finds the properties that cannot be false, and the parts that are never needed. */
+/**
+ * Finds the properties that cannot be false, and the parts that are never needed.
+ *
+ * The vacuity warnings, which test premises, are still needed beside this. Only they locate one dead premise in an
+ * invariant whose other parts are needed, and cover lemmas, axioms and temporal properties.
+ */
 import { type Diagnostic, encloses, type Span, spanKey } from "../../base/source/index.ts";
 import { cached } from "../../base/support/index.ts";
 import { allCodeIn, bool, childrenOf, type Expr, type Model } from "../../language/ir/index.ts";

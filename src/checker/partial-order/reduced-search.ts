@@ -1,6 +1,20 @@
 /**
  * Searches a model with stubborn sets. The first search decides the properties, deadlocks and model errors. An early
  * delivery can hide an overflow from it, so each capacity at risk gets one more search.
+ *
+ * Watching all capacities at once would link all processes of a ring. These rules, with the conditions in
+ * `stubborn-sets.ts`, keep the reduction sound:
+ * - A set needs a step to a state that is not yet expanded (the cycle proviso). A state that puts off every step
+ *   towards a violation then has a successor that is as near to it and is expanded later, and such a chain must end.
+ * - If a step of the set could make a part of an invariant true, the set needs the steps that could make it false. With
+ *   `x ≤ y`, taking `y += 1` first could hide the violation that `x += 1` causes. For `reachable`, true and false
+ *   change places.
+ * - No step of a set leaves the constraints. Its target is not expanded, so the steps that were put off would be lost.
+ * - All steps that can change a part of a step invariant, a refinement or a constraint depend on each other, so each is
+ *   judged on the same values as in the full search.
+ * - An antecedent that has not been true counts like an invariant, or the reduction could add a vacuity warning.
+ *
+ * Temporal properties are not reduced, because fairness needs the whole graph.
  */
 import { Cancelled, cached } from "../../base/support/index.ts";
 import { canFail, coverageMarksOf, type Expr, type Model } from "../../language/ir/index.ts";

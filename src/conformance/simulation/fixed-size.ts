@@ -1,6 +1,10 @@
 /**
  * Recognizes code that was written for one cluster size. Such code is not wrong if it fails at a size that Lockstep
  * derived from the model and that its author never asked for.
+ *
+ * The evidence is that it throws or misses its goal even without faults, or never reads anything that depends on the
+ * size. Any other failure counts, because code that takes its peers from `me` and miscounts a quorum is exactly the bug
+ * to find.
  */
 
 import type { Pausable } from "../../base/row-search/index.ts";

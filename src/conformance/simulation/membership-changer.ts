@@ -1,6 +1,7 @@
 /**
  * The client that runs a definition's `membership`, as a user of a cluster's shell would: it adds and removes random
- * nodes during the fault phase, one at a time. Afterwards it adds the initial members again, since a goal may need them.
+ * nodes during the fault phase, one at a time. Afterwards it adds the initial members again, since a goal may need
+ * them. A seed first runs without this client, because a change of members can repair the effect of a bug.
  */
 
 import type { OperationLine } from "../../base/log/index.ts";

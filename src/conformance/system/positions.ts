@@ -8,6 +8,9 @@
  * The successors that look the same from outside form an *outcome*, and the system must show one of the outcomes. For
  * example, if `toss` picks a hidden side, it has one outcome with two states. `reveal` then has two with one state each.
  * `orders.ts` extends the rule to calls that overlap.
+ *
+ * An answer is no part of a position. It would multiply the positions, and a disabled call would have to repeat the
+ * answer before it.
  */
 import { assert, cached, distinct, groupBy } from "../../base/support/index.ts";
 import type { Failure, Machine, State, Value } from "../../checker/interpreter/index.ts";

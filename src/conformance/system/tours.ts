@@ -4,6 +4,9 @@
  * A call may damage state that only the next call reveals, so the tours try *pairs*. The calls at a position are made
  * again for each action that leads to it. Those that should keep the position are made in a row, as a *sweep*, and each
  * action that leaves the position is also called after a sweep.
+ *
+ * Returning to the position after each call of a sweep would multiply the calls. The price is that one of them may
+ * repair the damage of another, which the identification of hidden state and the random calls can still find.
  */
 import { cached } from "../../base/support/index.ts";
 import type { SystemCoverage } from "../protocol/definition/index.ts";

@@ -1,4 +1,9 @@
-/** Searches a model, breadth first, for the paths that explain one change of a projection under one rule. */
+/**
+ * Searches a model, breadth first, for the paths that explain one change of a projection under one rule.
+ *
+ * A change matches one visible step, or a sequence that the user has declared. If it could match any number of steps,
+ * only reachability would be checked: a model with a retry would allow every transition.
+ */
 
 import type { Pausable } from "../../base/row-search/index.ts";
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";

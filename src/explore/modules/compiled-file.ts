@@ -7,6 +7,10 @@
  *     (function ($mport) { with ($mport.live) return function* () { let IMPORTS; $mport.bind(GET, SET); yield; CODE } })
  *
  * An import is a copy of its value. Only those that can change later are read through `with`, which is slow.
+ *
+ * Node's ES module loader is asynchronous and never frees a module, and `vm.SourceTextModule` needs a flag. Restoring a
+ * snapshot of the variables would miss values that a module draws when it loads. Nor can a module wait until its first
+ * use, since top-level code registers metadata and patches prototypes.
  */
 import { pathToFileURL } from "node:url";
 import { runInThisContext } from "node:vm";

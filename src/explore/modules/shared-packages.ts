@@ -1,10 +1,13 @@
 /**
- * Decides which packages the instances of nodes share (decision 0059).
+ * Decides which packages the instances of nodes share.
  *
  * Every instance evaluates its own copy of every package, which is exact. But a search that merges states must inspect
  * all that an instance holds, which is too slow with those copies. It then evaluates the packages without state once, and
  * compares their data after every new step. If one changes in any way, the search starts again without sharing it, or any
  * package that imports it.
+ *
+ * Even code that is installed on first use ends the sharing, because it cannot be told from `client ??= { region: () =>
+ * region }`, which gives one node the client of another.
  */
 import { cached } from "../../base/support/index.ts";
 import { PropertyPatches } from "../../instrumentation/interception/index.ts";

@@ -1,7 +1,8 @@
 /**
- * The changes that zod makes to itself on first use, and that do not end its sharing (decision 0059). It adds the methods of
- * a kind of schema to their prototype when the first such schema is created. They are the same whichever node comes first.
- * A change to its settings or its registry, or a method from elsewhere, is state, as in any other package.
+ * The changes that zod makes to itself on first use, and that do not end its sharing. It adds the methods of a kind of
+ * schema to their prototype when the first such schema is created. They are the same whichever node comes first. A
+ * change to its settings or its registry, or a method from elsewhere, is state, as in any other package. zod is the one
+ * exception by name, because a node with its own copy is too large to inspect.
  */
 import { types } from "node:util";
 import { type Inspector, packageOf } from "../../instrumentation/interception/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Compares two outcomes up to a renaming of their generated values. A value is named after the entries in which it occurs,
- * in several rounds, so that a reference is compared by the row that it refers to.
+ * Compares two outcomes up to a renaming of their generated values. A value is named after the entries in which it
+ * occurs, in several rounds, so that a reference is compared by the row that it refers to. That can take two highly
+ * symmetric outcomes for equal, although no renaming maps one to the other.
  */
 import { cached, groupBy, pairsOf, without } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";

@@ -1,4 +1,8 @@
-/** Knows where generated ids, tokens and times occur, and replaces them with labels that two outcomes can have in common. */
+/**
+ * Knows where generated ids, tokens and times occur, and replaces them with labels that two outcomes can have in
+ * common. They are found by experiment: serial runs are repeated with other random values, a later clock and advanced
+ * sequences. Guessing from names would hide a lost update of a counter named `last_id`, and miss a token in a key.
+ */
 import { cached } from "../../base/support/index.ts";
 import type { GeneratedColumn } from "../databases/index.ts";
 import { nearby } from "../stores/index.ts";

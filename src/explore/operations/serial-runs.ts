@@ -10,6 +10,10 @@
  *     4. If the outcome has a fault, which may have hit both operations, it gives each of them the whole budget.
  *
  * A race needs all of these steps, so it does not depend on the earlier cases.
+ *
+ * Only repetitions of its own operations are borrowed: an id that one operation stores in a field would hide a race on
+ * a quantity that another stores there. And only a fault that can hit both is given to each, or two failures would
+ * excuse a rollback that erases the other operation's write.
  */
 
 import { distinct } from "../../base/support/index.ts";

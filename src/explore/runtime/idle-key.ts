@@ -1,6 +1,10 @@
 /**
  * Describes everything that an idle node holds, so that two idle states can be recognized as one. It walks two instances with
  * the same history side by side: what they have in common belongs to a shared module, and is not the node's state.
+ *
+ * Only idle states are merged by their data, because the local variables of a suspended function are invisible even to
+ * the inspector. State can still escape this walk, so a few further histories of each merged state are tested, and
+ * `mergeIdle` remains an assumption.
  */
 import { createHash } from "node:crypto";
 import { cached } from "../../base/support/index.ts";

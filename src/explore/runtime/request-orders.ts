@@ -1,5 +1,5 @@
 /**
- * Recognizes histories of a service that differ only in the order of steps of independent requests (decision 0060).
+ * Recognizes histories of a service that differ only in the order of steps of independent requests.
  *
  * Requests can communicate only through the common data: what the service's object and modules can reach. A step that
  * leaves this data as it was affects only its own request. So a state is identified by the last step that changed the
@@ -7,6 +7,12 @@
  *
  *     base   the last step that changed the common data
  *     lanes  lane → the number of its sequence of steps; lanes that may share other data have the same number
+ *
+ * A request's local variables follow from its own inputs, which include clock readings and positions in the random
+ * stream. Two requests can come to share an object outside the common data only by passing it through that data. So
+ * when an object leaves it, all open requests are treated as one. The same applies if the data has a part that cannot
+ * be read, such as a pending promise. State in a native object is invisible, so only a large search merges, and its
+ * verdict names the assumption.
  */
 import { cached } from "../../base/support/index.ts";
 import { arrowsWithHiddenThis, arrowsWithThis } from "../../instrumentation/interception/index.ts";

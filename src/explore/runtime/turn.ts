@@ -1,6 +1,9 @@
 /**
  * Runs synchronous work at a point where the microtask queue can be drained: in a tick of its own. A node's step then runs to
  * its end within one call, no other code comes in between, and a watchdog can stop an endless loop.
+ *
+ * Draining with `await` would need only public functions, but other code's microtasks would run with the virtual
+ * globals. `process._tickCallback` is undocumented, so `self-test.ts` reports a change in Node before the first search.
  */
 import { executionAsyncResource } from "node:async_hooks";
 import { Script } from "node:vm";

@@ -1,7 +1,7 @@
 /**
- * Recognizes crashes that leave the same behind (decision 0085). A crash erases its node's memory, so what follows depends
- * on the data, on the other nodes, and on the calls that are still on their way. Equal rows would merge by themselves, but
- * each statement moves the timestamps of later ones, and in code that polls each further schedule is a long one.
+ * Recognizes crashes that leave the same behind. A crash erases its node's memory, so what follows depends on the data,
+ * on the other nodes, and on the calls that are still on their way. Equal rows would merge by themselves, but each
+ * statement moves the timestamps of later ones, and in code that polls each further schedule is a long one.
  */
 import { cached } from "../../base/support/index.ts";
 import { bytesOf, type ServerTable } from "../servers/index.ts";

@@ -6,6 +6,10 @@
  * Each schedule is followed to its end before the next one begins, so a node is started at most once for each. The
  * alternatives to its steps are kept back until their round has ended, and are dropped if that round was idle (see
  * `idle-rounds.ts`).
+ *
+ * Faults next to a write by the user's code are tried first, since a fault matters where it separates two effects. That
+ * only orders the schedules, so a wrong rank costs time and never a bug. Every step can be delayed, even a `BEGIN`:
+ * exempting such steps would be sound only without faults.
  */
 import { Interner, IntList, type Pausable, VisitedRows } from "../../base/row-search/index.ts";
 import type { CoveredBound } from "../outcome/outcome.ts";

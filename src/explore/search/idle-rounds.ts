@@ -1,6 +1,6 @@
 /**
- * Recognizes the rounds of a run that only poll (decision 0085). A round begins when the clock advances with nothing else
- * to do, and lasts until the next such advance.
+ * Recognizes the rounds of a run that only poll. A round begins when the clock advances with nothing else to do, and
+ * lasts until the next such advance.
  *
  *     claim, handle, finish | poll | poll | poll | clean up | poll | claim, handle, finish | poll | poll
  *     significant             new    idle   idle   new        idle   significant             new    idle

@@ -1,7 +1,10 @@
 /**
- * Skips polls in a long idle stretch, by postponing their timers for whole periods (decision 0085). A skip lasts at most a
- * minute, and ends before any other timer, timeout or expiry. The polls after it are run ahead of time, and the skip is
- * used only if they are idle too. So the poll that finds a job runs at the same time as without skips.
+ * Skips polls in a long idle stretch, by postponing their timers for whole periods. A skip lasts at most a minute, and
+ * ends before any other timer, timeout or expiry. The polls after it are run ahead of time, and the skip is used only
+ * if they are idle too. So the poll that finds a job runs at the same time as without skips.
+ *
+ * Code may count its polls. So skips begin late, and a failure of `atUntil` after a skip of the user's own timers is
+ * looked for again without such skips.
  */
 
 import type { Settings } from "../scenario/options.ts";

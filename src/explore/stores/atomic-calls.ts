@@ -1,4 +1,9 @@
-/** Runs a store's method, or an async check, as one step at a virtual time. */
+/**
+ * Runs a store's method, or an async check, as one step at a virtual time.
+ *
+ * A method that sets a timer or blocks is refused, because running it to its end would hide the interleavings that it
+ * was written to have.
+ */
 import { type Attempt, immediate, NodeInstance, type Runtime } from "../runtime/index.ts";
 import { UnexplorableError } from "./unexplorable.ts";
 

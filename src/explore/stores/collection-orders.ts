@@ -1,6 +1,8 @@
 /**
  * Lets states of a store count as one if they differ only in the insertion order of its maps and sets. That is exact as
- * long as nothing looks at the order, so every way of doing so is hooked while a method or a condition runs.
+ * long as nothing looks at the order, so every way of doing so is hooked while a method or a condition runs. If
+ * something does, the search starts again with exact states. That covers the whole store, because a method can move a
+ * collection to another field.
  */
 import { inspect, types } from "node:util";
 import v8 from "node:v8";

@@ -1,4 +1,9 @@
-/** Finds the values in some data that could be points in time, and tells timestamps from counts (decision 0085). */
+/**
+ * Finds the values in some data that could be points in time, and tells timestamps from counts.
+ *
+ * A timestamp is recognized by how it moves with the virtual clock. Its form is not enough, because a count of bytes
+ * can look like a Unix time.
+ */
 
 import { types } from "node:util";
 import { tagOf } from "../../base/support/index.ts";

@@ -191,7 +191,7 @@ export class EnabledMoves {
     return this.#system.scheduling?.hasOnlyIdleTimers(row) ? "end" : progress;
   }
 
-  /** Whether a run without other work goes on for these `unref`ed timers (decision 0085). */
+  /** Whether a run without other work goes on for these `unref`ed timers. */
   #waitsForUnrefed(timers: readonly NodeTimer[], started: readonly NodeColumn[]): boolean {
     const { until, atEnd, staging } = this.#settings;
     if (staging?.last && !started.some(({ name }) => name === staging.last)) return false;

@@ -1,5 +1,5 @@
 /**
- * The ways in which an HTTP request can fail, besides the answer that its server gives (decision 0081).
+ * The ways in which an HTTP request can fail, besides the answer that its server gives.
  *
  * A server is down from its crash until it listens again. A request that it was serving finds its connection closed. One that
  * was on its way is refused, reset or closed, or reaches the new process. A later one is refused, or reaches the new process.

@@ -1,8 +1,10 @@
 /**
- * The fault `outage` (decision 0081). It ends all sessions of a server at once, and each node notices the end of each of its
- * connections in a later step. Only an attempt to connect can tell whether the server is back, so recovery is no move of its
- * own: while the server is down, each attempt is either refused, or accepted as the first one after the outage.
- * An attempt that fails in its handshake is the last one that an outage turns away, which keeps the number of histories low.
+ * The fault `outage`. It ends all sessions of a server at once, and each node notices the end of each of its
+ * connections in a later step. Only an attempt to connect can tell whether the server is back, so recovery is no move
+ * of its own: while the server is down, each attempt is either refused, or accepted as the first one after the outage.
+ * An attempt that fails in its handshake is the last one that an outage turns away, which keeps the number of histories
+ * low. Its length is bounded in rejected connections, and not in time, since retry delays range from none to minutes.
+ * Without a bound, a client that always reconnects would have no last state.
  */
 
 import type { TraceEvent } from "../outcome/outcome.ts";

@@ -1,11 +1,14 @@
 /**
- * The fault `pause` (decision 0081). A paused node takes no step, while the clock and the other nodes go on. A step of a
- * node includes sending its next calls, so those are held too: a real process can stop between a check and the call that
- * it guards. A request that a server has already begun goes on.
+ * The fault `pause`. A paused node takes no step, while the clock and the other nodes go on. A step of a node includes
+ * sending its next calls, so those are held too: a real process can stop between a check and the call that it guards. A
+ * request that a server has already begun goes on.
  *
  * A rival can arrive at any time. So during a pause, the starts and requests that are pending may be *deferred* until a
  * lease has run out. The pause lasts at least that long. The holder may need some timers to get to the step at which it
  * pauses, so starts may also be held before a pause. That pause then needs a lease in a store, or the run just stops.
+ *
+ * A pause begins only where it holds an enabled step, and ends only after time has passed. Other pauses would repeat
+ * orders that the search has anyway.
  */
 import { Interner } from "../../base/row-search/index.ts";
 import { abandoned } from "../runtime/index.ts";

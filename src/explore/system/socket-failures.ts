@@ -1,5 +1,5 @@
 /**
- * The ways in which a connection to a database server can fail, besides a reset and a refusal (decision 0081).
+ * The ways in which a connection to a database server can fail, besides a reset and a refusal.
  *
  * A connection that breaks in its handshake is accepted, and gets no answer. Its end is a later `disconnect` move.
  */

@@ -1,4 +1,8 @@
-/** The format of a failure that `replay` runs again. Its steps are the labels of `run.ts`. */
+/**
+ * The format of a failure that `replay` runs again. Its steps are the labels of `run.ts`. A label names a call by
+ * caller, method and number, without arguments. A fix often changes the arguments, and the saved schedule should then
+ * pass instead of becoming stale.
+ */
 
 import type { SavedFailure } from "../outcome/outcome.ts";
 import { conditionNames } from "../scenario/options.ts";

@@ -1,6 +1,6 @@
 /**
- * Keeps the results of `tsc` between processes (decision 0076). They depend on the types in other files, and on files that
- * are absent, so an entry lists every path at which the compiler has looked, and is used only if none of them has changed.
+ * Keeps the results of `tsc` between processes. They depend on the types in other files, and on files that are absent,
+ * so an entry lists every path at which the compiler has looked, and is used only if none of them has changed.
  */
 import { existsSync, readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Compiles users' TypeScript, with the meaning that its `tsconfig.json` gives it (decision 0076). Most files only lose
- * their types. The others go through the project's own compiler.
+ * Compiles users' TypeScript, with the meaning that its `tsconfig.json` gives it. Most files only lose their types. The
+ * others go through the project's own compiler.
  */
 import { channel } from "node:diagnostics_channel";
 import type { Jiti, TransformOptions } from "jiti";

@@ -1,6 +1,8 @@
 /**
- * Compiles files with the project's own `tsc`, in a child process: the command is the one interface that TypeScript 5, 6
- * and 7 share. Decorator metadata depends on types from other files, so one run compiles a file with all that it imports.
+ * Compiles files with the project's own `tsc`, in a child process: the command is the one interface that TypeScript 5,
+ * 6 and 7 share. Decorator metadata depends on types from other files, so one run compiles a file with all that it
+ * imports. Compiling single files would give the wrong metadata for imported enums and aliases, from which TypeORM
+ * derives columns.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,10 @@
-/** The one analysis of users' JavaScript and TypeScript (decision 0070). No other module calls the parser. */
+/**
+ * The one analysis of users' JavaScript and TypeScript. No other module calls the parser.
+ *
+ * It uses Babel's parser, which also reads TypeScript. A function that cannot be parsed, or that has a direct `eval`,
+ * uses every variable. No analysis can follow every alias, so changes of shared state are observed at run time, and the
+ * text only attributes them. A change that no text explains counts as written and read.
+ */
 
 export type { ExportDefaultDeclaration, ExportNamedDeclaration, Node } from "@babel/types";
 export { assignedGlobals, globalObjectNames } from "./assigned-globals.ts";

@@ -1,6 +1,10 @@
 /**
  * Finds the laws that fit some measurements: equalities, inequalities whose two sides no step brings closer, and
  * equalities that hold in one case. Like any other candidate, a law may be false.
+ *
+ * The equalities are the null space of the measured rows. The inequalities are the extreme rays of the forms that start
+ * at 0 and that no measured step lowers. So a law is missed if the runs never take a step that decides its form, and an
+ * inequality is missed if it holds only because of a guard.
  */
 import { allCodeIn, type Message, type Variable } from "../../language/ir/index.ts";
 import { condition, fixed, type Names, type Relation, type Sorts } from "../clauses/index.ts";

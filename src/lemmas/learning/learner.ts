@@ -1,4 +1,9 @@
-/** Learns a short clause that is false in a counterexample to induction, and true in all evidence. */
+/**
+ * Learns a short clause that is false in a counterexample to induction, and true in all evidence.
+ *
+ * The clause is a hitting set over the sampled states. Enumerating all clauses would not reach the four variables and
+ * four literals that Paxos needs.
+ */
 import { cached } from "../../base/support/index.ts";
 import type { Budget } from "../budget/index.ts";
 import { type Clause, combinations, type Formulas, type Relation, weightOf } from "../clauses/index.ts";

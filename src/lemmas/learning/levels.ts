@@ -1,4 +1,9 @@
-/** Says which clauses the search may learn: their sizes, and the places in them that each kind of atom may take. */
+/**
+ * Says which clauses the search may learn: their sizes, and the places in them that each kind of atom may take.
+ *
+ * The first levels have no existential conclusion other than an unnamed sender. Other such clauses are true, weak and
+ * numerous, and the solver often cannot prove them.
+ */
 import { type Atom, hiddenSortsOf, type Sort, type Variable } from "../clauses/index.ts";
 
 /** The kinds of clause that a search may learn. */

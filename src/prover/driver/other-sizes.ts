@@ -1,4 +1,8 @@
-/** Tests the proved claims by short searches at other sizes than the default. These share nothing with the encoder. */
+/**
+ * Tests the proved claims by short searches at other sizes than the default. These share nothing with the encoder. A
+ * violation withdraws the proof. But the searches are shallow, and miss a wrong quorum in Raft or Paxos, so each
+ * correction of the encoder needs a test of the induction alone.
+ */
 import type { Finding } from "../../checker/counterexample/index.ts";
 import { isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import { createGenerator } from "../../checker/search/index.ts";

@@ -1,6 +1,11 @@
 /**
  * Encodes which steps a state offers: for fairness, and against a deadlock. A proof must not assume too much of either,
  * so "enabled" may be false of a step that exists, and "taken" may be true of one that does not.
+ *
+ * The encoding of `enabled` for safety counts forgeries, cuts and steps that change nothing, so it would assume too
+ * much fairness. A step that is cut counts as disabled. Otherwise no behaviour that reaches a bound would be fair, and
+ * a bounded counter would have every temporal property. So a proof of progress is stricter than `check` at a bound. It
+ * must also hold for a network of capacity 1.
  */
 import {
   type Action,

@@ -12,6 +12,9 @@
  * withdrawn, so all actions retire. A state in which no fair action is enabled has a decision, by a lemma.
  *
  * Nothing here relies on a guess: each is proved before it is used.
+ *
+ * The rule is incomplete. It ignores the order of the tail's states, so it suits protocols that settle better than
+ * those that cycle. A missing lemma and a false claim look alike to it, so searches of small sizes follow each failure.
  */
 import type { Action, FairnessFamily } from "../../language/ir/index.ts";
 import { agree, type Condition, type Position, type Rank, type State, type Tail } from "../encoding/index.ts";

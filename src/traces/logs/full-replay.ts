@@ -1,4 +1,7 @@
-/** Takes the steps of a log search again in the full model, which has the ghosts and assertions that the search omits. */
+/**
+ * Takes the steps of a log search again in the full model, which has the ghosts and assertions that the search omits.
+ * Searching with ghosts would make states differ that the log cannot tell apart.
+ */
 
 import { assert } from "../../base/support/index.ts";
 import {

@@ -1,6 +1,9 @@
 /**
  * Lists the ways in which one step of the code may continue after its first action. If `n := c` is followed by
  * `n := 3 * n`, only solving both together finds `c` from the observed `n`.
+ *
+ * Only the shortest continuations are tried, so a match is missed if it needs another one to determine a value from a
+ * large domain. That causes a false rejection, and never a false pass.
  */
 import type { ObservedStep } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";

@@ -2,6 +2,11 @@
  * Takes the steps of a model with the choices (parameters and `pick`s) that follow from what the code did, instead of
  * enumerating their domains. `conform`, `compare` and `explore` all take their steps here. The solver only proposes
  * values; the interpreter takes every step, so a wrong proposal cannot make wrong code pass.
+ *
+ * Trying only the observed numbers would miss `total + amount`, and could not show that no value fits. An operation
+ * that is not linear falls back to enumeration. A solution beyond a domain raises the parameters that size it, and the
+ * search restarts: widening only the storage would make `forall t in Time` skip the real values. A lower end, such as
+ * the 0 of `0..Max`, is a rule, since widening it would accept a negative balance.
  */
 
 import { linePlace, type Span } from "../../base/source/index.ts";

@@ -2,6 +2,11 @@
  * The rule that a request is matched with its own action: first, once, with its arguments, and not undone by the rest
  * of the match. It is a nondeterministic automaton that reads a path. Handlers may occur anywhere, and so may hidden
  * steps other than requests that nobody has made.
+ *
+ * Without it, a comparison would check only reachability: shipping an unpaid order is `pay, ship`. Allowing exactly one
+ * action would reject most protocols, whose nodes follow a request with actions of their own. Add no further cases to
+ * the inference of requests. Code that needs a tighter check uses `exact-rule.ts`, which cannot be the default, because
+ * protocols decline enabled requests.
  */
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";

@@ -16,7 +16,7 @@ it.each([
   ["docs/README.md", (name: string) => documentation().includes(name) && name !== "README.md"],
   ["models/README.md", (name: string) => /^models\/(?:backend\/|components\/)?[^/]+\.spec$/.test(name)],
 ])("%s lists every file", (index, belongs) => {
-  const known = new Set([index, ...linkedFrom(index), ...linkedFrom("docs/internals/decisions/README.md")]);
+  const known = new Set([index, ...linkedFrom(index)]);
   const models = ["models", "models/backend", "models/components"].flatMap((folder) =>
     readdirSync(folder).map((name) => `${folder}/${name}`),
   );

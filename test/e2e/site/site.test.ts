@@ -57,7 +57,7 @@ it("has a search, highlighting and the playground, and needs no other host", { t
   await page.getByRole("heading", { name: "saga-late-request.spec" }).waitFor();
   await expectVerdict(page.getByRole("link", { name: "Open in the playground" }), "AllOrNothing violated");
 
-  // A decision record has this title too.
+  // A page of the internals has this heading too.
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByRole("searchbox").fill("partial-order reduction");
   await page.locator("a.result[href*='/docs/models/large-models.html']").first().waitFor();

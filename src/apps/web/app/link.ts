@@ -1,6 +1,10 @@
 /**
  * Permalinks. All data is in the URL fragment, which is never sent to the server:
  * `#file=lock.spec&check=Lock.three&at=7&text=…`.
+ *
+ * A link with model text is untrusted, because a browser neither limits nor reports the memory of a worker. Its model
+ * is only parsed until the user runs it, then gets limits of time and memory, and is kept apart from the user's own
+ * files.
  */
 import type { Overrides, ResultData, SavedTrace } from "../../../output/view/index.ts";
 import type { Texts } from "../checking/protocol.ts";

@@ -1,6 +1,10 @@
 /**
  * Decides while a search runs whether it should start again and remove dead data: first from its first states, and then
  * from one level each time the number of states has grown fourfold.
+ *
+ * The decision changes the count that users see, so it must not depend on the workers, the storage or a resume. That is
+ * why a sample is a whole level. A level shows only the merges between states of equal depth, so it understates the
+ * gain. A restart discards all work, since the visited set holds only fingerprints and cannot be converted.
  */
 import { type DeadData, deadDataOf, type Sort } from "../../../language/ir/index.ts";
 import { type Layout, liveDataHasher } from "../../engine/index.ts";

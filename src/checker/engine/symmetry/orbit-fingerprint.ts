@@ -4,7 +4,21 @@
  *
  * A fingerprint is a sum of word × key, so an image's sum is the total of its parts' sums. A part's sums depend only on
  * its content and the permutation, so they are cached. The image is selected by sums with independent keys. Two orbits
- * therefore collide no more often than two states do (see docs/internals/decisions/0027).
+ * therefore collide no more often than two states do.
+ *
+ * To see that, fix the selection keys and take states of two orbits. Their selected images differ, so the independent
+ * fingerprint keys make them collide with probability 2⁻⁶⁴. The smallest fingerprint of all images would give only a
+ * union bound, which grows with the square of the number of permutations.
+ *
+ * The selected image has the smallest 32-bit sum, and a tie goes to the smallest fingerprint. All states of an orbit
+ * have the same images, so they select the same one. The sum multiplies single bytes by 32-bit keys, so two different
+ * images tie with probability at most 2⁻²⁵. Even with 120 permutations, ties raise the bound on collisions by less than
+ * 0.1%.
+ *
+ * In a FIFO network, each pair of a message and its position in the channel has its own keys, since no permutation
+ * changes a position. A polynomial hash would be cheaper, but modulo 2⁶⁴ some sequences collide under every key.
+ *
+ * Go programs identify a board in a similar way, by the smallest of its eight Zobrist hashes.
  */
 
 import { halvesOf, keyOffset } from "../code/keys.ts";

@@ -1,8 +1,8 @@
 /**
- * Shares the levels of the in-memory search between the main thread and helpers (decision 0112). A level is dealt out
- * in short slices. The main thread takes them in order: it expands its own, and merges the helpers' results. It also
- * expands any slice whose result is declined or late. So states are found in the same order and from the same
- * predecessors as without helpers, and timing decides only who does the work.
+ * Shares the levels of the in-memory search between the main thread and helpers. A level is dealt out in short slices.
+ * The main thread takes them in order: it expands its own, and merges the helpers' results. It also expands any slice
+ * whose result is declined or late. So states are found in the same order and from the same predecessors as without
+ * helpers, and timing decides only who does the work.
  */
 import { isOutOfMemoryError } from "../../../base/support/index.ts";
 import { maxListedCandidates } from "../../engine/index.ts";

@@ -1,7 +1,8 @@
 /**
- * A blocked Bloom filter over the fingerprints on disk. It only saves disk reads: a state that it rules out is certainly
- * new. A fingerprint sets two bits in each of the four words of one block, so a query costs one cache miss. Blocks are
- * in fingerprint order, so a sorted run is added sequentially.
+ * A blocked Bloom filter over the fingerprints on disk. It only saves disk reads: a state that it rules out is
+ * certainly new. A fingerprint sets two bits in each of the four words of one block, so a query costs one cache miss.
+ * Blocks are in fingerprint order, so a sorted run is added sequentially. With less than about one byte of memory per
+ * state, it is saturated, and every full table costs a scan of all runs.
  */
 
 const twoBits = (bits: number): number => (1 << bits) | (1 << (bits >> 5));

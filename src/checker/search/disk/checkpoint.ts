@@ -1,4 +1,10 @@
-/** The JSON value that a disk-backed search commits. With the files that it names, it is enough to continue. */
+/**
+ * The JSON value that a disk-backed search commits. With the files that it names, it is enough to continue.
+ *
+ * It has a hash of the generated code, which changes with the packing, the hash function and any correction that
+ * affects the model. A search with other code starts again and says so, since fingerprints cannot be converted. The
+ * model's texts are compared too, and not their meaning, because the generated code leaves out the initial states.
+ */
 import { hashBytes } from "../../../base/support/index.ts";
 import { type Assembly, randomKeys } from "../../engine/index.ts";
 import type { KeyedEvent } from "../compiled/instance.ts";

@@ -1,6 +1,13 @@
 /**
  * Breadth-first search over a compiled model with its data on disk. It has the same outcome as `compiled/search.ts`, and
  * can be resumed from a checkpoint. This file starts the search and turns its end into an outcome.
+ *
+ * All levels form one queue in discovery order, and workers only expand. So no trace depends on the workers, the memory
+ * limit or the checkpoints.
+ *
+ * Fingerprints have 96 bits here, because 64 have a 13% chance of a collision at two billion states. The further 32
+ * come from a second fingerprint with independent keys. The lower bits of the first one's sums would be cheaper, but
+ * states that differ only in the high bits of a word would agree in them.
  */
 import { Cancelled, isOutOfMemoryError } from "../../../base/support/index.ts";
 import { confirmEvents, namesOfProblems } from "../compiled/confirm-events.ts";

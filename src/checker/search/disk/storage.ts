@@ -1,6 +1,10 @@
 /**
  * The files of a disk-backed search, which the host provides. Files are append-only, so a checkpoint is just a list of
  * files with their lengths, and a small JSON value. All calls are synchronous and come from the main thread.
+ *
+ * The list is replaced atomically after the files are synced, and a removed file is deleted after the next commit. So a
+ * kill, a power failure and a full disk need the same recovery: truncate to the listed lengths. Every byte is verified
+ * before a resume and whenever it is read, because a search that trusts a wrong byte can report a wrong verdict.
  */
 
 export interface SearchStorage {

@@ -6,6 +6,9 @@
  * Proof sketch: there are finitely many fairness conditions, and each refers to steps of the model. From any state,
  * take a step of the enabled condition that has waited longest; if there is none, take any step or stutter. The
  * resulting behaviour is both weakly and strongly fair.
+ *
+ * Predicates are treated as independent: the search does not know that `x = 1` excludes `x = 2`. So it can miss a
+ * prefix, but never reports a false one.
  */
 
 import type { Supervisor } from "../../../base/support/index.ts";

@@ -1,4 +1,15 @@
-/** Liveness checking: builds state graphs and decides whether temporal formulas hold in all their fair behaviours. */
+/**
+ * Liveness checking: builds state graphs and decides whether temporal formulas hold in all their fair behaviours.
+ *
+ * The safety search records the graph, since a second pass costs more than the whole analysis that follows. That pass
+ * is used only where recording is impossible, as with `--exact`, `--disk`, constraints or symmetry. The graph is the
+ * same either way, and for any number of workers. If memory runs out, the edges are discarded and the search goes on,
+ * so a temporal property never makes an invariant inconclusive.
+ *
+ * A step that a bound cuts counts as enabled, although it might not have changed the state. So every reported lasso is
+ * real, but one can be missed, which `open-cuts.ts` detects. A timelock is a model error, because a model in which time
+ * stops satisfies claims about timers vacuously.
+ */
 
 export { AbstractEngine } from "./abstract-engine.ts";
 export { findBehaviour, holdsByCore, planSearches, searchCases } from "./decide.ts";

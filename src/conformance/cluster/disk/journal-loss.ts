@@ -1,4 +1,12 @@
-/** Distinguishes a journal that has lost durable data from one whose first start or last write was interrupted. */
+/**
+ * Distinguishes a journal that has lost durable data from one whose first start or last write was interrupted.
+ *
+ * A folder of an earlier release has no marker. Its journal is refused if it is empty, if it breaks off inside a
+ * snapshot or inside a record up to its first start, or if it is missing beside `parameters.json`. Other damage at its
+ * end looks like a torn write. Where a folder fits both a loss and an interrupted first start, it is refused: a wrong
+ * refusal costs one command, and a wrong start can lose acknowledged data. The user accepts a loss with a file that one
+ * start consumes, since an option could stay in a service's command line and accept every later loss.
+ */
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { syncFolder } from "../../../files/index.ts";

@@ -2,6 +2,11 @@
  * A node's durable log, in its data folder: its owner, its starts, and the implementation's records. Opening the log
  * returns what survived and truncates a torn write. Corruption of durable data, or another node's data, is rejected: a
  * node that continued without data it had promised to keep could violate the protocol.
+ *
+ * The first record has the format version, and identifies the model, this node and all nodes. A record follows for each
+ * start, and for each step that writes: the fields that it replaced (`store`), the items that it appended (`append`),
+ * and the events that still wait to be logged. A record with the protocol's `dataVersion` is absent for version 1. In
+ * the format `log/1`, a journal is read unchanged if it names the model, and is migrated if it names the protocol.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { EventLine, FaultLine, Json } from "../../../base/log/index.ts";

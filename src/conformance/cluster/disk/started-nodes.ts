@@ -1,4 +1,9 @@
-/** The file `started-nodes.json` in a cluster's folder: the nodes that have run, whose folders must therefore exist. */
+/**
+ * The file `started-nodes.json` in a cluster's folder: the nodes that have run, whose folders must therefore exist.
+ *
+ * `cluster` creates it before it starts any node, and adds each node to `nodes` once it listens. A folder of an earlier
+ * release lacks it. Once any node of such a cluster has run, all but the spare nodes need a journal with a start.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { makePrivateFolder, replaceFile } from "../../../files/index.ts";

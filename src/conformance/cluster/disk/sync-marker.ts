@@ -1,6 +1,18 @@
 /**
  * The file `synced` in a data folder: a lower bound on what the journal holds. It is raised only after the journal was
  * synced, so it needs no sync of its own: whichever value survives a power failure is true.
+ *
+ * A journal alone cannot show that its end is missing, and a marker at its end would be lost in the same truncation.
+ * This file is one journal record with `starts` and `length`, padded with zeros to 128 bytes:
+ *
+ *     when                              the marker                                       synced
+ *     before the journal is created     is created with no starts                        yes
+ *     after a start's record is synced  counts that start                                yes
+ *     after a batch is synced           gets the new length, in place                    no
+ *     before a compaction or a wipe     gets a lower bound for the old and new journal   yes
+ *
+ * An earlier release may compact the journal without updating the marker, so the length applies only while both record
+ * the same number of starts. An unreadable marker may be a torn update, so it only shows that the node has run.
  */
 import { closeSync, constants, existsSync, fdatasyncSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -2,6 +2,11 @@
  * The hello, which is the first value on every authenticated connection: it names the caller and the node that it
  * wants. The node accepts or says why not, before anything else is sent. A wrong address in a peer list is thus
  * detected and harmless.
+ *
+ * The answer is `{"welcome": "s2"}`, or `{"refused": "…"}` with a reason. Every node connects to every other, and such
+ * a connection carries messages in one direction. A client sends `{"client": "c1", "request": {"message": {…}}}`, and
+ * receives the same with `answer`. For `status`, `cut` and `heal`, the request has `control` instead of `message`, and
+ * does not reach the code. A reply to a client that has never contacted this node goes to all client connections.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { Identity } from "../disk/node-log.ts";

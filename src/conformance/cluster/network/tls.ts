@@ -1,6 +1,10 @@
 /**
  * Opens the connections of a cluster: TLS 1.3 with the shared key as a pre-shared key, and no certificates. TLS adds an
  * ephemeral key exchange, so a key that leaks later does not reveal recorded traffic.
+ *
+ * The pre-shared key is 32 bytes of HKDF-SHA-256 over the whole key file, and its identity is the version of the wire
+ * protocol. A node has no certificate and a caller refuses every certificate, so neither side can complete the
+ * handshake without the key.
  */
 import { hkdfSync } from "node:crypto";
 import { connect, createSecureContext, createServer, type SecureContext, type Server, type TLSSocket } from "node:tls";

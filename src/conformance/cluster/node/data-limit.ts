@@ -1,6 +1,16 @@
 /**
  * Keeps a node's data within what the cluster can recover. It measures the parts that the definition's `capacity` names,
  * warns when they grow large, and decides which client requests to refuse.
+ *
+ * Many protocols send their whole state in one message, and a cluster that has acknowledged more than fits cannot
+ * recover. The journal's size would be the wrong measure, since it does not shrink after a deletion. Steps are pure, so
+ * a node computes a request's step, measures the result, and discards it if it is too large. To the model, that request
+ * never arrived.
+ *
+ * A node reports its `size` in its welcome and in every message to a peer, so that failure timeouts can grow with the
+ * data. A client numbers its requests with `attempt`. The node answers `{"attempt": 7, "refusal": {…}}` if it rejects
+ * one, and `{"attempt": 7}` if the step only replied. A workload retries, so an operation has failed only once all its
+ * requests are accounted for.
  */
 import { maxDataRange } from "../../../base/options/index.ts";
 import type { Capacity, NodeContext } from "../../protocol/definition/index.ts";

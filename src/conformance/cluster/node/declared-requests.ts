@@ -1,4 +1,9 @@
-/** Checks a client's request against the definition's `requests`, so that a node stores only what it can apply and send. */
+/**
+ * Checks a client's request against the definition's `requests`, so that a node stores only what it can apply and send.
+ *
+ * A malformed request that reached a replicated log would fail on every node, and again at every start. The check comes
+ * before `step`, so it adds no branches to the code that lock-step explores.
+ */
 import { truncate } from "../../../base/support/index.ts";
 import type { RequestShape, RequestShapes, Requests } from "../../protocol/definition/index.ts";
 import { dataSize, isRecord, type TypedData, wrapThrown } from "../../protocol/runtime/index.ts";

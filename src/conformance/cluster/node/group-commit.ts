@@ -1,6 +1,10 @@
 /**
  * Group commit: the steps of one turn of the event loop share a single sync. While a write is not yet durable, log lines
  * and outgoing messages are held back, so nothing outside the node can depend on it.
+ *
+ * A crash can lose the messages of several steps whose writes survive, and the model must be able to explain that. So a
+ * batch ends at each message that the model cannot lose, because it has neither `fault loss` nor a `set` network, and
+ * at each message on a connection with `fault disconnect`.
  */
 import type { DurableLine } from "../disk/node-log.ts";
 

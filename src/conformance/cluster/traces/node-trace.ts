@@ -3,6 +3,11 @@
  * `docs/reference/formats.md`. Lines are written before any message leaves the node, but are not synced, so they
  * survive a process crash but not a machine crash. After a restart, missing lines are restored from the durable log, or
  * marked as a gap.
+ *
+ * A step's event is stored in the same journal record as its write, so a node that is killed in between logs it on
+ * restart. After a reboot, the trace gets a gap of unknown length unless it has its `end` line. A restarting node
+ * removes a torn last line and `end`, and logs its crash and restart together. If the model has no crash fault, a crash
+ * that changes nothing is logged as a pause.
  */
 import {
   type EventLine,

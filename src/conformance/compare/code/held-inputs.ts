@@ -1,4 +1,11 @@
-/** The messages that an implemented node holds, as part of its state, and how a step of its code changes them. */
+/**
+ * The messages that an implemented node holds, as part of its state, and how a step of its code changes them.
+ *
+ * Async context cannot tell which message an effect belongs to, so a step may handle any held message, and takes the
+ * shortest match. Held messages stay in the model's network, where capacities and guards see them. If two explain a
+ * step equally well, correct code can be rejected later. Wrong code is not accepted, since every match is a behaviour
+ * of the model.
+ */
 import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Bound } from "../model/bound.ts";

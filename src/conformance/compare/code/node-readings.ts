@@ -1,6 +1,10 @@
 /**
  * The finite domains that lock-step explores for the readings of one node. What a reading may be depends only on the
  * node's `ReadingHistory`, which is part of its state, and on the model's clock.
+ *
+ * Readings are fields of an input, and not functions such as `me.now()`, because the search calls code in any order and
+ * caches the results. The author states each domain, since no finite set of times is complete. Each node has its own
+ * clock, so independent steps stay independent, and any skew is explored.
  */
 import { cached, distinct } from "../../../base/support/index.ts";
 import type { MapValue, State } from "../../../checker/interpreter/index.ts";

@@ -1,6 +1,9 @@
 /**
  * Runs the nodes of a stateful program forward only, for simulation and clusters. Each node is one handle, so nothing is
  * replayed and no history is kept.
+ *
+ * Only a search may take several steps from one state. So a wrapper that hides the program from the search fails,
+ * instead of passing with untested merges.
  */
 
 import { canonicalText, ImplementationError, LostStateError, type Self } from "../../protocol/runtime/index.ts";

@@ -1,6 +1,9 @@
 /**
  * Presents one node of a stateful program to a search as pure functions. A state stands for the first history that
  * reached it. To take a step from it, the graph uses a node that is still in that state, or else replays the history.
+ *
+ * A node that arrives by another history is dropped, so that answers do not depend on which nodes happen to be alive.
+ * There is no request to copy a node, since few libraries could implement it.
  */
 
 import {

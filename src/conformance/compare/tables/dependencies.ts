@@ -2,6 +2,10 @@
  * The parts of a row that the steps of one node depend on. Every step depends on the node's *local view*: its own
  * variables, shared memory, the Byzantine set, and the messages that it has sent to itself or that a set retains.
  * What else a step depends on, such as the room in a channel, is recorded while it is learned.
+ *
+ * A missing dependency could hide a bug. So the read set of each action is static and conservative, and a learned step
+ * that changes something outside it is an internal error. A step is keyed only by the actions that were tried for it:
+ * all actions of a PBFT replica read almost the whole network. Symmetry is not used, because code may compare names.
  */
 import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";

@@ -1,6 +1,7 @@
 /**
  * Runs a server in a temporary folder, under a shell that outlives this process. The shell stops the server and deletes
- * the folder when its input closes, which also happens if this process is killed.
+ * the folder when its input closes, which also happens if this process is killed. A backend that waits for a lock is
+ * stopped with a signal, because waiters would race inside the server.
  */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";

@@ -1,7 +1,12 @@
 /**
- * The database's clock (decision 0080). It shows the virtual time plus a number of microseconds, the *tick*, which never
- * goes back. Each request gets a tick above every one that is in use. A tick stays in use for good only if it may have
- * been stored or returned, so a poll that only compares `now()` with a column leaves the state as it was.
+ * The database's clock. It shows the virtual time plus a number of microseconds, the *tick*, which never goes back.
+ * Each request gets a tick above every one that is in use. A tick stays in use for good only if it may have been stored
+ * or returned, so a poll that only compares `now()` with a column leaves the state as it was.
+ *
+ * Code relies on `now()` differing between transactions, but a counter of transactions would make every poll a new
+ * state. The tick does not restart with a new millisecond, or `now() + '1s'` could still lie ahead after a timer of one
+ * second. The server does not report calls of `now()`, because the planner calls it too. A function in a language other
+ * than SQL or PL/pgSQL can read the real clock, which is noticed only if a repeated history gives another result.
  */
 import type { ServerRequest } from "../core/server.ts";
 import type { Inputs, ServerEvent } from "./instrumentation.ts";

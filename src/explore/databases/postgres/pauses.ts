@@ -1,7 +1,11 @@
 /**
- * Pauses a request inside the server, so that other requests can overlap with it (decision 0079). At a pause, the backend
- * reports an event and waits for an advisory lock that the admin connection holds. To the search, that is a blocked request
- * which can resume at once. No SQL is split or wrapped, so a pause is only a delay that any server could have.
+ * Pauses a request inside the server, so that other requests can overlap with it. At a pause, the backend reports an
+ * event and waits for an advisory lock that the admin connection holds. To the search, that is a blocked request which
+ * can resume at once. No SQL is split or wrapped, so a pause is only a delay that any server could have.
+ *
+ * If a statement and its commit were one step, a race within `INSERT … WHERE NOT EXISTS` would pass. Pauses at rows are
+ * an option, because their cost grows with the data. Pausing between reads would need a server extension, so the
+ * verdict names such reads instead.
  */
 import type { Overlap } from "../core/server.ts";
 import type { Backend } from "./backend.ts";

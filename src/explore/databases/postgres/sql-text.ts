@@ -1,4 +1,9 @@
-/** Rewrites the parts of SQL that would use the server's real clock, and finds those that the search cannot control. */
+/**
+ * Rewrites the parts of SQL that would use the server's real clock, and finds those that the search cannot control.
+ *
+ * A lexer suffices, since `CURRENT_TIMESTAMP` and its relatives are reserved words. A parser would be tied to one
+ * server version, and would reject the fragments from which dynamic SQL is built.
+ */
 import { cached } from "../../../base/support/index.ts";
 import { endOfExpression, nameOf, syntaxOf, type Token, tokensOf } from "./lexer.ts";
 import { joined, type Message, messagesIn, openingIn, sqlOf } from "./messages.ts";

@@ -1,5 +1,5 @@
 /**
- * Decides which histories lead to the same state of the server (decision 0061).
+ * Decides which histories lead to the same state of the server.
  *
  * Committed rows and writes can be read, but snapshots and row locks cannot. So an open transaction is known by its log: a
  * digest of its requests and of all that they could have depended on. What others add to it depends on its sensitivity:
@@ -7,6 +7,9 @@
  *     none      READ COMMITTED     the writes that commit while one of its statements waits
  *     commits   REPEATABLE READ    all writes that commit, with which its snapshot may conflict
  *     all       SERIALIZABLE, or a hidden queue or cursor: every request of every session, in order
+ *
+ * Merging rests on an assumption: dead rows, the order of equal index entries and the real transaction ids are not in
+ * the key.
  */
 import { digest } from "../core/bytes.ts";
 import type { CommittedData } from "./working-copy.ts";

@@ -1,4 +1,11 @@
-/** Runs a store's `setup` function, which does real I/O, and keeps it away from the user's own databases (decision 0069). */
+/**
+ * Runs a store's `setup` function, which does real I/O, and keeps it away from the user's own databases.
+ *
+ * Migrations often drop tables, and find their database through variables, files or an open pool. So the guard sits on
+ * sockets, where the source of an address does not matter. It is never removed, since a function may forget to await
+ * its migration. Native programs are refused, apart from the usual clients: a network namespace would confine them, but
+ * exists only on Linux, and containers often forbid it.
+ */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { mkdtempSync, rmSync } from "node:fs";
 import type { Socket } from "node:net";

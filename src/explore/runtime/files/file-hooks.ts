@@ -1,4 +1,10 @@
-/** Routes the calls of Node's `fs` binding to `fileOperations`. That layer also covers a module that has kept `readFile`. */
+/**
+ * Routes the calls of Node's `fs` binding to `fileOperations`. That layer also covers a module that has kept `readFile`.
+ *
+ * A write is discarded, and refused once something could read it. A modelled disk would have to guess which nodes share
+ * it and what survives a crash, and a wrong guess would hide races. The binding is undocumented, so an unknown function
+ * in it is refused.
+ */
 import {
   hasFrame,
   ioFunctions,

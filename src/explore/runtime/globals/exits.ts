@@ -1,6 +1,10 @@
 /**
  * Guards the exits of the process, which are sockets, processes, threads and writes to the disk, against all code that has
  * an owner. The guards lie below the hooks of a search, and stay after it, since stray code may run at any later time.
+ *
+ * Too many things can resume a node's code outside a step to disarm each of them, so every step runs in an async
+ * context that names its owner. A function's place in the source does not make it owned, since a later test may call
+ * the same function. A write to a connection of the test is dropped, because throwing would corrupt the test's client.
  */
 import fs, { constants } from "node:fs";
 import { Socket } from "node:net";

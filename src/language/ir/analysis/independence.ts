@@ -8,6 +8,10 @@
  * No iteration then depends on another. All early exits must also be of one kind, because if one iteration blocks and
  * another fails, the outcome depends on which runs first.
  * The analysis is conservative. Loops that it cannot prove are compared in different orders at run time.
+ *
+ * With up to five elements, all orders are compared. The forward and the reverse order would not be enough, since the
+ * middle of three elements is the same in both. With more elements nothing is proved: the loop runs in name order, its
+ * types get no symmetry reduction, and the verdict names the loop.
  */
 import { unreachable } from "../../../base/support/index.ts";
 import { canFail } from "../model/failing.ts";

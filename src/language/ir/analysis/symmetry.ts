@@ -6,6 +6,9 @@
  * set in an order that may matter. (The language already rejects indices, orders, and `choose` between two members.)
  * The analysis searches for these three in the initial states, the steps and the checked properties. If there are none,
  * renaming maps behaviours to behaviours and preserves the truth of each property.
+ *
+ * For the same reason, `overflow drop` explores every choice of the messages that survive a broadcast. Dropping the
+ * last ones would depend on the order of the receivers.
  */
 
 import type { Span } from "../../../base/source/index.ts";

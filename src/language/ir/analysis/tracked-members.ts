@@ -1,10 +1,12 @@
 /**
- * Determines which members must be tracked (keep their identity) when temporal properties are checked on orbits. See
- * docs/internals/decisions/0028.
- * A formula is a conjunction of clauses that each refer to some members: `∀ p: ◇ p.done` has one clause per member. If
+ * Determines which members must be tracked (keep their identity) when temporal properties are checked on orbits. A
+ * formula is a conjunction of clauses that each refer to some members: `∀ p: ◇ p.done` has one clause per member. If
  * the formula is invariant under renaming, every clause is the image of a clause about the first few members, and holds
  * for all behaviours if that clause does. So the first members are tracked and the clauses about the others are
  * dropped, which leaves those others indistinguishable.
+ *
+ * The set of fairness conditions must be invariant too, so that a renamed behaviour is still fair. The remaining
+ * permutations change no predicate of the kept clauses, so the automata need not know of symmetry.
  */
 import { distinct } from "../../../base/support/index.ts";
 import type { Formula, TemporalProperty } from "../model/behaviours.ts";

@@ -1,6 +1,11 @@
 /**
  * Records forged messages in the state, for the message types whose absence a model can observe. Each type gets a hidden
  * set, which `sent` reads, and an action that adds to it and never has to be taken.
+ *
+ * A record is exact, but each possible message can double the number of states. So where forging can only enable a step
+ * or violate an invariant, `sent` simply stays true of a Byzantine process, which is exact for safety (see
+ * `unaided.ts`). Without a record, a process that helped one step may withhold the same message from the next. That can
+ * add deadlocks and liveness violations, but hides none.
  */
 import { type Diagnostic, positionAt, type Span, spanText } from "../../../base/source/index.ts";
 import {

@@ -1,4 +1,8 @@
-/** Derives `Action.unaided`: the condition under which a step is possible although Byzantine processes stay silent. */
+/**
+ * Derives `Action.unaided`: the condition under which a step is possible although Byzantine processes stay silent. It
+ * is the guard with `sent` restricted to the network. A step for which it is false is not required by fairness, and
+ * does not prevent a deadlock. If it is taken, it still satisfies its fairness conditions.
+ */
 import { cached } from "../../../base/support/index.ts";
 import { comparison, conjunctionOf, readOf } from "../model/builders.ts";
 import type { Action, Define, Expr, Network } from "../model/model.ts";

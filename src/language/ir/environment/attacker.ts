@@ -1,6 +1,7 @@
 /**
- * Declares `fault attacker`: the hidden sets that hold its knowledge, and the candidates for the messages that it forges.
- * `expressions/deduction.ts` has the rules by which it learns and derives values.
+ * Declares `fault attacker`: the hidden sets that hold its knowledge, and the candidates for the messages that it
+ * forges. `expressions/deduction.ts` has the rules by which it learns and derives values. A forgery is delivered
+ * directly. If an action put it into the network, every subset of pending forgeries would be a state.
  */
 import type { Expression } from "../../syntax/tree.ts";
 import { componentTypes, Deduction } from "../expressions/deduction.ts";

@@ -8,6 +8,9 @@
  * and a further one is made only while no network uses its extra room. The first two are exempt, or a model that exceeds
  * its capacity by itself could pass without any duplicate. Replies that are never received thus end the duplication,
  * which is why a verdict names the capacity that refused a duplicate.
+ *
+ * A duplicate that took room could displace the very send that shows its effect. A refused duplicate does not count as
+ * a cut step, because no search without a `total` could then be complete.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { type ActionDraft, assignment, comparison, literalOf, negation, plus, readOf } from "../model/builders.ts";

@@ -1,4 +1,10 @@
-/** Warns of faults and network clauses that cannot affect a model, since its verdict would seem to cover them. */
+/**
+ * Warns of faults and network clauses that cannot affect a model, since its verdict would seem to cover them.
+ *
+ * The warnings are static, so they miss a fault that is never enabled for a reason that depends on the state. A
+ * partition does not filter `sent`, which may stand for a message that arrived earlier or for a relayed signature, so
+ * that gets a warning too.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { Unit } from "../../syntax/tree.ts";

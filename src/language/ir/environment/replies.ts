@@ -5,7 +5,9 @@
  * be more crashes than messages in flight, a crash instead moves to the lowest number that no such message carries.
  *
  * The range of the numbers, and which of the two rules applies, thus depend on the capacity, which a proof leaves open.
- * So for a proof, the range has any length, and a crash moves to any number that no such message carries. Both rules do that.
+ * So for a proof, the range has any length, and a crash moves to any number that no such message carries. Both rules do
+ * that. Discarding the replies in flight at a crash would not be enough, because the server may answer after the
+ * restart.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { type Expression, nodesIn, type Statement } from "../../syntax/tree.ts";

@@ -1,6 +1,9 @@
 /**
  * Builds the actions that advance time. `tick` decrements every running timer, and `drift` is a tick that some
  * processes miss.
+ *
+ * Only the differences between clocks matter. Slow clocks can produce any difference with small numbers, and never make
+ * a timer skip past an urgent action.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { timerIs } from "../expressions/environment-reads.ts";

@@ -1,6 +1,11 @@
 /**
  * Lowers definitions that call each other. Calls within such a group become `recurse` nodes. For all other callers, each
  * definition gets an ordinary `Define` whose body enters the group.
+ *
+ * Traversals do not follow a `recurse` node, so the typed model stays acyclic and no analysis needs a fixed point. If a
+ * recursive call changes `self`, the process becomes a parameter, or an analysis would count another process's fields
+ * as the caller's own. The depth is counted for each group, so a definition's value does not depend on its caller and
+ * can be cached.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { localOf, self } from "../model/builders.ts";

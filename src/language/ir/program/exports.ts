@@ -1,4 +1,9 @@
-/** Determines, from the syntax alone, which declarations of a theory other units can use. */
+/**
+ * Determines, from the syntax alone, which declarations of a theory other units can use.
+ *
+ * Only theories export, because a model's declarations depend on its configuration. Exports keep their own scope, so an
+ * importer cannot capture a name in an imported definition.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import {

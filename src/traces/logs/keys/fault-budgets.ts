@@ -1,5 +1,8 @@
 /**
  * The number of faults that the search of a key may assume, and what follows if that number does not explain the key.
+ *
+ * A fault's `total` bounds a search, and says nothing about the service. So a key fails only if a search without the
+ * totals rejects it too.
  */
 
 import { actionNamesOf } from "../model/mapping.ts";

@@ -1,6 +1,10 @@
 /**
  * Chooses the sizes to try before a run is reported as a failure. A parameter in `grow` may be too small although no
  * value overflows, as in `when balance + cents <= MaxCents`. Logs, `explore` and `simulate` all take their sizes from here.
+ *
+ * The user lists those parameters, because a model's text does not say which numbers are sizes: `sell(s in 1..Seats)`
+ * and `pay(c in 0..MaxCents)` look alike. Nothing could test a guess, since a wrong run may be a behaviour of the wrong
+ * instance.
  */
 import { cached } from "../../../base/support/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";

@@ -1,6 +1,7 @@
 /**
  * Checks a witness on the plain interpreter. It takes each step from its own state, tests every choice against its
- * domain, and compares the values that the run shows. It uses nothing of the search, the solver or the fitter.
+ * domain, and compares the values that the run shows. It uses nothing of the search, the solver or the fitter. So a bug
+ * in those leaves a log undecided instead of passing it.
  */
 import type { Span } from "../../../base/source/index.ts";
 import {

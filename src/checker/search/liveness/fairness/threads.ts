@@ -6,6 +6,13 @@
  * A non-tree step may map a condition to one with a different canonical name. A behaviour can then exchange the two as
  * often as it likes, so they belong to one *thread*. If something holds for one condition somewhere in the component, a
  * behaviour can make it hold for every condition of that thread.
+ *
+ * This is exact (Emerson and Sistla, "Utilizing symmetry when model-checking under fairness assumptions", 1997).
+ * Undoing the permutations along a path gives a behaviour, and every behaviour arises in that way. Permutations have
+ * finite order, so each pair of a node and a condition in a thread can reach every other. If each thread is satisfied
+ * somewhere, a behaviour in the component can satisfy all conditions in turn, and if one is satisfied nowhere, its
+ * conditions never are. So the Emerson–Lei test is applied to threads instead of conditions. A step within one orbit
+ * changes the state if and only if it permutes members.
  */
 import type { Product } from "../automata/product.ts";
 import type { BitSet } from "../graph/bit-set.ts";

@@ -3,6 +3,16 @@
  * effect again. Both depend on the *control state* of a process, which consists of the small scalar variables that its
  * conditions test. Each process is analysed alone, on the assumption that any message may arrive at any time. So a
  * handshake counts as one step of its sender and one of its receiver.
+ *
+ * The removal is sound if every real behaviour has a reduced one with the same observed values. For `reachable`, the
+ * converse must hold too. States that differ only in dead variables have the same steps, and `network-rules.ts` has the
+ * argument for envelopes. The removal depends on the successor alone, so it needs no cycle proviso. An expression that
+ * the analysis does not evaluate has an unknown value and reads all that it mentions, and members are never known
+ * values, so the result is symmetric.
+ *
+ * A real step may become a stutter, or vanish. So each step invariant is also evaluated from each state to itself: if
+ * it holds there, its exemption for stuttering is never needed. Steps that write only dead variables are kept, because
+ * ignoring them can hide deadlocks and range errors.
  */
 import { unreachable } from "../../../../base/support/index.ts";
 import { literalOf } from "../../model/builders.ts";

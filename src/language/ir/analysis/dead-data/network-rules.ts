@@ -1,6 +1,14 @@
 /**
  * Decides when a dead envelope may be removed. Although no handler reacts to it, it takes up capacity, and its delivery,
  * or on a `network set` the sending of it, is a step that rules out a deadlock.
+ *
+ * - If overflow is a model error, a reduced behaviour stands for the real one that never delivers a dead message, which
+ *   fills the network most. A counter keeps their number.
+ * - With `block` or `bound`, it stands for the real one that disposes of each dead message at once. More room disables
+ *   no step.
+ * - With `block`, a message that is deliverable now may get stuck later and cause a deadlock. So it must be deliverable
+ *   in every later control state.
+ * - With `drop`, a message that a dead one would have crowded out is lost in a further step.
  */
 import { unreachable } from "../../../../base/support/index.ts";
 import type { Action, Message, Model, Network } from "../../model/model.ts";
