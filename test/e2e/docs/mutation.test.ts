@@ -21,7 +21,6 @@ const lockSurvivors = [
 ];
 
 const harmless: Readonly<Record<string, readonly string[]>> = {
-  "order.spec of README.md": orderSurvivors,
   "order.spec of docs/tutorials/one-model.md": orderSurvivors,
   "workshop.spec of docs/tutorials/http-service.md": [
     // For any other guest, the action changes nothing.

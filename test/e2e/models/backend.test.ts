@@ -27,7 +27,7 @@ describe.each(paths)("%s", (path) => {
 
 it("the guide quotes the models exactly", () => {
   const unindented = (path: string): string => readFileSync(path, "utf8").replace(/^ +/gm, "");
-  const excerpts = unindented("docs/models/databases-queues-timeouts.md").match(/(?<=^```text\n)[^`]+/gm) ?? [];
+  const excerpts = unindented("models/README.md").match(/(?<=^```text\n)[^`]+/gm) ?? [];
   const models = paths.map(unindented).join("");
   expect(excerpts).not.toEqual([]);
   for (const excerpt of excerpts) expect(models).toContain(excerpt);

@@ -44,7 +44,7 @@ it("has a search, highlighting and the playground, and needs no other host", { t
       .first()
       .evaluate((element) => getComputedStyle(element).color);
   expect(await colourOf("invariant")).toBe(await colourOf("action"));
-  expect(await colourOf("invariant")).not.toBe(await colourOf("ShippedIsPaid"));
+  expect(await colourOf("invariant")).not.toBe(await colourOf("ClosedOnce"));
 
   async function expectVerdict(button, name) {
     const [playground] = await Promise.all([context.waitForEvent("page"), button.click()]);

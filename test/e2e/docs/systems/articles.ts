@@ -1,4 +1,4 @@
-/** The five articles of `docs/sources.md`, with the first line of each section that the table of systems cites. */
+/** The five articles of `models/README.md`, with the first line of each section that the table of systems cites. */
 const articles = {
   day49: {
     name: "Day 49",
