@@ -21,6 +21,8 @@ const lockSurvivors = [
 ];
 
 const harmless: Readonly<Record<string, readonly string[]>> = {
+  // The action then changes nothing, and the short model claims no progress.
+  "order.spec of README.md": ["cancel without `status := Cancelled`", "pay without `status := Paid`"],
   "order.spec of docs/tutorials/one-model.md": orderSurvivors,
   "workshop.spec of docs/tutorials/http-service.md": [
     // For any other guest, the action changes nothing.
