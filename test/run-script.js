@@ -11,6 +11,7 @@ const scripts = {
   mutation: { mutation: "test/fuzz/mutation/run.ts", "mutation-worker": "test/fuzz/mutation/worker.ts" },
   oracle: { oracle: "test/e2e/oracle/run.ts" },
   page: { page: "bench/page.ts" },
+  reference: { reference: "test/reference/run.ts" },
   soundness: { soundness: "test/fuzz/soundness/run.ts" },
   walks: { walks: "bench/planted-walks.ts" },
 };

@@ -62,8 +62,7 @@ function writePage(route, html, settings) {
 /** Builds the site for the path `base`, unless it is current. Returns the problems that prevent a build. */
 export async function buildSite(base) {
   const markdown = await createMarkdown(base);
-  const { expandReference } = await importBundled("reference");
-  const { pages, assets, problems } = readPages(markdown, base, expandReference);
+  const { pages, assets, problems } = readPages(markdown, base);
   const navigation = problems.length === 0 && navigationOf(pages);
   if (!navigation || navigation.problems.length > 0) return navigation.problems ?? problems;
 

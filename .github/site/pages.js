@@ -14,14 +14,14 @@ const statusOf = (path) => statSync(path, { throwIfNoEntry: false });
 const isAsset = (path) => /\.(?:svg|html)$/.test(path) || readFileSync(path).includes(0);
 
 /** Returns the Markdown of a page. The path of a folder ends with a slash. */
-function contentOf(path, expand) {
+function contentOf(path) {
   if (path.endsWith("/")) {
     const names = readdirSync(path).filter((name) => !/^\.|^node_modules$/.test(name));
     const items = names.sort().map((name) => `* [\`${name}\`](${encodeURIComponent(name)})\n`);
     return { kind: "folder", text: `# \`${path}\`\n\n${items.join("")}` };
   }
   const text = readFileSync(path, "utf8");
-  if (path.endsWith(".md")) return { kind: "markdown", text: expand(text) };
+  if (path.endsWith(".md")) return { kind: "markdown", text };
   const fence = (text.match(/`{3,}/g) ?? []).reduce((longest, run) => (run > longest ? run : longest), "```");
   const language = extname(path).slice(1) || "text";
   const lines = text.split("\n").length;
@@ -75,11 +75,11 @@ function targetOf(page, file) {
 }
 
 /** Returns the `pages` by their paths, the `assets` that are copied as they are, and a line for each broken link. */
-export function readPages(markdown, base, expand = (text) => text) {
+export function readPages(markdown, base) {
   const [pages, assets, problems] = [new Map(), new Set(), []];
   const paths = new Set(["README.md", indexPage]);
   for (const path of paths) {
-    const content = contentOf(path, expand);
+    const content = contentOf(path);
     const tokens = markdown.parse(content.text);
     const links = [];
     replaceAddresses(tokens, (address, line, isImage) => {

@@ -58,7 +58,7 @@ export function navigationOf(pages) {
     if (!section || listed.has(target)) continue;
     section.paths.push(target);
     listed.add(target);
-    // As in "* [How do I format a model?](models/fmt.md) `fmt`".
+    // As in "* [Prove a model](models/prove.md) `prove`".
     if (links.find((one) => one.line === line).target === target)
       commands.set(target, /^\* \[.*?\]\(\S+\) `(?:--)?(\w+)`/.exec(lines[line - 1])?.[1]);
   }

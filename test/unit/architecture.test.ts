@@ -228,7 +228,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "vscode-languageserver-textdocument",
     "node:",
   ],
-  "apps/help": ["base/source", "language", "output", "host", "apps/lsp/language", "node:"],
+  "apps/help": ["base/source", "base/options", "language", "output", "host", "apps/lsp/language", "node:"],
   "apps/mcp/repair": ["base/source", "language", "checker", "output/report"],
   "apps/mcp": [
     ...layersBefore("apps"),

@@ -29,10 +29,11 @@ const searchOptions = {
       .split(/[\s\p{P}]+/u),
   // A short word with one letter changed is usually another word, as with "loss" and "logs".
   fuzzy: (term) => (term.length > 5 ? 0.2 : false),
-  // A page ranks above a section with the same words, especially for its command. The notes on releases rank below both.
+  // A page ranks above a section with the same words, especially for its command.
+  // The notes on releases and the generated reference rank below both.
   boostDocument: (id, term, { title, titles }) => {
     if (titles.length === 0) return title.toLowerCase().startsWith(`${term}: `) ? 6 : 1.5;
-    return /\/(?:upgrading|changes)\.html/.test(id) ? 0.5 : 1;
+    return /\/(?:upgrading|changes|flags|rules|library-options|result-fields)\.html/.test(id) ? 0.5 : 1;
   },
 };
 

@@ -10,10 +10,11 @@ export function explainTopic(topic: string, host: Host): ToolAnswer {
     const next = `Unknown topic. Call again with ${near ? `\`${near}\`, or ` : ""}one of the topics in \`report\`.`;
     return { verdict: "rejected", next, report: topicNames(host) };
   }
-  const { rule, meanings, page } = found;
+  const { rule, meanings, definitions, page } = found;
   const texts = [
     ...(rule ? [`${rule.title}\n${rule.explanation}`] : []),
     ...meanings.map(({ usage, doc }) => `${usage}  // ${doc}`),
+    ...definitions.map(({ usage, doc }) => `${usage}\n${doc}`),
     ...(page ? [page.text()] : []),
   ];
   return { next: "Write or edit the model, then call `check`.", report: texts.flatMap(reportLines) };

@@ -110,7 +110,7 @@ function registerTools(server: Server, calls: CallQueue, host: Host): void {
   const explain = agentTool(
     {
       description:
-        'Explains a topic: "language" (a two-page summary), a section of the reference ("networks", "faults", "fairness"), a keyword, the rule id of a diagnostic, a term in a verdict ("representative states"), or a documentation page ("tutorials/pure-functions").',
+        'Explains a topic: "language" (a two-page summary), a section of the reference ("networks", "faults", "fairness"), a keyword, the rule id of a diagnostic, a term ("representative states"), an option ("delays"), an exit code, or a page of the manual ("code/compare").',
       input: z.strictObject({ topic: z.string().default("language") }),
     },
     ({ topic }) => explainTopic(topic, host),

@@ -10,8 +10,9 @@ const upgradePage = "docs/migration/upgrading.md";
 const pagesWith = (pattern: RegExp) => pages.filter((page) => pattern.test(readFileSync(page, "utf8")));
 const commands = ["check", ...subcommands.keys()];
 
-it.each(commands)("has one page named after `%s`", (name) => {
-  expect(pages.filter((page) => page.endsWith(`/${name}.md`) && !page.includes("/internals/"))).toHaveLength(1);
+it.each(commands)("has a page or a topic named after `%s`", (name) => {
+  const named = pages.filter((page) => page.endsWith(`/${name}.md`) && !page.includes("/internals/"));
+  expect([...named, ...pagesWith(new RegExp(`^<!-- topic: ${name} -->`, "m"))]).not.toEqual([]);
 });
 
 it.each(releases)("names the commit %s only once, in a table of the upgrade page", (commit) => {

@@ -67,8 +67,8 @@ it("has a search, highlighting and the playground, and needs no other host", { t
     ["compare", "code/compare.html"],
     ["prove", "models/prove.html"],
     ["explore", "code/explore.html"],
-    ["fmt", "models/fmt.html"],
-    ["vscode", "tools/lsp.html"],
+    ["fmt", "tools/tools.html"],
+    ["vscode", "tools/tools.html"],
     ["out of memory", "models/large-models.html"],
     ["message loss", "language/messages-time-faults.html#loss"],
   ]) {

@@ -6,14 +6,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
-import { rollUp } from "./roll-up.ts";
+import { declarations } from "./roll-up.ts";
 
 const file = "types/index.d.ts";
-const header =
-  "// Generated from src/index.ts by test/integration/api/declarations.test.ts with UPDATE_DECLARATIONS=1. Do not edit.\n\n";
 
 it("match the committed file", () => {
-  const declared = header + rollUp("src/index.ts");
+  const declared = declarations();
   if (process.env.UPDATE_DECLARATIONS) writeFileSync(file, declared);
   expect(readFileSync(file, "utf8"), "run with UPDATE_DECLARATIONS=1 to regenerate the file, and review the diff").toBe(
     declared,

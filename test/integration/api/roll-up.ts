@@ -16,7 +16,7 @@ interface Declarations {
   readonly source: ts.SourceFile;
 }
 
-export function rollUp(entry: string): string {
+function rollUp(entry: string): string {
   const files = new Map<string, Declarations>();
   const open = (file: string): Declarations => {
     const known = files.get(file) ?? read(file);
@@ -112,3 +112,9 @@ function mentionedIn(statement: ts.Statement): readonly string[] {
   visit(statement);
   return names;
 }
+
+const header =
+  "// Generated from src/index.ts by test/integration/api/declarations.test.ts with UPDATE_DECLARATIONS=1. Do not edit.\n\n";
+
+/** Returns the text of `types/index.d.ts`. */
+export const declarations = (): string => header + rollUp("src/index.ts");

@@ -91,7 +91,7 @@ export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
     },
     explain: {
       group: "Other commands",
-      summary: "explain a rule, keyword or statistic",
+      summary: "explain a rule, keyword, term, option or exit code",
       load: async () => (await import("./explain.ts")).explainCommand,
     },
     worker: {

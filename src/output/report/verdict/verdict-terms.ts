@@ -110,7 +110,3 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
       "Walks can find a violation in a model that is too large to search, but cannot show that it holds. See `lockstep explain models/large-models`.\n\n    check FILE --simulate --guided",
   },
 };
-
-/** Returns the term that has this alias. */
-export const verdictTermFor = (alias: string): string | undefined =>
-  Object.keys(verdictTerms).find((term) => verdictTerms[term]?.aliases?.includes(alias));
