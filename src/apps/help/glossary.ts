@@ -54,6 +54,8 @@ export const glossary: Readonly<Record<string, string>> = {
   Byzantine: "Able to deviate from the protocol, for example by forging messages.",
   "conforms to": "Code or a log conforms to a model if the model allows each of its steps.",
   contract: "Postconditions that are checked after every step of the code.",
+  delay:
+    "In `explore`, the holding back of one step while other work goes on. The option `delays` bounds their number.",
   divergence: "The first step of the code that the model does not allow.",
   "explore scenario": "The object given to `explore`: the stores, nodes, faults and conditions of one search.",
   goal: "The progress that the code must make once faults stop.",
@@ -63,6 +65,8 @@ export const glossary: Readonly<Record<string, string>> = {
   "hidden action":
     "An action that sends nothing, sets no timer and changes no variable that is compared with the code.",
   history: "The invocations and responses of client operations.",
+  "identifying sequence":
+    "In the check of a `system`, a sequence of calls that tells a position from others that look the same.",
   key: "The entity that an event of a service's log is about, such as one order. Each key is checked against its own instance of the model.",
   lease: "A lock that expires.",
   linearizable:

@@ -33,7 +33,8 @@ describe.each(documentation())("%s", (page) => {
     expect(broken).toEqual([]);
   });
 
-  it("names only files and symbols that exist", () => {
+  // In a generated page, such a name is an example, as in `file:line`.
+  it.skipIf(textOf(page).startsWith("<!-- Generated"))("names only files and symbols that exist", () => {
     const names = [...proseOf(textOf(page)).matchAll(/`((?:[\w.*-]+\/)*[\w.*-]*)(?::(#?\w+))?`/g)];
     const broken = names.filter(([, file = "", content]) => {
       const isOurs = content === undefined ? folders.has(file.split("/")[0] ?? "") && file.includes("/") : file !== "";

@@ -54,7 +54,7 @@ function explainWord(word: string, { host, print, paint, printDiagnostics }: Com
   const define = ({ usage, doc }: Definition) =>
     `${usage.replace(/.+/g, (line) => paint.strong(line))}\n${doc.replace(/^(?=.)/gm, "    ")}`.trimEnd();
   if (page && !rule && meanings.length === 0) {
-    print([page.text().trimEnd(), ...definitions.map(define)].join("\n\n"));
+    print([page.text().trimEnd(), ...definitions.filter(({ doc }) => doc).map(define)].join("\n\n"));
     return exitCodes.holds;
   }
   const paragraphs = [
