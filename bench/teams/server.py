@@ -1,8 +1,8 @@
-"""`server.py [ACTION]` serves teams.spec from SQLite, and prints its port. ACTION runs without its transaction."""
-import json, os, sqlite3, sys, tempfile, threading
+"""`server.py [ACTION]` serves teams.spec at $PORT, from SQLite in $FOLDER. ACTION runs without its transaction."""
+import json, os, sqlite3, sys, threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-folder, local = tempfile.TemporaryDirectory(), threading.local()
+local = threading.local()
 
 
 def sql(text, *values):
@@ -72,7 +72,7 @@ class Handler(BaseHTTPRequestHandler):
 
     def setup(self):
         super().setup()
-        local.db = sqlite3.connect(os.path.join(folder.name, "teams.db"), isolation_level=None)
+        local.db = sqlite3.connect(os.path.join(os.environ["FOLDER"], "teams.db"), isolation_level=None)
         sql("pragma journal_mode = wal")
         sql("pragma synchronous = normal")
 
@@ -88,7 +88,4 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
 
-server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-print(server.server_port, flush=True)
-sys.stdin.read()  # The server ends with its parent.
+ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()

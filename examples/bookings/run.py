@@ -1,7 +1,6 @@
-"""Runs the service on a private PostgreSQL, and prints its address. When the input closes, it removes both."""
+"""Runs the service at $PORT on a private PostgreSQL, whose address it writes to $FOLDER/dsn. SIGTERM removes both."""
 
 import glob
-import json
 import os
 import pwd
 import shutil
@@ -9,11 +8,18 @@ import signal
 import subprocess
 import sys
 import tempfile
-import threading
 import time
 from contextlib import closing, contextmanager
+from pathlib import Path
 
-import psycopg2
+try:
+    import psycopg2
+except ImportError:
+    # Debian's modules are installed only for its own Python, which may not be the first in PATH.
+    python = "/usr/bin/python3"
+    if sys.executable != python and os.path.exists(python):
+        os.execv(python, [python, "-B", *sys.argv])
+    sys.exit("found no Python with psycopg2; install it, on Debian with `apt-get install python3-psycopg2`")
 
 from service import SCHEMA, create_server
 
@@ -71,11 +77,12 @@ def accepts_connections(dsn):
         return False
 
 
+# Variables such as PGPORT are meant for another database.
+for name in [name for name in os.environ if name.startswith("PG")]:
+    del os.environ[name]
 signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 with private_postgres() as dsn:
     with closing(psycopg2.connect(dsn)) as database, database:
         database.cursor().execute(SCHEMA)
-    service = create_server(dsn, locks="--lock" in sys.argv)
-    threading.Thread(target=service.serve_forever, daemon=True).start()
-    print(json.dumps({"url": f"http://127.0.0.1:{service.server_port}", "dsn": dsn}), flush=True)
-    sys.stdin.read()
+    Path(os.environ["FOLDER"], "dsn").write_text(dsn)
+    create_server(dsn, int(os.environ["PORT"]), locks="--lock" in sys.argv).serve_forever()

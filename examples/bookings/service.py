@@ -49,8 +49,8 @@ ROUTES = {
 }
 
 
-def create_server(dsn, locks):
-    """Returns a server on a free loopback port. Each HTTP connection gets a thread and a database connection."""
+def create_server(dsn, port, locks):
+    """Returns a server on a loopback port. Each HTTP connection gets a thread and a database connection."""
 
     class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
@@ -82,4 +82,4 @@ def create_server(dsn, locks):
 
         do_GET = do_PUT = do_DELETE = respond
 
-    return ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+    return ThreadingHTTPServer(("127.0.0.1", port), Handler)

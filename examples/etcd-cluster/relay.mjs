@@ -5,22 +5,23 @@ import { connect, createServer } from "node:net";
 const host = "127.0.0.1";
 
 /**
- * Listens on a free port. `route` gets the first bytes of each connection, as text, and returns the `target` URL. If it
- * also returns a function `delay`, each chunk in either direction waits for the promise of that function.
+ * Listens on a free port, and forwards to the `targetPort` that the caller sets on the result. `delayOf` gets the first
+ * bytes of each connection, as text. If it returns a function, each chunk in either direction waits for its promise.
  */
-export async function startRelay(route) {
+export async function startRelay(delayOf) {
   const server = createServer({ noDelay: true }, (inbound) => {
     inbound.unref().on("error", () => {});
     inbound.once("data", (first) => {
-      const { target, delay } = route(String(first));
-      const outbound = connect({ host, port: Number(new URL(target).port), noDelay: true });
+      const delay = delayOf(String(first));
+      const outbound = connect({ host, port: relay.targetPort, noDelay: true });
       outbound.unref().on("error", () => {});
       forward(outbound, inbound, delay);
       forward(inbound, outbound, delay)(first);
     });
   });
   await once(server.listen(0, host).unref(), "listening");
-  return { url: urlOf(server), close: () => server.close() };
+  const relay = { url: `http://${host}:${server.address().port}`, targetPort: 0 };
+  return relay;
 }
 
 function forward(from, to, delay) {
@@ -30,13 +31,3 @@ function forward(from, to, delay) {
   from.on("data", send).on("close", () => enqueue(() => to.end()));
   return send;
 }
-
-export async function freeUrls(count) {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, host));
-  await Promise.all(servers.map((server) => once(server, "listening")));
-  const urls = servers.map(urlOf);
-  await Promise.all(servers.map((server) => once(server.close(), "close")));
-  return urls;
-}
-
-const urlOf = (server) => `http://${host}:${server.address().port}`;

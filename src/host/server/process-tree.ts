@@ -21,7 +21,15 @@ export function signalTrees(leaders: readonly number[], mark: string, signal: No
   // A zombie stays in its group until it is reaped, which may be never in a container, but it has no environment.
   const isMarked = (name: string): boolean =>
     /^\d+$/.test(name) && attempt(() => readFileSync(`/proc/${name}/environ`).includes(`${serverVariable}=${mark}`));
-  return readdirSync("/proc").filter(isMarked).map(Number).filter(send).length > 0;
+  // Many servers take a second SIGTERM as an order to skip their cleanup.
+  const sendOnce = (pid: number): boolean => attempt(() => leaders.includes(groupOf(pid))) || send(pid);
+  return readdirSync("/proc").filter(isMarked).map(Number).filter(sendOnce).length > 0;
+}
+
+/** The group is the third field after the program's name, which may contain any character. */
+function groupOf(pid: number): number {
+  const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
+  return Number(stat.slice(stat.lastIndexOf(")")).split(" ")[3]);
 }
 
 /** A process may end at any time, or belong to another user. */

@@ -1,11 +1,14 @@
 /** Runs examples/beanstalkd on real servers. The test of its README runs the default size. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { lockstep, simulate } from "lockstep";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import getPort from "get-port";
+import { lockstep, type RunningServer, simulate } from "lockstep";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { clientOf } from "../../../examples/beanstalkd/client.mjs";
 import example from "../../../examples/beanstalkd/index.mjs";
-import { Server } from "../../../examples/beanstalkd/server.mjs";
 import { requireProgram } from "../../programs.ts";
 
 const small = { ...example, set: { Jobs: 1 }, system: { ...example.system, randomCalls: 0 } };
@@ -33,10 +36,10 @@ it("passes walks at a larger size", { tags: "slow" }, async () => {
 });
 
 it("fails if a restart loses the log", async () => {
-  const restart = async ({ server }: { server: Server }): Promise<void> => {
-    await server.kill();
-    for (const name of readdirSync(server.folder)) rmSync(join(server.folder, name));
-    await server.start();
+  const restart = async ({ queue }: { queue: RunningServer }): Promise<void> => {
+    await queue.kill();
+    for (const name of readdirSync(queue.folder)) rmSync(join(queue.folder, name));
+    await queue.restart();
   };
   const system = { ...small.system, actions: { ...small.system.actions, restart } };
   await expect(lockstep({ ...small, system })).rejects.toThrow(/after restart.* 2 steps.*\{1: Absent\} +\{1: Ready\}/s);
@@ -47,23 +50,37 @@ it("finds that a restart reorders buried jobs", { tags: "slow" }, async () => {
   await expect(lockstep(ordered, {}, { seed: 2 })).rejects.toThrow(/after kick.*bury.*bury.*restart.*kick/s);
 });
 
+/** Starts beanstalkd on the log in `folder`. */
+async function start() {
+  const port = await getPort({ host: "127.0.0.1" });
+  const child = spawn("beanstalkd", ["-l", "127.0.0.1", "-p", `${port}`, "-b", folder, "-s", "262144", "-F"]);
+  const closed = once(child, "close");
+  onTestFinished(() => void child.kill("SIGKILL"));
+  await vi.waitFor(() => clientOf({ port }).send(1, "use default"), { timeout: 20_000, interval: 5 });
+  return { ...clientOf({ port }), kill: () => child.kill("SIGKILL") && closed };
+}
+
 it.each([
   { restarts: false, kicked: "2" },
   { restarts: true, kicked: "1" },
 ])("without Lockstep, kicks job $kicked if restarts is $restarts", async ({ restarts, kicked }) => {
-  const server = await new Server().start();
+  let server = await start();
   try {
     const put = "put 0 0 60 1\r\nx";
     for (const command of [put, put, "reserve", "reserve", "bury 2 0", "bury 1 0"]) await server.send(1, command);
-    if (restarts) await example.system.actions.restart({ server });
+    if (restarts) {
+      await server.kill();
+      server = await start();
+    }
     await server.send(1, "kick 1");
     expect(await server.send(1, "reserve")).toMatchObject({ word: "RESERVED", value: kicked });
   } finally {
-    await server.remove();
+    await server.kill();
+    for (const name of readdirSync(folder)) rmSync(join(folder, name));
   }
 });
 
 it("says what to install if the program is missing", async () => {
   vi.stubEnv("PATH", folder);
-  await expect(lockstep(small)).rejects.toThrow(/apt-get\s+install\s+beanstalkd/);
+  await expect(lockstep(small)).rejects.toThrow(/`beanstalkd`\s+is\s+not\s+installed/);
 });

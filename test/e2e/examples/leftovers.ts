@@ -32,7 +32,7 @@ function serversOf(root: number, folderPattern: RegExp): Servers {
 }
 
 /**
- * Runs `simulate` on the default export of `module` until it has started its system, and then sends a signal to the
+ * Runs `simulate` on the default export of `module` until it has made a call, and then sends a signal to the
  * process group, as a terminal does. `folderPattern` finds the temporary folder in a server's command line.
  */
 export async function expectNoLeftovers(module: string, folderPattern: RegExp, signal: NodeJS.Signals): Promise<void> {
@@ -43,12 +43,9 @@ export async function expectNoLeftovers(module: string, folderPattern: RegExp, s
     definition,
     `import { writeFileSync } from "node:fs";
     import example from ${JSON.stringify(pathToFileURL(module))};
-    async function start(parameters) {
-      const system = await example.system.start(parameters);
-      writeFileSync(${JSON.stringify(mark)}, "");
-      return system;
-    }
-    export default { ...example, system: { ...example.system, start } };`,
+    const marked = (handler) => (...args) => (writeFileSync(${JSON.stringify(mark)}, ""), handler(...args));
+    const actions = Object.fromEntries(Object.entries(example.system.actions).map(([name, one]) => [name, marked(one)]));
+    export default { ...example, system: { ...example.system, actions } };`,
   );
   const args = [resolve("dist/cli.js"), "simulate", definition, "--seeds", "100000"];
   const child = spawn(process.execPath, args, { detached: true, stdio: "ignore" });

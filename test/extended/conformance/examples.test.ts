@@ -1,15 +1,11 @@
 /** Runs the checks in the README of examples/etcd-cluster, which sample the timings of real members. */
 // @module-tag clock
 import { lockstep, simulate } from "lockstep";
-import { afterAll, describe, expect, it, vi } from "vitest";
-import { Cluster } from "../../../examples/etcd-cluster/cluster.mjs";
+import { describe, expect, it, vi } from "vitest";
 import { definitionOf } from "../../../examples/etcd-cluster/index.mjs";
 
-const cluster = new Cluster();
-afterAll(() => cluster.close());
-
 describe("etcd with linearizable reads", () => {
-  const definition = definitionOf(cluster, { serializable: false });
+  const definition = definitionOf({ serializable: false });
 
   it("passes the tours and the overlaps", async () => {
     const { system } = await lockstep(definition);
@@ -26,7 +22,7 @@ describe("etcd with linearizable reads", () => {
 });
 
 describe("etcd with serializable reads", () => {
-  const definition = definitionOf(cluster, { serializable: true });
+  const definition = definitionOf({ serializable: true });
   const staleRead = /wrong answer to read|would answer \d, not \d/;
 
   it("fails without faults", () => expect(lockstep(definition)).rejects.toThrow(staleRead));
