@@ -2,7 +2,7 @@
 import { connect } from "node:net";
 
 /** `send` uses one connection for each `sender`, and returns the first two words of the reply, and its body. */
-export function clientOf({ port, signal }) {
+export async function clientOf({ port, signal }) {
   const connections = {};
   const open = () => {
     const socket = connect({ host: "127.0.0.1", port, signal }).setEncoding("utf8");
@@ -22,5 +22,7 @@ export function clientOf({ port, signal }) {
       if (parts.length > (hasBody ? 2 : 1)) return { word, value, body: parts[1] };
     }
   }
+  // The server listens before it has read its log, and answers only after that.
+  await send("admin", "use default");
   return { send };
 }

@@ -56,8 +56,8 @@ async function start() {
   const child = spawn("beanstalkd", ["-l", "127.0.0.1", "-p", `${port}`, "-b", folder, "-s", "262144", "-F"]);
   const closed = once(child, "close");
   onTestFinished(() => void child.kill("SIGKILL"));
-  await vi.waitFor(() => clientOf({ port }).send(1, "use default"), { timeout: 20_000, interval: 5 });
-  return { ...clientOf({ port }), kill: () => child.kill("SIGKILL") && closed };
+  const client = await vi.waitFor(() => clientOf({ port }), { timeout: 20_000, interval: 5 });
+  return { ...client, kill: () => child.kill("SIGKILL") && closed };
 }
 
 it.each([
