@@ -25,6 +25,8 @@ export default {
         const body = String(job);
         // Priority 0, no delay, and an hour until a reservation expires.
         const reply = await queue.client.send("admin", `put 0 0 3600 ${body.length}\r\n${body}`);
+        // Once a start has dropped the log of a deleted job, a later start may give its id to a new one.
+        for (const [other, id] of ids) if (id === reply.value) ids.set(other, 0);
         ids.set(job, reply.value);
         return reply.word === "INSERTED";
       },

@@ -35,6 +35,20 @@ it("passes walks at a larger size", { tags: "slow" }, async () => {
   expect(await simulate(example, { seeds: 10 })).toMatchObject({ runs: 10, neverTaken: [] });
 });
 
+it("passes if a second start gives the id of a deleted job to a new one", async () => {
+  const restart = ({ queue }: { queue: RunningServer }) => queue.restart().then(queue.restart);
+  const system = { ...example.system, actions: { ...example.system.actions, restart } };
+  const replay = [
+    'server.put {"job":1}',
+    'server.delete {"worker":1,"job":1}',
+    "server.restart {}",
+    'server.put {"job":2}',
+    "1 times",
+  ];
+  const saved = { replayFormat: "lockstep/calls/2", replay };
+  expect((await lockstep({ ...example, system }, {}, saved)).system).toMatchObject({ calls: 4 });
+});
+
 it("fails if a restart loses the log", async () => {
   const restart = async ({ queue }: { queue: RunningServer }): Promise<void> => {
     await queue.kill();
