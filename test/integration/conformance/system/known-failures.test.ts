@@ -1,0 +1,217 @@
+/** Tests `continue` and `knownFailures`, saved tests after a change of the model, and the time limit of shrinking. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, vi } from "vitest";
+import { lockstep, simulate } from "../../../../src/index.ts";
+import { newFolder } from "../../../compat/fixtures.ts";
+import { counter, counterModel, definitionOf, rejectionOf } from "./systems.ts";
+
+const model = `param Max = 3
+state n: 0..Max = 0
+action set(to in 0..Max) { n := to }
+action clear { n := 0 }`;
+
+/** `isWrong` says which calls of `set` are ignored. */
+const cell = (isWrong: (n: number, to: number) => boolean, others = {}, clear = (s) => (s.n = 0)) => ({
+  start: () => ({ n: 0 }),
+  actions: { set: (s, { to }) => isWrong(s.n, to) || (s.n = to), clear },
+  shows: ({ n }) => ({ n }),
+  ...others,
+});
+
+/** Writes a test as a formatter may have left it. */
+function saved(replay: readonly string[], options = ""): string {
+  const file = join(newFolder(), "known.test.ts");
+  const list = replay.map((text) => `'${text}'`).join(", ");
+  writeFileSync(
+    file,
+    `it(\`the bug\`, async (): Promise<void> => { await lockstep(d, {}, { ${options} replay: [${list}] }) })`,
+  );
+  return file;
+}
+const oneToTwo = ['set {"to":1}', 'set {"to":2}'];
+const isOneToTwo = (n: number, to: number) => n === 1 && to === 2;
+const violations = ({ checks }) => checks.filter(({ verdict }) => verdict === "violated").map(({ reason }) => reason);
+
+describe.each([
+  ["compare", (definition, options = {}) => lockstep(definition, {}, options)],
+  ["simulate", (definition, options = {}) => simulate(definition, { seeds: 20, ...options })],
+])("%s", (_, check) => {
+  it("continues to each distinct failure, and gives a line to the same one elsewhere", async () => {
+    const clear = (s) => (s.n === 3 ? Promise.reject(new Error("boom")) : (s.n = 0));
+    const system = cell((n, to) => n > 0 && n < 3 && to === 0, { overlap: false, skipShows: false }, clear);
+    const error = await rejectionOf(check(definitionOf(model, system), { continue: true }));
+    expect(violations(error).sort()).toEqual([
+      "after set(0), the system differs from the model",
+      expect.stringContaining("the handler of clear threw Error: boom"),
+    ]);
+    expect(error.text).toMatch(/also fails in this way at the end of set\([12]\); set\(0\)/);
+    expect(error.text).toContain("in 2 ways");
+    expect(violations(await rejectionOf(check(definitionOf(model, system))))).toHaveLength(1);
+  });
+
+  it("passes with a known failure, and names it", async () => {
+    const { checks, notChecked } = await check(
+      definitionOf(model, cell(isOneToTwo, { knownFailures: [saved(oneToTwo)] })),
+    );
+    expect(checks).toContainEqual(
+      expect.objectContaining({ name: "still has the known failure: the bug", verdict: "holds" }),
+    );
+    expect(notChecked).toContainEqual({ name: "set(2)", reason: expect.stringContaining("known.test.ts") });
+  });
+
+  it.each([
+    ["other arguments", 1, 3],
+    ["another position", 3, 2],
+  ])("finds another bug in the same action with %s", async (_, from, value) => {
+    const system = cell((n, to) => isOneToTwo(n, to) || (n === from && to === value), {
+      knownFailures: [saved(oneToTwo)],
+    });
+    const { text } = await rejectionOf(check(definitionOf(model, system)));
+    expect(text).toMatch(new RegExp(`after set\\(${value}\\).* n ${from} ${value} `));
+  });
+
+  it("fails once a known failure passes", async () => {
+    const { text } = await rejectionOf(
+      check(
+        definitionOf(
+          model,
+          cell(() => false, { knownFailures: [saved(oneToTwo)] }),
+        ),
+      ),
+    );
+    expect(text).toMatch(/1 known failure passes now.*known.test.ts: the bug.*take the file out of `knownFailures`/);
+  });
+
+  it("replays a known failure at the size at which it was saved", async () => {
+    const knownFailures = [saved(['set {"to":5}'], 'set: { Max: "5" },')];
+    await check(
+      definitionOf(
+        model,
+        cell((_, to) => to === 5, { knownFailures }),
+      ),
+    );
+    expect(
+      (
+        await rejectionOf(
+          check(
+            definitionOf(
+              model,
+              cell(() => false, { knownFailures }),
+            ),
+          ),
+        )
+      ).text,
+    ).toContain("passes now");
+  });
+});
+
+describe("a known failure", () => {
+  const withKnown = (isWrong, ...knownFailures) => definitionOf(model, cell(isWrong, { knownFailures }));
+
+  it("passes as a test while the bug exists, and leaves other tests alone", async () => {
+    const file = saved(oneToTwo);
+    await lockstep(withKnown(isOneToTwo, file), {}, { replay: oneToTwo });
+    await expect(
+      lockstep(
+        withKnown(() => false, file),
+        {},
+        { replay: oneToTwo },
+      ),
+    ).rejects.toThrow("passes now");
+    await expect(lockstep(withKnown(isOneToTwo, file), {}, { replay: ["clear {}", ...oneToTwo] })).rejects.toThrow(
+      "after set(2)",
+    );
+  });
+
+  it("does not excuse a failure at an earlier step", async () => {
+    await expect(lockstep(withKnown((n, to) => n === 0 && to === 1, saved(oneToTwo)))).rejects.toThrow("after set(1)");
+  });
+
+  it("is undecided if the model no longer has its calls", async () => {
+    const { text } = await rejectionOf(lockstep(withKnown(() => false, saved(["gone {}"]))));
+    expect(text).toContain('no longer allows the calls of the known failure "the bug"');
+  });
+
+  it("is avoided within an overlap, where another call may lead to its position", async () => {
+    const waiting = cell(isOneToTwo, { knownFailures: [saved(oneToTwo)], randomCalls: 300 });
+    const actions = {
+      ...waiting.actions,
+      set: (s, args) => Promise.resolve().then(() => waiting.actions.set(s, args)),
+    };
+    expect((await lockstep(definitionOf(model, { ...waiting, actions }))).system.overlaps.total).toBeGreaterThan(50);
+  });
+
+  it("covers a race at every position only if the definition says so", async () => {
+    async function add(s) {
+      const { n } = s;
+      await null;
+      if (n < s.max) s.n = n + 1;
+    }
+    const text = `${counterModel.replace("2", "4")}\naction look { }`;
+    const racy = (entry) =>
+      definitionOf(
+        text,
+        counter({ add, look: Object }, { knownFailures: [entry], randomCalls: 300, overlap: ["add", "look"] }),
+      );
+    const file = saved(["add {}", "+0ms add {}", "50 times"]);
+    await expect(lockstep(racy(file))).rejects.toThrow("no order of add and add");
+    const { notChecked } = await lockstep(racy({ file, everywhere: true }));
+    expect(notChecked).toContainEqual({ name: "add with add", reason: expect.stringContaining("avoided everywhere") });
+  });
+
+  it.each([
+    ["const a = 1;", "has no saved test"],
+    ["lockstep(", "has a syntax error"],
+    ["lockstep(d, {}, { replay: steps })", "`replay` must be a list of texts"],
+    ['lockstep(d, {}, { replayFormat: "lockstep/calls/99", replay: [] })', "a newer version"],
+    [undefined, "there is no such file"],
+  ])("is refused if its file has %j", async (text, message) => {
+    const file = join(newFolder(), "t.mjs");
+    if (text) writeFileSync(file, text);
+    expect((await rejectionOf(lockstep(withKnown(isOneToTwo, file)))).text).toContain(message);
+  });
+});
+
+describe("a saved test whose action has got a parameter", () => {
+  const changed = model.replace("to in 0..Max", "mode in 1..9, to in 0..Max");
+  const withModes = (bad: readonly number[], others = {}) => {
+    const system = cell(() => false, others);
+    const set = (s, { to, mode }) => (isOneToTwo(s.n, to) && bad.includes(mode)) || (s.n = to);
+    return definitionOf(changed, { ...system, actions: { ...system.actions, set } });
+  };
+
+  it("tries each of its values", async () => {
+    await expect(lockstep(withModes([9]), {}, { replay: oneToTwo })).rejects.toThrow("after set(9, 2)");
+    expect((await lockstep(withModes([]), {}, { replay: oneToTwo })).system.runs).toBe(45);
+  });
+
+  it("is a known failure for exactly the values that fail", async () => {
+    const { notChecked } = await lockstep(withModes([2, 9], { knownFailures: [saved(oneToTwo)] }));
+    expect(
+      notChecked
+        .map(({ name }) => name)
+        .filter((name) => name.startsWith("set"))
+        .sort(),
+    ).toEqual(["set(2, 2)", "set(9, 2)"]);
+  });
+});
+
+it("stops shrinking at its time limit", async () => {
+  const uptime = process.uptime.bind(process);
+  let [starts, late] = [0, 0];
+  const clock = vi.spyOn(process, "uptime").mockImplementation(() => uptime() + late);
+  // Each start takes five seconds on that clock, and the failure needs a long run.
+  const start = () => {
+    [starts, late] = [starts + 1, late + 5];
+    return { n: 0, calls: 0 };
+  };
+  const system = cell(
+    () => false,
+    { start, skipShows: false },
+    (s) => (s.n = ++s.calls > 10 ? 1 : 0),
+  );
+  const error = await rejectionOf(simulate(definitionOf(model, system))).finally(() => clock.mockRestore());
+  expect(error.text).toContain("shrinking was cut short");
+  expect(starts - error.result.system.runs).toBeLessThan(8);
+});

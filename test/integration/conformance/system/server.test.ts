@@ -1,0 +1,224 @@
+/** Tests `server` with real processes. Saved calls force each timing, except in the slow tests of the random choice. */
+// @module-tag node
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { lockstep, server, simulate } from "../../../../src/index.ts";
+import { newFolder } from "../../../compat/fixtures.ts";
+import { lockWith } from "../../../fixtures/servers/lock.mjs";
+import { storeWith } from "../../../fixtures/servers/store.mjs";
+import { definitionOf, rejectionOf } from "./systems.ts";
+
+const replayed = (definition, ...calls: string[]) => lockstep(definition, {}, { replay: [...calls, "1 times"] });
+const send = async (url: string, method = "GET") => (await fetch(url, { method })).text();
+const register = (more = "", fault = "restart") => `process S as s {
+  durable value: 0..2 = 0
+  action put(next in 1..2) { value := next }
+  ${more}
+}
+fault ${fault}`;
+
+/** A register on Node. `write` stores `text` in `file`, and `boot` runs before it listens. */
+function registerWith({
+  write = "fs.writeFileSync(file, text)",
+  boot = "",
+  model = register(),
+  options = {},
+  system = {},
+}) {
+  const script = join(newFolder(), "server.cjs");
+  writeFileSync(
+    script,
+    `const fs = require("node:fs"), file = process.env.FOLDER + "/value";
+    ${boot};
+    require("node:http").createServer(async ({ method, url }, response) => {
+      const text = url.slice(1);
+      if (method === "PUT") await (${write});
+      response.end(fs.existsSync(file) ? fs.readFileSync(file) : "0");
+    }).listen(process.env.PORT, "127.0.0.1");`,
+  );
+  return definitionOf(model, {
+    ...server(() => [process.execPath, script], options),
+    actions: { put: ({ url }, { next }) => send(`${url}/${next}`, "PUT") },
+    shows: async ({ url }) => ({ value: Number(await send(url)) }),
+    ...system,
+  });
+}
+const [put1, put2, restart] = ['s.put {"next":1}', 's.put {"next":2}', "s.restart {}"];
+
+describe("a kill before a write", () => {
+  it.each([
+    "fs.writeFileSync(file, text)",
+    "fs.promises.writeFile(file, text)",
+    "new Promise((done) => fs.writeFile(file, text, done))",
+    "new Promise((done) => fs.createWriteStream(file).end(text, done))",
+  ])("falls between the steps of %s", async (write) => {
+    const { text } = await rejectionOf(replayed(registerWith({ write }), put1, put2, `+write2 ${restart}`));
+    expect(text).toMatch(/its server waits before write value.*the server was killed.*value: 1 → 0/);
+  });
+
+  it("passes a write that is renamed into place", async () => {
+    const write = "fs.promises.writeFile(file + 2, text).then(() => fs.promises.rename(file + 2, file))";
+    const calls = [put1, put2, `+write2 ${restart}`, put2, `+write3 ${restart}`];
+    expect((await replayed(registerWith({ write }), ...calls)).system).toMatchObject({
+      server: { faultsAtWrites: 2 },
+      unknown: { calls: 2 },
+    });
+  });
+});
+
+describe("a kill during a restart", () => {
+  const calls = ['server.put {"key":1,"value":1}', "server.restart {} !write2"];
+
+  it("finds a file that is rewritten in place", async () => {
+    const { text } = await rejectionOf(replayed(storeWith("loading"), ...calls));
+    expect(text).toMatch(/a start is killed before write log data\[1\]: Some\(1\) → None/);
+    expect((await replayed(storeWith("none"), ...calls)).system.server).toMatchObject({ killedStarts: 1 });
+  });
+
+  it("finds a write that comes after the server listens", { tags: "slow" }, async () => {
+    const boot = "if (fs.existsSync(file)) setImmediate(() => fs.writeFileSync(file, fs.readFileSync(file)))";
+    const { text } = await rejectionOf(replayed(registerWith({ boot }), put1, `${restart} !write2`));
+    expect(text).toContain("value: 1 → 0");
+  });
+
+  it("is left out if the model counts its restarts", async () => {
+    const model = register("durable epoch: 0..2 = 0\n on restart { epoch += 1 }", "restart { total: 2 }");
+    const definition = registerWith({ model, system: { uncompared: ["epoch"] } });
+    expect((await rejectionOf(replayed(definition, `${restart} !write1`))).text).toContain("no longer allows");
+  });
+
+  it("strikes a server in another language by time", { tags: "slow" }, async () => {
+    const script = join(newFolder(), "server.py");
+    writeFileSync(
+      script,
+      `import http.server, os, pathlib, time
+file = pathlib.Path(os.environ["FOLDER"], "value")
+if file.exists():
+    text = file.read_text(); file.write_text("0"); time.sleep(0.3); file.write_text(text)
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_PUT(self): file.write_text(self.path[1:]); self.do_GET()
+    def do_GET(self):
+        self.send_response(200); self.end_headers(); self.wfile.write(file.read_bytes() if file.exists() else b"0")
+http.server.HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()`,
+    );
+    const { system, ...others } = registerWith({ system: { overlap: false } });
+    const definition = { ...others, system: { ...system, ...server(`python3 ${script}`) } };
+    expect((await rejectionOf(simulate(definition))).text).toMatch(/a start is killed after \d+ ms/);
+  });
+});
+
+it("stalls a file operation while another call runs", async () => {
+  const calls = ["acquire {}", "abandon {}", "acquire {}", "+after2 acquire {}"];
+  const again = (bug: string) =>
+    lockstep(lockWith(bug), {}, { replay: [...calls, `${bug === "none" ? 1 : 50} times`] });
+  expect((await rejectionOf(again("stale"))).text).toMatch(/no order of acquire and acquire.*its server waits/);
+  expect((await again("none")).system.server).toMatchObject({ stalls: 1 });
+});
+
+describe("with default settings", { tags: "slow" }, () => {
+  it.each([
+    ["a kill during loading", storeWith("loading"), /a start is killed/],
+    ["a kill during a write", storeWith("write"), /no order of .*delete.* explains/],
+    ["a race for a stale lock", lockWith("stale"), /no order of acquire and acquire/],
+  ])("finds %s", async (_, definition, report) => {
+    expect((await rejectionOf(simulate(definition))).text).toMatch(report);
+  });
+
+  it.each([storeWith("none"), lockWith("none")])("passes a correct server", async (definition) => {
+    expect((await simulate(definition, { seeds: 6 })).system.server.stalls).toBeGreaterThan(0);
+  });
+});
+
+describe("a server that fails", () => {
+  it("is a failure if it exits during a call, with its output", async () => {
+    const definition = registerWith({
+      write: 'Promise.reject(new Error("disk on fire"))',
+      system: { unknown: () => true },
+    });
+    const { text } = await rejectionOf(replayed(definition, put1, put2, restart));
+    expect(text).toMatch(/the server exited with code 1.*the server's last output.*Error: disk on fire/);
+  });
+
+  it("is a failure if it does not start again", async () => {
+    const definition = registerWith({ boot: 'if (fs.existsSync(file)) throw new Error("corrupt file")' });
+    const { text } = await rejectionOf(replayed(definition, put1, restart));
+    expect(text).toMatch(/at restart, the server exited with code 1 before it was ready.*corrupt file/);
+  });
+
+  it.each([
+    ["no-such-program", /`no-such-program` is not installed, or not in PATH/],
+    [
+      "sh -c 'echo port $PORT, $Limit and $OTHER. >&2'",
+      /code 0 before it was ready; it must stay in the foreground.*port \d+, 7 and \./,
+    ],
+    ["sleep 100", /not ready within the `timeout`: nothing listens on 127.0.0.1:\d+/],
+  ])("is an error if `%s` does not start at all", async (command, message) => {
+    const system = {
+      ...server(command),
+      actions: { put: Object },
+      shows: Object,
+      timeout: command[1] === "l" ? 300 : 10_000,
+    };
+    expect((await rejectionOf(lockstep(definitionOf(`param Limit = 7\n${register()}`, system)))).text).toMatch(message);
+  });
+
+  it("does not excuse a broken connection without a fault", async () => {
+    const { text } = await rejectionOf(replayed(registerWith({ write: "response.destroy()" }), put1));
+    expect(text).toContain("the handler of put(1) threw TypeError: fetch failed");
+  });
+});
+
+it("connects after each start, and shares one server between runs", async () => {
+  const [clients, folders] = [[], []];
+  let refusals = 2;
+  const options = {
+    shared: true,
+    connect: ({ signal }) => (refusals-- > 0 ? Promise.reject(new Error("loading")) : clients.push(signal)),
+    async setup(one) {
+      folders.push(one.folder);
+      await send(`${one.url}/0`, "PUT");
+      expect(one.client).toBe(clients.length);
+      return one;
+    },
+  };
+  // Each run leaves the server crashed or paused, and the next one gets it back.
+  const model = register("", "crash\nfault pause");
+  await lockstep(registerWith({ model, options }), {}, { replay: [put1, "s.pause {}", "3 times"] });
+  expect([clients.length, folders.length, new Set(folders).size]).toEqual([1, 3, 1]);
+  await lockstep(registerWith({ model, options }), {}, { replay: [put1, "s.crash {}", "2 times"] });
+  expect(clients.map(({ aborted }) => aborted)).toEqual([true, true, true]);
+  expect(folders.filter(existsSync)).toEqual([]);
+});
+
+it("gives a call that a pause blocks an unknown outcome", async () => {
+  const { system } = await replayed(registerWith({ model: register("", "pause") }), put1, put2, "+write1 s.pause {}");
+  expect(system.unknown).toMatchObject({ calls: 1 });
+});
+
+it.runIf(process.platform === "linux")("kills a descendant that has left the process group", async () => {
+  const pids = join(newFolder(), "pids");
+  const boot = `fs.appendFileSync(${JSON.stringify(pids)}, require("node:child_process").spawn("sleep", ["100"], { detached: true }).pid + " ")`;
+  await replayed(registerWith({ boot }), put1, restart);
+  const isAlive = (pid: string) =>
+    existsSync(`/proc/${pid}`) && !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
+  expect(readFileSync(pids, "utf8").trim().split(" ").map(isAlive)).toEqual([false, false]);
+});
+
+it.each([
+  [{ start: Object }, register(), /`start` replaces that of `server`; move its work to the option `setup`/],
+  [{ shared: true }, register(), /`shared` is an option of `server`/],
+  [
+    {},
+    register().replace("as s", "as s[1..2]"),
+    /strike s1, s2, but `server` starts one process.*members: \["s1","s2"\]/,
+  ],
+])("refuses a definition with %j", async (system, model, message) => {
+  expect((await rejectionOf(lockstep(registerWith({ model, system })))).text).toMatch(message);
+});
+
+it("refuses invalid arguments", () => {
+  expect(() => server("node 'a")).toThrow("invalid command");
+  expect(() => server("node a", { share: true })).toThrow("did you mean `shared`?");
+  expect(() => server("node a", { members: ["../a"] })).toThrow("`members` must be a list");
+});
