@@ -147,7 +147,7 @@ async function compare(
   return { result, isComplete, replaySteps: outcome.findings[0]?.savedCalls };
 }
 
-/** A test that does not fail at the sizes of this search may have been saved at others. */
+/** Whether a known failure is fixed is decided at the sizes at which it was saved, which this search may not have. */
 async function withSavedSettings(
   results: readonly KnownResult[],
   tests: readonly KnownTest[],
@@ -155,7 +155,8 @@ async function withSavedSettings(
 ): Promise<readonly KnownResult[]> {
   const settled: KnownResult[] = [];
   for (const [at, one] of results.entries()) {
-    const again = one.result === "fails" ? undefined : await replayAsSaved(tests[at]!);
+    const { search, config, set } = tests[at]!.options;
+    const again = one.result === "fails" && !(search ?? config ?? set) ? undefined : await replayAsSaved(tests[at]!);
     const [own] = (again && "result" in again && again.result.system?.known) || [];
     settled.push({ ...one, result: own?.result ?? one.result });
   }

@@ -73,7 +73,7 @@ const runsFor = (wanted: number, { repeats, failures }: Pick<ShrunkRun, "repeats
  * The test then misses it once in 20,000 times on a machine that halves the rate.
  */
 export const savedRunsOf = (shrunk: ShrunkRun): number | undefined =>
-  dependsOnTiming(shrunk.run) || shrunk.failures < shrunk.repeats
+  dependsOnTiming(shrunk.run) || killsOf(callsOf(shrunk.run.calls))[0] || shrunk.failures < shrunk.repeats
     ? Math.min(Math.max(runsFor(20, shrunk), 50), 2000)
     : undefined;
 

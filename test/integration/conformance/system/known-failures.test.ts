@@ -8,13 +8,13 @@ import { counter, counterModel, definitionOf, rejectionOf } from "./systems.ts";
 
 const model = `param Max = 3
 state n: 0..Max = 0
-action set(to in 0..Max) { n := to }
+action set(next in 0..Max) { n := next }
 action clear { n := 0 }`;
 
 /** `isWrong` says which calls of `set` are ignored. */
 const cell = (isWrong: (n: number, to: number) => boolean, others = {}, clear = (s) => (s.n = 0)) => ({
   start: () => ({ n: 0 }),
-  actions: { set: (s, { to }) => isWrong(s.n, to) || (s.n = to), clear },
+  actions: { set: (s, { next: to }) => isWrong(s.n, to) || Object.assign(s, { n: to }), clear },
   shows: ({ n }) => ({ n }),
   ...others,
 });
@@ -29,7 +29,7 @@ function saved(replay: readonly string[], options = ""): string {
   );
   return file;
 }
-const oneToTwo = ['set {"to":1}', 'set {"to":2}'];
+const oneToTwo = ['set {"next":1}', 'set {"next":2}'];
 const isOneToTwo = (n: number, to: number) => n === 1 && to === 2;
 const violations = ({ checks }) => checks.filter(({ verdict }) => verdict === "violated").map(({ reason }) => reason);
 
@@ -38,7 +38,7 @@ describe.each([
   ["simulate", (definition, options = {}) => simulate(definition, { seeds: 20, ...options })],
 ])("%s", (_, check) => {
   it("continues to each distinct failure, and gives a line to the same one elsewhere", async () => {
-    const clear = (s) => (s.n === 3 ? Promise.reject(new Error("boom")) : (s.n = 0));
+    const clear = (s) => (s.n === 3 ? Promise.reject(new Error("boom")) : Object.assign(s, { n: 0 }));
     const system = cell((n, to) => n > 0 && n < 3 && to === 0, { overlap: false, skipShows: false }, clear);
     const error = await rejectionOf(check(definitionOf(model, system), { continue: true }));
     expect(violations(error).sort()).toEqual([
@@ -57,7 +57,9 @@ describe.each([
     expect(checks).toContainEqual(
       expect.objectContaining({ name: "still has the known failure: the bug", verdict: "holds" }),
     );
-    expect(notChecked).toContainEqual({ name: "set(2)", reason: expect.stringContaining("known.test.ts") });
+    expect(notChecked).toContainEqual(
+      expect.objectContaining({ name: "set(2)", reason: expect.stringContaining("known.test.ts") }),
+    );
   });
 
   it.each([
@@ -84,7 +86,7 @@ describe.each([
   });
 
   it("replays a known failure at the size at which it was saved", async () => {
-    const knownFailures = [saved(['set {"to":5}'], 'set: { Max: "5" },')];
+    const knownFailures = [saved(['set {"next":5}'], 'set: { Max: "5" },')];
     await check(
       definitionOf(
         model,
@@ -157,7 +159,9 @@ describe("a known failure", () => {
     const file = saved(["add {}", "+0ms add {}", "50 times"]);
     await expect(lockstep(racy(file))).rejects.toThrow("no order of add and add");
     const { notChecked } = await lockstep(racy({ file, everywhere: true }));
-    expect(notChecked).toContainEqual({ name: "add with add", reason: expect.stringContaining("avoided everywhere") });
+    expect(notChecked).toContainEqual(
+      expect.objectContaining({ name: "add with add", reason: expect.stringContaining("avoided everywhere") }),
+    );
   });
 
   it.each([
@@ -174,10 +178,10 @@ describe("a known failure", () => {
 });
 
 describe("a saved test whose action has got a parameter", () => {
-  const changed = model.replace("to in 0..Max", "mode in 1..9, to in 0..Max");
+  const changed = model.replace("next in 0..Max", "mode in 1..9, next in 0..Max");
   const withModes = (bad: readonly number[], others = {}) => {
     const system = cell(() => false, others);
-    const set = (s, { to, mode }) => (isOneToTwo(s.n, to) && bad.includes(mode)) || (s.n = to);
+    const set = (s, { next: to, mode }) => (isOneToTwo(s.n, to) && bad.includes(mode)) || Object.assign(s, { n: to });
     return definitionOf(changed, { ...system, actions: { ...system.actions, set } });
   };
 

@@ -102,11 +102,15 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
 
 export const noDifference = (code: string, model: string): string => `no difference found between ${code} and ${model}`;
 
-export const systemFailureVerdict = (
+export function systemFailureVerdict(
   { code, name }: ComparisonReportInput,
-  { failure, findings }: SystemOutcome,
-): string =>
-  `${failure?.rule === "rejected-code" ? `${code} differs from ${name}` : `in a run of ${code}, ${name} fails`}${findings[1] ? ` in ${findings.length} ways` : ""}`;
+  system: SystemOutcome,
+  scope: string,
+): string {
+  const verdict =
+    system.failure?.rule === "rejected-code" ? `${code} differs from ${name}` : `in a run of ${code}, ${name} fails`;
+  return `${verdict}${scope}${system.findings[1] ? `, in ${system.findings.length} ways` : ""}`;
+}
 
 /** Says where the calls of a failure come from. */
 export const systemOrigin = ({ coverage: { method, seed } }: SystemOutcome): string =>
