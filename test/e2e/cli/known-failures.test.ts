@@ -75,7 +75,7 @@ it("prints a failure although the job is killed while it is shrunk", { tags: "sl
     if (lines.push(line) && line.includes("the code  the model")) break;
   child.kill("SIGKILL");
   await once(child, "exit");
-  expect(lines.join("\n")).toMatch(/^shrinking a failure: after .*before shrinking.*set\(2\)/s);
+  expect(lines.join("\n")).toMatch(/^shrinking a failure: after .*before\s+shrinking.*set\(2\)/s);
 });
 
 it("saves a test for Vitest in a subfolder of its project", async () => {

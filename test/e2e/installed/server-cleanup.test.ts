@@ -46,9 +46,9 @@ for (const [line, END] of [
   [`${vitest} forks`, "hang"],
   [`${vitest} threads`, "hang"],
   [jest, ""],
-  [jest, "hang"],
+  [jest, "SIGKILL"],
 ])
-  it(`leaves nothing after ${line} with END=${END}`, slowIf(END !== "SIGKILL"), async () => {
+  it(`leaves nothing after ${line} with END=${END}`, slowIf(line !== "script.mjs" || END !== "SIGKILL"), async () => {
     const cwd = mkdtempSync(join(await installedProject(), "cleanup "));
     mkdirSync(join(cwd, "node_modules"));
     for (const name of ["vitest", "jest"]) symlinkSync(resolve("node_modules", name), join(cwd, "node_modules", name));
