@@ -9,7 +9,7 @@ import { setTimeout } from "node:timers/promises";
 import { signalTrees } from "./process-tree.ts";
 
 /** A server gets this long after SIGTERM, to remove what it has created outside its folder. */
-const graceMilliseconds = 2000;
+const graceMilliseconds = 10_000;
 
 async function cleanUp(home: string): Promise<void> {
   for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"]) process.on(signal, () => {});

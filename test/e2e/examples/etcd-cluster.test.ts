@@ -19,7 +19,7 @@ const patient =
   (...args) =>
     retry(() => handler(...args));
 
-/** The leader would take two seconds to end by SIGTERM, since it tries to hand over to members that are ending too. */
+/** The leader would take seconds to end by SIGTERM, since it tries to hand over to members that are ending too. */
 const killAll = ({ members }: Parameters<Handler>[0]) => Promise.all(Object.values(members).map((one) => one.kill()));
 
 let folder: string;
