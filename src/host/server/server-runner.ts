@@ -159,17 +159,12 @@ export class ServerRunner implements OwnedServer {
   }
 
   async #start(parameters: NodeContext["parameters"], emit: unknown): Promise<unknown> {
-    try {
-      this.#lines = [];
-      if (!this.#folder || this.exit) await this.#create(parameters);
-      for (const server of this.#servers) server.resume();
-      await Promise.all(this.#servers.map((server) => server.state === "up" || server.restart()));
-      const { setup } = this.#plan;
-      return setup ? await setup(this.#servers[0]!, parameters, emit) : this.#servers[0];
-    } catch (error) {
-      await this.#discard();
-      throw error;
-    }
+    const { shared, setup } = this.#plan;
+    this.#lines = [];
+    if (!shared || !this.#folder || this.exit) await this.#create(parameters);
+    for (const server of this.#servers) server.resume();
+    await Promise.all(this.#servers.map((server) => server.state === "up" || server.restart()));
+    return setup ? setup(this.#servers[0]!, parameters, emit) : this.#servers[0];
   }
 
   async #create(parameters: NodeContext["parameters"]): Promise<void> {

@@ -191,6 +191,17 @@ it("connects after each start, and shares one server between runs", async () => 
   expect(folders.filter(existsSync)).toEqual([]);
 });
 
+it("sends one SIGTERM to a server whose `setup` has failed, and waits for its end", async () => {
+  const log = join(newFolder(), "log");
+  const boot = `process.on("SIGTERM", () => {
+    fs.appendFileSync(${JSON.stringify(log)}, "signal ");
+    setTimeout(() => process.exit(fs.appendFileSync(${JSON.stringify(log)}, "end")), 100);
+  })`;
+  const setup = () => Promise.reject(new Error("no schema"));
+  expect((await rejectionOf(lockstep(registerWith({ boot, options: { setup } })))).text).toContain("no schema");
+  expect(readFileSync(log, "utf8")).toBe("signal end");
+});
+
 it("gives a call that a pause blocks an unknown outcome", async () => {
   const { system } = await replayed(registerWith({ model: register("", "pause") }), put1, put2, "+write1 s.pause {}");
   expect(system.unknown).toMatchObject({ calls: 1 });
