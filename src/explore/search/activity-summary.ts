@@ -26,6 +26,8 @@ const overlapAssumptions = {
   none: 'a request and its commit ran as one step, which PostgreSQL does not guarantee; remove `overlap: "none"` to find races within a statement',
 } as const;
 
+const entryPointAdvice = "if a server starts only as the entry point, use `load(path, { main: true })`";
+
 /** Random runs use one system after the other, and only this summary of them is kept. */
 const fixedRandom = "one sequence of Math.random";
 
@@ -160,8 +162,7 @@ export class ActivitySummary {
     return {
       cause: "neverListened",
       reason: `\`http\` got the requests for ${nodes.join(", ")}, which never listened`,
-      advice:
-        "if a server starts only as the entry point, use `load(path, { main: true })`; if the requests are meant for `http`, rename the node",
+      advice: `${entryPointAdvice}; if the requests are meant for \`http\`, rename the node`,
     };
   }
 
@@ -336,6 +337,9 @@ export class ActivitySummary {
     // These may explain a failure.
     for (const miss of verdict === "inconclusive" ? [] : [this.#absence(), this.#invalidUrl()])
       if (miss) remarks.push(asNote(`${miss.reason}; ${miss.advice}`));
+    const closed = verdict === "holds" ? [] : this.#hosts.closedNodes;
+    if (closed.length > 0)
+      remarks.push(asNote(`a request was refused by ${closed.join(", ")}, which never listened; ${entryPointAdvice}`));
     if (verdict !== "holds" || mode === "random" || mode === "replay") return remarks;
     if (this.#hasOwnDraw && !this.#settings.random && !this.#settings.accept.includes(fixedRandom)) {
       const message =

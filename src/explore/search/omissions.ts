@@ -34,6 +34,7 @@ export interface OmissionSite {
     | "caughtAssertion"
     | UncomparedEffect
     | "unrefTimer"
+    | "timeout"
     | "signal"
     | "addon"
     | "clockInStep"
@@ -76,6 +77,11 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     const advice = staging?.last ? "let `finalRead` wait for it" : "set `until` beyond it";
     return `runs end without waiting for the unref'ed ${timers.join(", ")}; to test a timer's work, ${advice}`;
   },
+  // The faults of a retry are Lockstep's own.
+  timeout: (_, subject, { faults, staging }) =>
+    faults.late || staging?.isRetry
+      ? undefined
+      : `calls are always answered before the ${subject} fires; if that is a timeout, \`faults: { late: 1 }\` lets it win`,
   refusedTimer: (owner, subject) =>
     `runs end before the ${subject} in ${owner} does something that the search refuses, such as real I/O; to see what, set \`until\` beyond that firing`,
   timerData: (owner, subject) =>

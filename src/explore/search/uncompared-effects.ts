@@ -35,14 +35,18 @@ export function uncomparedEffects(
   return sites;
 }
 
-const siteOfTimer = ({ delay, site }: NodeTimer) => ({ subject: `${formatCount(delay)} ms timer`, ...sourceOf(site) });
+const siteOfTimer = ({ delay, site }: Pick<NodeTimer, "delay" | "site">) => ({
+  subject: `${formatCount(delay)} ms timer`,
+  ...sourceOf(site),
+});
 
-/** The timers that were running when a run was ended, and the data that they keep changing. */
-export function timerOmissions({ stages, enabled }: System): OmissionSite[] {
+/** The timeouts that never won, the timers that were running when a run was ended, and the data that those keep changing. */
+export function timerOmissions({ stages, enabled, facts }: System): OmissionSite[] {
   const unfired = Array.from(
     enabled.unfiredTimers.values(),
     (timer): OmissionSite => ({ kind: "unrefTimer", owner: timer.node.name, ...siteOfTimer(timer) }),
   );
+  for (const timeout of facts.timeouts.untested) unfired.push({ kind: "timeout", owner: "", ...siteOfTimer(timeout) });
   if (!stages) return unfired;
   const { leftTimers, timerPaths } = stages.housekeeping;
   return [

@@ -45,6 +45,7 @@ import {
 } from "./pending-calls.ts";
 import { columns, type Row } from "./rows.ts";
 import type { SocketFailures } from "./socket-failures.ts";
+import type { Timeouts } from "./timeouts.ts";
 import type { Traffic } from "./traffic.ts";
 
 export type NodeMove = Move<NodeColumn>;
@@ -111,6 +112,7 @@ export interface ColumnSetting extends EditSetting {
   /** The index of each store and node. */
   readonly indexes: ReadonlyMap<string, number>;
   readonly traffic: Traffic;
+  readonly timeouts: Timeouts;
   readonly sockets: SocketFailures;
   requestOf(call: NodeCall): Request;
   answerOf(answer: Answer): NumberedAnswer;
@@ -315,8 +317,10 @@ export class NodeColumn {
   ): NodeStep {
     const setting = this.#setting;
     const { effects, openings } = transition;
-    setting.traffic.add(value.state, move, effects, this.table.state(transition.state));
-    const { isAlive, keepsTimers, takesHttp, calls: awaited, resets } = this.table.state(transition.state);
+    const reached = this.table.state(transition.state);
+    setting.traffic.add(value.state, move, effects, reached);
+    setting.timeouts.add(value.state, move, effects, reached);
+    const { isAlive, keepsTimers, takesHttp, calls: awaited, resets } = reached;
     const phase = phases[move.kind] ?? "poll";
     const fired = move.call || move.kind === "start" || move.kind === "disconnect" ? undefined : move.argument;
     const loop = loopAfter(value.loop, {

@@ -92,3 +92,53 @@ test("an `import()` is named unless its file comes from `load`", { tags: "slow" 
   ]);
   expect(await omissionsOf((load) => load(file).run())).toBeUndefined();
 });
+
+const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
+const timeoutsOf = async (app, options = {}) => {
+  const stores = { db: new Map(), http: { fetch: () => ({ status: 200 }) } };
+  const { omissions = [] } = await explore({ stores, nodes: { app }, ...options });
+  return omissions.filter(({ kind }) => kind === "timeout").map(({ message }) => message);
+};
+
+test.each([
+  ["Promise.race", ({ db }) => Promise.race([db.set("order", 1), sleep(5000)])],
+  ["AbortSignal.timeout", () => fetch("http://bank", { signal: AbortSignal.timeout(5000) }).then(Boolean, Boolean)],
+  [
+    "a timer that the answer clears",
+    ({ db }) =>
+      new Promise((done) => {
+        const timer = setTimeout(done, 5000);
+        db.set("order", 1).then(() => done(clearTimeout(timer)));
+      }),
+  ],
+])("a timeout by %s that never wins is named, unless `late` lets it win", async (_, app) => {
+  for (const search of [{}, { delays: 1 }, { seeds: 2 }])
+    expect(await timeoutsOf(app, search)).toEqual([
+      expect.stringMatching(/`5,000 ms timer` at \S+omissions.test.ts:\d+ fires; .* `faults: { late: 1 }`/),
+    ]);
+  expect(await timeoutsOf(app, { faults: { late: 1 } })).toEqual([]);
+});
+
+test.each([
+  ["a sleep between calls", ({ db }) => db.set("a", 1).then(() => sleep(100).then(() => db.set("b", 1)))],
+  ["a sleep beside a call", ({ db }) => Promise.all([db.set("a", 1), sleep(100)])],
+  ["a heartbeat", ({ db }) => db.set("a", 1).finally(clearInterval.bind(null, setInterval(Boolean, 100)))],
+  ["a timer of 0 ms", ({ db }) => Promise.race([db.set("a", 1), sleep(0)])],
+])("%s is not taken for a timeout", async (_, app) => {
+  expect(await timeoutsOf(app)).toEqual([]);
+});
+
+test("a timeout that wins against a slow service is not named", async () => {
+  const nodes = {
+    slow: () => ({ get: () => sleep(9000) }),
+    app: ({ slow }) => Promise.race([slow.get(), sleep(5000)]),
+  };
+  expect(await timeoutsOf(undefined, { nodes })).toEqual([]);
+});
+
+test("with `operations`, a timeout is named, unless `late` lets it win", async () => {
+  const pay = ({ db }) => Promise.race([db.set("order", 1), sleep(5000)]);
+  const system = { nodes: {}, operations: { pay }, idempotent: ["pay"] };
+  expect(await timeoutsOf(undefined, system)).toHaveLength(1);
+  expect(await timeoutsOf(undefined, { ...system, faults: { late: 1 } })).toEqual([]);
+});

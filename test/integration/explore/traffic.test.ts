@@ -2,7 +2,9 @@
 // @module-tag node
 import { createServer } from "node:http";
 import { expect, it } from "vitest";
+import { explore } from "../../../src/index.ts";
 import { outcomeOf } from "../../unit/explore/outcomes.ts";
+import { project } from "./project.ts";
 
 /** The server uses its store at start-up, and for a path that ends in `/read`. Each path starts with its status. */
 const systemOf = (paths: string[]) => ({
@@ -78,3 +80,28 @@ it.each([{}, { delays: 1 }, { seeds: 2 }])(
     });
   },
 );
+
+const get = async () => (await fetch("http://shop/")).status;
+const entryPoint = (main: boolean) => {
+  const file = project({
+    "server.cjs": `const server = require("node:http").createServer((_, response) => response.end());
+      if (require.main === module) server.listen(3000);`,
+  });
+  return ({ load }) => load(file, { main });
+};
+
+it.each([
+  ["a client", { client: get }, {}],
+  ["a client that catches the error", { client: () => get().catch(() => 0) }, {}],
+  ["an operation", {}, { operations: { get } }],
+  ["`prepare`", {}, { prepare: get, operations: { get } }],
+])("suggests `main: true` if %s is refused by a node that never listens", async (_, clients, options) => {
+  const run = (main: boolean) => explore({ nodes: { shop: entryPoint(main), ...clients }, ...options });
+  await expect(run(false)).rejects.toThrow(/refused by shop, which never listened;.*main:\s+true/s);
+  expect((await run(true)).warnings).toEqual([]);
+});
+
+it("does not suggest `main: true` if the node listens on another port", async () => {
+  const nodes = { shop: entryPoint(true), client: () => fetch("http://shop:4000/") };
+  expect(await outcomeOf({ nodes })).toMatchObject({ verdict: "violated", warnings: [] });
+});

@@ -22,11 +22,21 @@ export class HttpHosts {
   readonly readUrls = new Set<string>();
   /** Describes the first use of a URL that cannot be parsed. */
   invalidUrl: string | undefined;
+  readonly #refusing = new Set<string>();
   readonly #roles = new Map<string, "assumed" | "server" | "other">();
 
   /** The nodes whose requests go to `http`, because they never listen. */
   get absentServers(): readonly string[] {
     return [...this.#roles].flatMap(([node, role]) => (role === "other" ? node : []));
+  }
+
+  /** The nodes that have refused a request, and have not listened in any run. */
+  get closedNodes(): readonly string[] {
+    return [...this.#refusing].filter((node) => !this.#roles.has(node));
+  }
+
+  noteRefusal(node: string): void {
+    this.#refusing.add(node);
   }
 
   isServer(node: string): boolean {

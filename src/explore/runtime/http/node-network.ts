@@ -71,6 +71,7 @@ export class NodeNetwork implements Network {
     const server = this.servers.get(port!);
     if (!server) {
       if (!this.hasSeenFailure) this.hosts.verify([name]);
+      this.hosts.noteRefusal(name);
       throw connectionRefused(url);
     }
     // `URL` would normalize the path, which `node:http` sends as it is.

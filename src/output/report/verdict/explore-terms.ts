@@ -155,6 +155,8 @@ export const exploreTerms: Readonly<Record<string, Term>> = {
     {
       unrefTimer:
         "A run ended before a timer with `unref` that Node would still fire. So the work of that timer was not tested.",
+      timeout:
+        "Your code sets a timer together with a call, and the call always wins, because calls take no time. So the code that handles the timeout never ran. The fault `late` tests it.",
       clockInStep:
         "Your code tests the time twice within one step, as with a cache's `has` and `get`. The search never lets time pass between the two. With `stalls`, any two readings of the clock get this line.",
       longLease:
