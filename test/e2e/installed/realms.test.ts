@@ -86,7 +86,7 @@ const jestPasses = /^Tests: +(\d+) passed, \1 total/m;
 it("finds the examples of the library's reference and of the tutorials", () => {
   const pages = examples.map(({ name }) => name.replace(/-\d+$/, ""));
   expect(pages.filter((page) => page === "library")).toHaveLength(6);
-  expect(pages).toEqual(expect.arrayContaining(["async-code", "formats", "protocol-api", "compare"]));
+  expect(pages).toEqual(expect.arrayContaining(["explore", "formats", "protocol-api", "compare"]));
 });
 
 it.each([
