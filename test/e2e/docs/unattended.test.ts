@@ -18,7 +18,7 @@ it("passes `--no-install` to npx in workflows, skills and the configurations of 
 });
 
 it("does not recommend `npx --no`, after which npm takes options", () => {
-  const pages = documentation().filter((file) => !/(?:changes|upgrading)\.md$/.test(file));
+  const pages = documentation().filter((file) => !/upgrading\.md$/.test(file));
   expect(linesWith(/npx --no /, [...unattended, ...pages])).toEqual([]);
 });
 

@@ -45,7 +45,7 @@ it.each(Object.entries(mutants))("finds %s", { tags: "slow" }, async (_, [file, 
 });
 
 it("the guide quotes the models exactly", () => {
-  const [, guide = ""] = readFileSync("docs/language/reuse.md", "utf8").split("## Checking a system part by part");
+  const [, guide = ""] = readFileSync("docs/language/core.md", "utf8").split("## Checking a system part by part");
   const excerpts = guide.split("\n## ")[0]!.match(/(?<=^```text\n)[\s\S]+?(?=^```)/gm) ?? [];
   expect(excerpts).not.toEqual([]);
   for (const excerpt of excerpts) expect(Object.values(files).join("")).toContain(excerpt);
