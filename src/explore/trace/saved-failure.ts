@@ -1,7 +1,19 @@
 /**
  * The format of a failure that `replay` runs again. Its steps are the labels of `run.ts`. A label names a call by
  * caller, method and number, without arguments. A fix often changes the arguments, and the saved schedule should then
- * pass instead of becoming stale.
+ * pass instead of becoming stale. With `operations`, the field `case` names the pair of operations.
+ *
+ * Version 2 makes immediates steps of their own.
+ *
+ * Version 3 adds the condition `atUntil`, and steps for HTTP requests, overlapping statements (`pause`), outages and
+ * expiries (`connect`, `refuse`, `outage`, `disconnect`, `expire`), requests that take time (`elapse`), paused nodes
+ * (`freeze`, `resume`) and idle polls (`skip`). Before it, an HTTP response arrives whole, a crash gives `ECONNRESET`,
+ * and a server notices no abort.
+ *
+ * Version 4 adds slow waits, the ends of leases (`outlast`, `defer`), and further ways in which `fail` breaks a
+ * connection.
+ *
+ * Version 5 gives the scans of Redis pages, except in the stores that `wholeScans` lists.
  */
 
 import type { SavedFailure } from "../outcome/outcome.ts";

@@ -1,11 +1,18 @@
-/** Reads and writes the JSON files of a `--disk` folder. Each has a format version and a checksum, and is replaced atomically. */
+/**
+ * Reads and writes the JSON files of a `--disk` folder. Each is `{ format, crc32, content }`, where the checksum covers
+ * the JSON text of `content`, and is replaced atomically.
+ */
 import { readFileSync } from "node:fs";
 import { crc32 } from "node:zlib";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { codeOf, replaceFile } from "../../files/index.ts";
 
 const format = "lockstep/checkpoint/5";
-/** Each earlier version only lacks something, so it needs no migration (docs/reference/formats.md). */
+/**
+ * Each earlier version only lacks something, so it needs no migration. A search of version 1 never removes dead data,
+ * one of version 2 never begins to after it is resumed, and one of version 3 does not count the cut steps for each
+ * bound. Version 4 has no version of the engine, and no hash of the code of refined models.
+ */
 const readableFormats = [...[1, 2, 3, 4].map((version) => `lockstep/checkpoint/${version}`), format];
 
 /** A folder that cannot be used. The diagnostic says why. */

@@ -2,6 +2,16 @@
  * The folder given to `--disk`. Everything is kept in its subfolder `lockstep-search`: the lock, a manifest of the
  * checks that the command asked for, and one folder per search. Those are named after a hash of the search's identity,
  * so a search can only ever continue its own checkpoint.
+ *
+ * - `manifest.json` has the version of the engine that started the command, its checks, and whether they are finished.
+ *   Each check has its model, configuration, parameters, properties, symmetry and seed, the SHA-256 of each source
+ *   file, and `reduce` if that option was given.
+ * - `MODEL.CONFIG.HASH/checkpoint.json` is the last checkpoint of one search. Its `files` has the length and CRC-32 of
+ *   each data file. Its `search` has the counts, the position in the queue, the reductions in use, the version of the
+ *   engine that started the search, and a hash of the generated code.
+ * - The `.data` files beside it are append-only. They hold packed states (`queue`), duplicates among them (`dropped`),
+ *   predecessors (`log`, `index`) and sorted fingerprints (`run`). Files that the checkpoint does not list, and bytes
+ *   beyond a listed length, are discarded.
  */
 
 import { readdirSync, statSync } from "node:fs";

@@ -1,8 +1,9 @@
-/** Runs the commands of each workflow in `docs/tools/ci.md`, in a project that has the files they name. */
+/** Runs the commands of the workflow and the other steps in `docs/tools/ci.md`, in a project that has the files they name. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readSarif } from "../../unit/output/report/sarif-essentials.ts";
 import { readXml } from "../../unit/output/report/xml.ts";
+import { readPage } from "./page.ts";
 import { createReader, type Reader, type Session, wordsOf } from "./reader.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
@@ -40,11 +41,6 @@ action elect when leaders < 2 { leaders += 1 }
 invariant One: leaders < 2
 terminal when True
 `;
-const run = [
-  `{"trace":"lockstep/1","model":"Vote","constants":{},"nodes":["v1"],"logged":{"variables":["vote"],"args":true,"msg":true,"pre":false,"faults":true},"order":["vc"]}`,
-  `{"node":"v1","i":1,"action":"give","set":{"vote":1},"vc":{"v1":1}}`,
-  `{"end":{"v1":1}}`,
-];
 const history = [
   `{"operation":"invoke","client":"c1","id":1,"call":{"kind":"put","key":"x","value":1}}`,
   `{"operation":"ok","client":"c1","id":1,"result":{"kind":"written"}}`,
@@ -63,10 +59,23 @@ invariant Once: taken < 2
 proof default { }
 `;
 
-/** The tutorial's server, corrected to store the holder before it sends the grant. */
-const server = /^```python file=server.py\n(.*?)^```/ms
-  .exec(read("docs/code/compare.md"))![1]!
-  .replace(/(.*"Grant".*\n)(.*\n)/, "$2$1");
+/** The first version of a file on a page of the manual. */
+function shown(page: string, file: string): string {
+  const blocks = readPage(read(`docs/code/${page}.md`)).blocks;
+  return blocks.flatMap((block) => ("file" in block && block.file === file ? block.text : []))[0]!;
+}
+
+/** The Python server, corrected to store the holder before it sends the grant. */
+const server = shown("compare", "server.py").replace(/(.*"Grant".*\n)(.*\n)/, "$2$1");
+/** The store, corrected to replace its file atomically. */
+const store = shown("system", "store.mjs")
+  .replace("readFileSync,", "readFileSync, renameSync,")
+  .replace("writeFileSync(file, url.slice(1));", '{ writeFileSync(file + "~", url.slice(1)); renameSync(file + "~", file); }');
+const orders = [
+  `{"time":1000,"order":"A-17","cents":4999,"msg":"order created"}`,
+  `{"time":2000,"order":"A-17","cents":4999,"msg":"payment captured"}`,
+  `{"time":3000,"order":"A-17","msg":"order shipped"}`,
+];
 
 let reader: Reader;
 let session: Session;
@@ -83,7 +92,14 @@ beforeAll(async () => {
     "mutex.mjs": read("examples/async/mutex.mjs"),
     "races.mjs": 'export { mutex } from "./mutex.mjs";',
     "src/voter/vote.ts": code,
-    "logs/run.jsonl": text(run),
+    "account.spec": shown("system", "account.spec"),
+    "account.mjs": shown("system", "account.mjs"),
+    "store.spec": shown("system", "store.spec"),
+    "store.mjs": store,
+    "crashes.mjs": shown("system", "crashes.mjs"),
+    "models/order.spec": shown("conform", "order.spec"),
+    "order.map.ts": shown("conform", "order.map.ts"),
+    "logs/orders.log": text(orders),
     "logs/history.jsonl": text(history),
     "bad.spec": bad,
   };
@@ -92,16 +108,16 @@ beforeAll(async () => {
 });
 afterAll(() => reader.end());
 
-it("has a workflow for every checking command", () => {
+it("has a step for every checking command", () => {
   const names = new Set(commands.map((command) => wordsOf(command)[1]));
-  expect([...names].join(" ")).toBe("models prove compare simulate explore conform history code --replay");
+  expect([...names].join(" ")).toBe("models compare simulate code explore conform history prove --replay");
 });
 
 it.each(commands)("%s passes, and can write reports", { tags: "slow" }, async (command) => {
   const name = `reports/${commands.indexOf(command)}`;
-  const words = wordsOf(
-    !command.includes("--junit") ? `${command} --junit ${name}.xml --sarif ${name}.sarif` : command,
-  );
+  const words = [...wordsOf(command)];
+  if (!words.includes("--junit")) words.push("--junit", `${name}.xml`);
+  if (!words.includes("--sarif")) words.push("--sarif", `${name}.sarif`);
   const called = await session.run(words);
   expect(called.code, called.text).toBe(0);
   const written = (option: string): string => session.read(words[words.indexOf(option) + 1]!);

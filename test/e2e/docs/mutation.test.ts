@@ -23,7 +23,7 @@ const lockSurvivors = [
 const harmless: Readonly<Record<string, readonly string[]>> = {
   // The action then changes nothing, and the short model claims no progress.
   "order.spec of README.md": ["cancel without `status := Cancelled`", "pay without `status := Paid`"],
-  "order.spec of docs/tutorials/one-model.md": orderSurvivors,
+  "order.spec of examples/shop/payments/README.md": orderSurvivors,
   "workshop.spec of docs/tutorials/http-service.md": [
     // For any other guest, the action changes nothing.
     "cancel without `guest in seated or guest in waiting`",
@@ -49,6 +49,7 @@ const shownModels: ReadonlyMap<string, string> = new Map(
   [
     "README.md",
     "docs/code/compare.md",
+    "examples/shop/payments/README.md",
     ...readdirSync("docs/tutorials").map((name) => `docs/tutorials/${name}`),
   ].flatMap((page) =>
     readPage(readFileSync(page, "utf8")).blocks.flatMap((block) =>

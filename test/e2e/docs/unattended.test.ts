@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { documentation } from "./documentation.ts";
 
 const workflows = readdirSync(".github/workflows").map((name) => `.github/workflows/${name}`);
-const unattended = [...workflows, "skills/lockstep/SKILL.md", "docs/tools/ci.md", "docs/tools/mcp.md"];
+const unattended = [...workflows, "skills/lockstep/SKILL.md", "docs/tools/ci.md", "docs/tools/tools.md"];
 const linesWith = (pattern: RegExp, files: readonly string[]): readonly string[] =>
   files.flatMap((file) => readFileSync(file, "utf8").split("\n")).filter((line) => pattern.test(line));
 

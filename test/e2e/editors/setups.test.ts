@@ -1,4 +1,4 @@
-/** Tests the setups in docs/tools/lsp.md: the exact Neovim configuration, and the VS Code extension package. */
+/** Tests the setups in docs/tools/tools.md: the exact Neovim configuration, and the VS Code extension package. */
 // @module-tag clock
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
@@ -25,7 +25,7 @@ io.write(table.concat(vim.fn.getbufline(vim.fn.winbufnr(2), 1, "$"), "\\n"))
 `;
 
 it("Neovim shows an error, applies the fix, runs a check, and opens the counterexample in a split", () => {
-  const [, lines = ""] = /```lua.*\n([^`]*)```/.exec(readFileSync("docs/tools/lsp.md", "utf8")) ?? [];
+  const [, lines = ""] = /```lua.*\n([^`]*)```/.exec(readFileSync("docs/tools/tools.md", "utf8")) ?? [];
   const cwd = project({ "init.lua": lines, "user.lua": user, "a.spec": counter.replace("count +=", "cuont +=") });
   symlinkSync(program, join(cwd, "lockstep"));
   const env = { PATH: cwd + delimiter + process.env.PATH, HOME: cwd };

@@ -99,7 +99,7 @@ it.each([
 });
 
 it.each([
-  ["docs/tools/view.md", ["view", "tools/view", "docs/tools/view.md"]],
+  ["docs/tools/ci.md", ["ci", "tools/ci", "docs/tools/ci.md"]],
   ["CONTRIBUTING.md", ["contributing", "CONTRIBUTING.md"]],
   ["docs/code/compare.md", ["compare", "code/compare"]],
 ])("finds %s under each of its names", async (path, names) => {
