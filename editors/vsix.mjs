@@ -26,7 +26,9 @@ const files = {
   "extension/package.json": JSON.stringify(manifest, undefined, 2),
   "extension/extension.js": outputFiles[0].text,
   "extension/licences.txt": noticesFor(Object.keys(metafile.inputs)),
-  "extension/README.md": /^## Check models in your editor$.*?(?=^### Neovim$)/ms.exec(readFileSync("docs/tools/tools.md", "utf8"))[0],
+  "extension/README.md": /^## Check models in your editor$.*?(?=^### Neovim$)/ms.exec(
+    readFileSync("docs/tools/tools.md", "utf8"),
+  )[0],
 };
 for (const name of ["language-configuration.json", "lockstep.tmLanguage.json"])
   files[`extension/${name}`] = readFileSync(`editors/${name}`);

@@ -2701,7 +2701,8 @@ export interface LogEvent {
 export interface Mapping {
   /**
    * Finds the events in a line of a service's own log. `line` is the parsed record if the line is a JSON object, and
-   * otherwise its text. Without `read`, the log must be in Lockstep's log format.
+   * otherwise its text, without colour codes. A journal entry is passed whole, with its `MESSAGE` as a string. For
+   * Docker's files, `source.prefix` is the record's time. Without `read`, the log must be in Lockstep's log format.
    */
   readonly read?: (line: any, source: {
     readonly file: string;
@@ -2724,7 +2725,8 @@ export interface Mapping {
   readonly repeats?: boolean;
   /**
    * Declares that the lines of each file, or those of each `node` within a file, are in the order in which their events
-   * happened, whatever their times say. `lag` then applies only between files or nodes.
+   * happened, whatever their times say. `lag` then applies only between files or nodes. With `"node"`, every event
+   * needs a `node`, even that of a top-level action.
    */
   readonly ordered?: "file" | "node";
   /**
@@ -2749,12 +2751,13 @@ export interface Mapping {
   readonly silent?: Readonly<Record<string, string>>;
   /**
    * The actions that must occur in the log, or else the check is undecided. `true` stands for all actions and handlers
-   * that are not `silent`, and is the default if `read` skips any line.
+   * that are not `silent`, and is the default if `read` skips any line. If several processes have an action of the
+   * same name, each of them needs an event, and one without a `node` counts for all of them.
    */
   readonly required?: boolean | readonly string[];
   /** The properties that are not to be checked on the log, each with a reason. */
   readonly properties?: Readonly<Record<string, Ignored>>;
-  /** The maximum number of silent steps between two events of a node. */
+  /** The maximum number of silent steps between two events of a node (default: 4, or the ticks of the model's longest timer). */
   readonly silentAtMost?: number;
   /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
   readonly maxMatchStates?: number;
@@ -2765,7 +2768,7 @@ export interface Mapping {
    * default, the log's header says which they are, and otherwise a log that exceeds a size is undecided.
    */
   readonly grow?: readonly string[];
-  /** The values at which growing parameters start (default: those of the model). */
+  /** The values at which growing parameters start (default: those of the model). The log's header and `--set` take precedence. */
   readonly bounds?: Readonly<Record<string, number>>;
 }
 /** A logged event without its sequence number and clocks. An omitted field matches anything. */

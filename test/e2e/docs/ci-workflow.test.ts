@@ -70,7 +70,10 @@ const server = shown("compare", "server.py").replace(/(.*"Grant".*\n)(.*\n)/, "$
 /** The store, corrected to replace its file atomically. */
 const store = shown("system", "store.mjs")
   .replace("readFileSync,", "readFileSync, renameSync,")
-  .replace("writeFileSync(file, url.slice(1));", '{ writeFileSync(file + "~", url.slice(1)); renameSync(file + "~", file); }');
+  .replace(
+    "writeFileSync(file, url.slice(1));",
+    '{ writeFileSync(file + "~", url.slice(1)); renameSync(file + "~", file); }',
+  );
 const orders = [
   `{"time":1000,"order":"A-17","cents":4999,"msg":"order created"}`,
   `{"time":2000,"order":"A-17","cents":4999,"msg":"payment captured"}`,

@@ -19,7 +19,7 @@ export interface Permalink {
   readonly at?: string;
   /** The `fingerprint` of the result that the sender saw. */
   readonly saw?: string;
-  /** The `LinkContent`, compressed. If absent, `file` names one of the site's files. */
+  /** The `LinkContent` as JSON, compressed with zlib and encoded as base64url. If absent, `file` names one of the site's files. */
   readonly text?: string;
 }
 

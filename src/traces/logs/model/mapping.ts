@@ -100,7 +100,7 @@ export interface Mapping {
   readonly required?: boolean | readonly string[];
   /** The properties that are not to be checked on the log, each with a reason. */
   readonly properties?: Readonly<Record<string, Ignored>>;
-  /** The maximum number of silent steps between two events of a node (default 4). */
+  /** The maximum number of silent steps between two events of a node (default: 4, or the ticks of the model's longest timer). */
   readonly silentAtMost?: number;
   /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
   readonly maxMatchStates?: number;
