@@ -1,15 +1,18 @@
 /** Finds the properties whose evaluation causes a model error at the end of a trace. */
 import type { Expr, Property, TemporalProperty } from "../../language/ir/index.ts";
-import type { Failure, Machine } from "../interpreter/index.ts";
+import type { Failure, Machine, State } from "../interpreter/index.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { inside } from "./text/expressions.ts";
 
-export function* failingProperties(
-  trace: Trace,
+export const failingProperties = (trace: Trace, machine: Machine): ReturnType<typeof failingPropertiesIn> =>
+  failingPropertiesIn(lastState(trace), stateBeforeLast(trace), machine);
+
+export function* failingPropertiesIn(
+  state: State,
+  old: State | undefined,
   machine: Machine,
 ): Generator<{ readonly property: Property | TemporalProperty; readonly formula: Expr; readonly failure: Failure }> {
   const { properties, behaviours } = machine.model;
-  const [state, old] = [lastState(trace), stateBeforeLast(trace)];
   for (const property of properties) {
     if (property.kind === "step invariant" && !old) continue;
     const result = machine.property(property, state, old);

@@ -1,45 +1,55 @@
 /**
  * Follows the actions of a saved trace on the current model, wherever they lead. Every step that has the saved action and
- * choices is taken, and the loop of a lasso is repeated until a state recurs.
+ * choices is taken, and the loop of a lasso is repeated until a state recurs. An edit may change what a message carries,
+ * so that the saved fields now denote another message. So the actions are also followed with any fields.
  */
 
 import type { Span } from "../../base/source/index.ts";
-import { distinct } from "../../base/support/index.ts";
-import { asSearchable, type Machine, type State } from "../interpreter/index.ts";
+import { cached, distinct } from "../../base/support/index.ts";
+import { asSearchable, type Machine, type State, type Step } from "../interpreter/index.ts";
 import { lastState, type Trace } from "./behaviours/trace.ts";
 import type { ItfDocument } from "./itf/document.ts";
 import {
   decodeState,
   forgeriesFrom,
+  hasMessage,
   lacksForgeries,
   type MatchingSteps,
   matchingSteps,
   obstacleText,
   type SavedState,
   savedStepText,
+  similarTo,
 } from "./replay-steps.ts";
 import { type Absence, failedStepOf, isFinding, isTrue, type Judge } from "./replay-violation.ts";
 import { arrow } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 import type { Finding } from "./verdict.ts";
 
-export type Followed = {
-  /** Where the shown trace takes another initial state or message than the saved one. */
+/** How a trace departs from the saved one. */
+export interface Departures {
+  /** Where it takes another initial state or message. */
   readonly notes: readonly string[];
-} & (
-  | { readonly kind: "found"; readonly finding: Finding }
-  | ({ readonly kind: "ended"; readonly trace: Trace } & Absence)
-  | {
-      readonly kind: "stopped";
-      /** The steps before the obstacle. Absent if the model has no initial state. */
-      readonly trace?: Trace;
-      /** The number of the saved step. */
-      readonly step: number;
-      readonly reason: string;
-      /** The false guard, or the statement that fails. */
-      readonly span?: Span;
-    }
-);
+  readonly hasOtherMessages?: boolean;
+}
+
+export type Followed = Departures &
+  (
+    | { readonly kind: "found"; readonly finding: Finding }
+    | ({ readonly kind: "ended"; readonly trace: Trace } & Absence)
+    | {
+        readonly kind: "stopped";
+        /** The steps before the obstacle. Absent if the model has no initial state. */
+        readonly trace?: Trace;
+        /** The number of the saved step. */
+        readonly step: number;
+        readonly reason: string;
+        /** The false guard, or the statement that fails. */
+        readonly span?: Span;
+        /** Why some ways to take the steps were not tried. It is among the notes too. */
+        readonly doubt?: string;
+      }
+  );
 
 interface Options {
   /** Set if the judge reads all of a trace. Otherwise paths that reach the same state are merged. */
@@ -48,11 +58,10 @@ interface Options {
   readonly findsErrors?: boolean;
 }
 
-interface Path {
+interface Path extends Departures {
   readonly trace: Trace;
   /** By state: the length that the trace had at each start of the saved loop. */
   readonly passes: ReadonlyMap<string, number>;
-  readonly notes: readonly string[];
 }
 
 const maxPaths = 20_000;
@@ -62,11 +71,43 @@ const maxPasses = 64;
 export const isWithinConstraints = (machine: Machine, state: State, target: State): boolean =>
   isTrue(asSearchable(machine).inside(state)) || machine.key(target) === machine.key(state);
 
+/** Prefers the saved messages. Others count only if they lead to a finding, get further, or leave a doubt. */
 export function followActions(document: ItfDocument, machine: Machine, judge: Judge, options: Options): Followed {
-  const { loop, states } = document;
+  const asSaved = follow(document, machine, judge, options, false);
+  if (asSaved.kind === "found" || !savedSteps(document).some(hasMessage)) return asSaved;
+  const any = follow(document, machine, judge, options, true);
+  if (any.kind === "found") return any;
+  if (asSaved.kind === "ended")
+    return any.kind === "ended" && any.isUndecided && !asSaved.isUndecided
+      ? { ...asSaved, reason: `with other messages, ${any.reason}`, isUndecided: true }
+      : asSaved;
+  if (any.kind === "stopped" && any.step <= asSaved.step)
+    return any.doubt && !asSaved.doubt
+      ? { ...asSaved, notes: [...asSaved.notes, `with other messages, ${any.doubt}`] }
+      : asSaved;
+  return { ...any, notes: [...any.notes, `with the saved messages, ${asSaved.reason}`] };
+}
+
+function savedSteps(document: ItfDocument): readonly SavedState[] {
   const failed = failedStepOf(document);
   const failedStep = failed?.action && { "mbt::actionTaken": failed.action, "mbt::nondetPicks": failed.picks ?? {} };
-  const steps: readonly SavedState[] = [...states.slice(1), ...(failedStep ? [failedStep] : [])];
+  return [...document.states.slice(1), ...(failedStep ? [failedStep] : [])];
+}
+
+const departuresOf = ({ notes, hasOtherMessages }: Path): Departures => ({
+  notes,
+  ...(hasOtherMessages && { hasOtherMessages }),
+});
+
+function follow(
+  document: ItfDocument,
+  machine: Machine,
+  judge: Judge,
+  options: Options,
+  hasAnyFields: boolean,
+): Followed {
+  const { loop, states } = document;
+  const steps = savedSteps(document);
   const keyOf = ({ trace }: Path): string => machine.key(lastState(trace));
   let paths = startsOf(document, machine);
   if (paths.length === 0) return { kind: "stopped", step: 0, reason: "the model has no initial state", notes: [] };
@@ -75,16 +116,16 @@ export function followActions(document: ItfDocument, machine: Machine, judge: Ju
   let absence: Absence = { reason: "" };
   /** The first lasso, which is shown if none has a violation. */
   let closed: readonly [Path, Absence] | undefined;
-  const ended = ({ trace, notes }: Path, why = absence): Followed => ({
+  const ended = (path: Path, why = absence): Followed => ({
     kind: "ended",
-    trace,
-    notes,
+    trace: path.trace,
+    ...departuresOf(path),
     ...(doubt ? { reason: doubt, isUndecided: true } : why),
   });
   const findingIn = (judged: readonly Path[], isEnd: boolean): Followed | undefined => {
-    for (const [at, { trace, notes }] of judged.entries()) {
-      const result = judge(trace, isEnd);
-      if (isFinding(result)) return { kind: "found", finding: result, notes };
+    for (const [at, path] of judged.entries()) {
+      const result = judge(path.trace, isEnd);
+      if (isFinding(result)) return { kind: "found", finding: result, ...departuresOf(path) };
       if (result.isUndecided) doubt ??= result.reason;
       if (at === 0) absence = result;
     }
@@ -119,11 +160,21 @@ export function followActions(document: ItfDocument, machine: Machine, judge: Ju
 
     const saved = steps[taken]!;
     const name = `${savedStepText(saved, taken + 1)}${pass > 1 ? `, in pass ${pass} of the loop,` : ""}`;
-    const attempts = paths.map((path) => attemptOf(path, saved, machine));
+    const byState = new Map<string, Omit<Attempt, "path">>();
+    const attempts = paths.map(
+      (path): Attempt => ({
+        path,
+        ...cached(byState, keyOf(path), () => attemptAt(lastState(path.trace), saved, machine, hasAnyFields)),
+      }),
+    );
     const failing = attempts.find(({ matching }) => matching.failures.length > 0);
     if (failing && options.findsErrors) {
-      const { trace, notes } = failing.path;
-      return { kind: "found", finding: { kind: "error", ...failing.matching.failures[0]!, trace }, notes };
+      const { path, matching } = failing;
+      return {
+        kind: "found",
+        finding: { kind: "error", ...matching.failures[0]!, trace: path.trace },
+        ...departuresOf(path),
+      };
     }
     const stuck = attempts.filter(({ matching }) => matching.steps.length === 0);
     const atDeadEnd = findingIn(
@@ -136,18 +187,19 @@ export function followActions(document: ItfDocument, machine: Machine, judge: Ju
       if (closed && !cut && !failing) return ended(...closed);
       const shown = failing ?? cut ?? stuck.find(({ matching }) => matching.refusal) ?? stuck[0]!;
       const stopped = stoppedAt(shown, saved, taken + 1, name, machine);
-      return doubt ? { ...stopped, notes: [...stopped.notes, doubt] } : stopped;
+      return doubt ? { ...stopped, doubt, notes: [...stopped.notes, doubt] } : stopped;
     }
     if (cut) doubt ??= `a bound or constraint cuts some of the ways to take step ${taken + 1}`;
-    paths = attempts.flatMap(({ path, matching }) =>
-      distinct(matching.steps, ({ target }) => machine.key(target)).map((step): Path => {
+    paths = attempts.flatMap(({ path, successors }) =>
+      successors.map(({ step, hasOtherFields }): Path => {
         const { envelope } = step.label;
-        const message = matching.hasOtherFields && envelope && arrow(envelope, [envelope.to], valueFormatter(machine));
+        const message = hasOtherFields && envelope && arrow(envelope, [envelope.to], valueFormatter(machine));
         const notes = message && pass === 1 ? [`step ${taken + 1} has another message: ${message}`] : [];
         return {
           ...path,
           trace: { ...path.trace, steps: [...path.trace.steps, step] },
           notes: [...path.notes, ...notes],
+          hasOtherMessages: path.hasOtherMessages || hasOtherFields,
         };
       }),
     );
@@ -183,21 +235,35 @@ interface Attempt {
   readonly matching: MatchingSteps;
   /** Set if a constraint rules out a step. */
   readonly isExcluded: boolean;
+  /** One step to each target. Those with the saved message come first. */
+  readonly successors: readonly { readonly step: Step; readonly hasOtherFields: boolean }[];
 }
 
-function attemptOf(path: Path, saved: SavedState, machine: Machine): Attempt {
-  const state = lastState(path.trace);
-  const all = matchingSteps(machine, state, saved);
-  if (isTrue(asSearchable(machine).inside(state))) return { path, matching: all, isExcluded: false };
-  const steps = all.steps.filter(({ target }) => isWithinConstraints(machine, state, target));
-  const isExcluded = steps.length < all.steps.length + all.failures.length;
-  return { path, matching: { ...all, steps, failures: [] }, isExcluded };
+function attemptAt(state: State, saved: SavedState, machine: Machine, hasAnyFields: boolean): Omit<Attempt, "path"> {
+  const all = matchingSteps(machine, state, saved, hasAnyFields);
+  const isInside = isTrue(asSearchable(machine).inside(state));
+  const steps = isInside ? all.steps : all.steps.filter(({ target }) => isWithinConstraints(machine, state, target));
+  const isAsSaved = similarTo(saved);
+  const successors = steps
+    .map((step) => ({ step, hasOtherFields: !isAsSaved(step.label) }))
+    .sort((one, other) => Number(one.hasOtherFields) - Number(other.hasOtherFields));
+  return {
+    matching: isInside ? all : { ...all, steps, failures: [] },
+    isExcluded: !isInside && steps.length < all.steps.length + all.failures.length,
+    successors: distinct(successors, ({ step }) => machine.key(step.target)),
+  };
 }
 
-function stoppedAt(attempt: Attempt, saved: SavedState, step: number, name: string, machine: Machine): Followed {
+function stoppedAt(
+  attempt: Attempt,
+  saved: SavedState,
+  step: number,
+  name: string,
+  machine: Machine,
+): Followed & { readonly kind: "stopped" } {
   const { path, matching, isExcluded } = attempt;
   const { trace, notes } = path;
-  const stopped = { kind: "stopped", trace, step, notes } as const;
+  const stopped = { kind: "stopped", trace, step, ...departuresOf(path) } as const;
   if (isExcluded) return { ...stopped, reason: `${name} starts in a state outside the constraints` };
   const reason = `${name} ${obstacleText(machine, lastState(trace), saved, matching)}`;
   const refusal = matching.isCut ? undefined : matching.refusal;

@@ -20,10 +20,10 @@ import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { cutReason } from "./blocked.ts";
 import {
   actionName,
+  encodeChoices,
   encodeNetwork,
   type ItfDocument,
   networkName,
-  nondetPicks,
   type TraceOrigin,
   variableNames,
 } from "./itf/document.ts";
@@ -186,7 +186,20 @@ const hasActionOf = ({ "mbt::actionTaken": action }: SavedState, label: Pick<Lab
   typeof action !== "string" || actionName(label) === action;
 
 /** A trace that `--json` embeds has no version, so either encoding is accepted. The saved state settles any doubt. */
-const encodingsOf = (label: Label) => [nondetPicks(label), nondetPicks(label, (_, value) => untypedPick(value))];
+const encodingsOf = (label: Label) => [encodeChoices(label), encodeChoices(label, (_, value) => untypedPick(value))];
+
+/**
+ * Of several choices with one name, takes one that has the saved value. The document does not say which of them it has
+ * saved, and an edit may have added the others.
+ */
+function closestChoices(choices: ReturnType<typeof encodeChoices>, saved: SavedState): SavedState {
+  const agreeing = choices.filter(
+    ([name, value]) => Object.hasOwn(saved, name) && canonical(value) === canonical(saved[name]!),
+  );
+  return Object.fromEntries([...choices, ...agreeing]);
+}
+
+export const hasMessage = (saved: SavedState): boolean => choicesOf(saved).message !== undefined;
 
 const agreeWhereShared = (these: SavedState, those: SavedState): boolean =>
   Object.entries(these).every(
@@ -211,7 +224,7 @@ export function similarTo(saved: SavedState, hasAnyFields = false): (label: Labe
   return (label) =>
     hasActionOf(saved, label) &&
     encodingsOf(label)
-      .map(splitChoices)
+      .map((choices) => splitChoices(closestChoices(choices, choicesOf(saved))))
       .some(
         ({ rest, fields }) =>
           agreeWhereShared(rest, wanted.rest) &&
@@ -225,21 +238,20 @@ export interface MatchingSteps extends Pick<Expansion, "steps" | "failures"> {
   readonly isCut: boolean;
   /** The false guard, if there is no step. */
   readonly refusal?: { readonly reason: string; readonly span: Span; readonly values: readonly string[] };
-  /** Set if the saved message is not in flight, so that the steps take one with other fields. */
-  readonly hasOtherFields: boolean;
 }
 
 const actionsOf = ({ model }: Machine, saved: SavedState): Model["actions"] =>
   model.actions.filter((action) => hasActionOf(saved, { action }));
 
-export function matchingSteps(machine: Machine, state: State, saved: SavedState): MatchingSteps {
+/** A message with other fields matches with `hasAnyFields`, or if the saved one is not in flight. */
+export function matchingSteps(machine: Machine, state: State, saved: SavedState, hasAnyFields = false): MatchingSteps {
   const actions = actionsOf(machine, saved);
   const expansion = machine.expand(state, actions);
   const matching = (hasOtherFields: boolean): MatchingSteps => {
     const isSimilar = similarTo(saved, hasOtherFields);
     const steps = expansion.steps.filter(({ label }) => isSimilar(label));
     const failures = expansion.failures.filter(({ label }) => isSimilar(label));
-    const found = { steps, failures, isCut: expansion.cuts.some(isSimilar), hasOtherFields };
+    const found = { steps, failures, isCut: expansion.cuts.some(isSimilar) };
     if (steps.length + failures.length > 0) return found;
     const refusal = actions
       .flatMap((action) => machine.take(state, { action, explained: true }).refusals)
@@ -253,8 +265,8 @@ export function matchingSteps(machine: Machine, state: State, saved: SavedState)
   };
   const isKnown = ({ steps, failures, isCut, refusal }: MatchingSteps): boolean =>
     steps.length + failures.length > 0 || isCut || refusal !== undefined;
-  const same = matching(false);
-  return isKnown(same) || !choicesOf(saved).message ? same : matching(true);
+  const same = matching(hasAnyFields);
+  return hasAnyFields || isKnown(same) || !hasMessage(saved) ? same : matching(true);
 }
 
 /** Returns a text such as `step 2 (Buyer.buy)`. */
@@ -270,7 +282,7 @@ export function obstacleText(machine: Machine, state: State, saved: SavedState, 
   const actions = actionsOf(machine, saved);
   if (actions.length === 0) return "is no longer possible: the model has no such action";
   const label = machine.expand(state, actions).steps[0]?.label;
-  if (choicesOf(saved).message && !label) return "is no longer possible: its message cannot be delivered here";
+  if (hasMessage(saved) && !label) return "is no longer possible: its message cannot be delivered here";
   const show = valueFormatter(machine);
   const example =
     label &&
@@ -288,7 +300,8 @@ function nextStep(
 ): Step | string {
   const matching = matchingSteps(machine, state, saved);
   const wanted = canonical(choicesOf(saved));
-  const hasAllChoices = ({ label }: Step): boolean => encodingsOf(label).some((picks) => canonical(picks) === wanted);
+  const hasAllChoices = ({ label }: Step): boolean =>
+    encodingsOf(label).some((picks) => canonical(Object.fromEntries(picks)) === wanted);
   const fitting = matching.steps.filter(({ target }) => comparison(target).length === 0);
   const found = fitting.find(hasAllChoices) ?? fitting[0];
   if (found) return found;

@@ -8,32 +8,33 @@ import { marksDuplicates } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import type { ItfDocument, TraceOrigin } from "./itf/document.ts";
-import { followActions, isWithinConstraints } from "./replay-paths.ts";
+import { type Departures, followActions, isWithinConstraints } from "./replay-paths.ts";
 import { decodeState, duplicatesIn, lacksForgeries, similarTo, takeSteps } from "./replay-steps.ts";
 import { type Absence, anyViolation, isFinding, savedViolation } from "./replay-violation.ts";
 import { runsLike } from "./unmarked-trace.ts";
 import type { Finding } from "./verdict.ts";
 
-export type Replay = { readonly notes: readonly string[] } & (
-  | {
-      /** The steps still lead to the violation, perhaps sooner. */
-      readonly kind: "confirmed";
-      readonly finding: Finding;
-      /** Absent if the finding is the saved trace. */
-      readonly difference?: string;
-    }
-  | {
-      /** This step cannot be taken after `trace`, which is absent if the model has no initial state. */
-      readonly kind: "impossible";
-      readonly step: number;
-      readonly trace?: Trace;
-      readonly reason: string;
-      /** The false guard, or the statement that fails. */
-      readonly span?: Span;
-    }
-  /** All steps can be taken, and do not lead to the saved violation. */
-  | ({ readonly kind: "possible"; readonly trace: Trace } & Absence)
-);
+export type Replay = Departures &
+  (
+    | {
+        /** The steps still lead to the violation, perhaps sooner. */
+        readonly kind: "confirmed";
+        readonly finding: Finding;
+        /** Absent if the finding is the saved trace. */
+        readonly difference?: string;
+      }
+    | {
+        /** This step cannot be taken after `trace`, which is absent if the model has no initial state. */
+        readonly kind: "impossible";
+        readonly step: number;
+        readonly trace?: Trace;
+        readonly reason: string;
+        /** The false guard, or the statement that fails. */
+        readonly span?: Span;
+      }
+    /** All steps can be taken, and do not lead to the saved violation. */
+    | ({ readonly kind: "possible"; readonly trace: Trace } & Absence)
+  );
 
 export function replay(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
   const judge = savedViolation(document, origin, machine);
@@ -63,13 +64,13 @@ export function violationOnSteps(
   document: ItfDocument,
   machine: Machine,
   checksDeadlock: boolean,
-): Finding | Absence | undefined {
+): (Departures & { readonly finding: Finding }) | Absence | undefined {
   const readsHistory = machine.model.behaviours.properties.length > 0;
   const followed = followActions(document, machine, anyViolation(machine, checksDeadlock), {
     readsHistory,
     findsErrors: true,
   });
-  if (followed.kind === "found") return followed.finding;
+  if (followed.kind === "found") return followed;
   return followed.kind === "ended" && followed.isUndecided ? { reason: followed.reason, isUndecided: true } : undefined;
 }
 

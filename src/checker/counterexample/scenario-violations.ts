@@ -3,6 +3,7 @@
  * any path that follows all the lines.
  */
 
+import { distinct } from "../../base/support/index.ts";
 import {
   asSearchable,
   exceedsCapacity,
@@ -13,6 +14,7 @@ import {
 } from "../interpreter/index.ts";
 import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
+import { failingPropertiesIn } from "./failing-property.ts";
 import type { ScenarioPaths, Visit } from "./scenario-paths.ts";
 import type { Finding } from "./verdict.ts";
 
@@ -34,6 +36,14 @@ export interface ScenarioViolation {
   readonly isWithinConstraints: boolean;
   /** Absent if the scenario has other settings than the result that reports it. */
   readonly finding?: Finding & { readonly trace: Trace };
+}
+
+/** A property, or `terminal`, on which the evaluator has given up. The steps may or may not violate it. */
+export interface Unevaluated {
+  /** The name of the property, or `deadlock`. */
+  readonly name: string;
+  readonly step: number;
+  readonly failure: Failure;
 }
 
 export interface FailedStep {
@@ -98,6 +108,29 @@ export function violationsOf(
     add(failure.message, { kind: "error", failure, label, trace: paths.traceTo(from) });
   }
   return found.sort((one, other) => one.step - other.step);
+}
+
+/** Returns the first limit of the evaluator for each check. */
+export function unevaluatedOf(paths: ScenarioPaths, checks: ScenarioChecks): readonly Unevaluated[] {
+  const { machine } = paths;
+  const levels = paths.completeVisits();
+  const ofProperties = levels.flatMap((visits, step) =>
+    visits.flatMap(({ state, arrival }) =>
+      [...failingPropertiesIn(state, arrival?.from, machine)]
+        .filter(({ property }) => property.kind !== "reachable" && property.kind !== "possible")
+        .map(({ property, failure }) => ({ name: property.name, step, failure })),
+    ),
+  );
+  const ofDeadlock = (checks.deadlock ? levels.at(-1)! : []).flatMap(({ state }) => {
+    const result = asSearchable(machine).terminal(state);
+    return "failure" in result && machine.expand(state).deadlocked
+      ? { name: "deadlock", step: levels.length - 1, failure: result.failure }
+      : [];
+  });
+  return distinct(
+    [...ofProperties, ...ofDeadlock].filter(({ failure }) => isEvaluatorLimit(failure)),
+    ({ name }) => name,
+  );
 }
 
 /** `test` is true for the trace, and for every extension of a prefix for which it is true. */

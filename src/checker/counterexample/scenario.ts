@@ -26,7 +26,14 @@ import { explain } from "./explain.ts";
 import { namedFullNetworks } from "./full-networks.ts";
 import { distanceFrom, matches, matchesEnvelope, matchesSoFar, namesPartition } from "./match.ts";
 import { type Arrival, ScenarioPaths } from "./scenario-paths.ts";
-import { type FailedStep, type ScenarioChecks, type ScenarioViolation, violationsOf } from "./scenario-violations.ts";
+import {
+  type FailedStep,
+  type ScenarioChecks,
+  type ScenarioViolation,
+  type Unevaluated,
+  unevaluatedOf,
+  violationsOf,
+} from "./scenario-violations.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText, actor, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -41,7 +48,7 @@ export interface RunResult {
   readonly isAtLimit?: boolean;
   /** Set if a step fails because a network or a collection is full. */
   readonly isAtCapacity?: boolean;
-  /** Set if it is undecided, because a bound cuts a step that it names. The system may still take that step. */
+  /** Set if it is undecided, because a bound cuts a step that it names, or because of one of its `unevaluated` checks. */
   readonly isCut?: boolean;
   /** Set if all its lines can be followed, but a bound cuts other steps that one of them matches. */
   readonly partialCut?: Diagnostic;
@@ -51,6 +58,8 @@ export interface RunResult {
   readonly trace?: Trace;
   /** What the steps violate, by the number of the step. Present only if that was asked for. */
   readonly violations?: readonly ScenarioViolation[];
+  /** Present with `violations` if all its lines can be followed. */
+  readonly unevaluated?: readonly Unevaluated[];
 }
 
 type Problem = Omit<Diagnostic, "rule"> & Pick<RunResult, "isAtLimit" | "isAtCapacity" | "isCut">;
@@ -170,9 +179,10 @@ function follow(machine: Machine, run: Run, checks: ScenarioChecks | undefined):
   const violations = checks && violationsOf(paths, checks);
   const shown = violations?.[0]?.finding?.trace;
   const trace = shown ? paths.completed(shown) : candidates[0] && paths.traceTo(candidates[0]);
-  if (!partlyCut) return { run, trace, violations };
+  const unevaluated = checks && !checks.needsNoReason ? unevaluatedOf(paths, checks) : undefined;
+  if (!partlyCut) return { run, trace, violations, unevaluated };
   const { isCut: _, ...problem } = cutProblem(run, partlyCut, true);
-  return { run, trace, violations, partialCut: { rule: "scenario", ...problem } };
+  return { run, trace, violations, unevaluated, partialCut: { rule: "scenario", ...problem } };
 }
 
 const cutProblem = (run: Run, target: RunTarget, isPartial = false): Problem => ({

@@ -13,7 +13,7 @@ import type { CheckerSupervisor } from "./environment.ts";
 import { checkExpectation } from "./expectation.ts";
 import { sizeExpectedToViolate } from "./expected-elsewhere.ts";
 import type { GrowthTrial } from "./growth.ts";
-import type { JobResult } from "./job-result.ts";
+import { failsBesideSearch, type JobResult } from "./job-result.ts";
 import { changedRuleOf, retraced, runWithinBounds, type SizedFinding, withNeededSizes } from "./needed-sizes.ts";
 import { type Size, sizeSetting, sizesOf } from "./neighbours.ts";
 import { defaultRequest, type JobRequest } from "./request.ts";
@@ -60,13 +60,12 @@ export async function walkBeyondBounds(
   watch: CheckerSupervisor,
   family?: Family,
 ): Promise<JobResult> {
-  const { verdict, expectation, mismatch, runs, unfinished } = result;
+  const { verdict, expectation, unfinished } = result;
   const hasPassed =
     verdictKind(verdict) === "holds" &&
     (expectation?.met ?? true) === true &&
-    !mismatch &&
     unfinished.length === 0 &&
-    !runs.some(({ failure }) => failure);
+    !failsBesideSearch(result);
   // Guided walks are always compiled, so that both engines give the same verdict.
   if (!hasPassed || verdict.fallback || !hasWebAssembly()) return result;
   const walks = new WalksBeyondBounds(result, request, watch);
@@ -283,6 +282,8 @@ class WalksBeyondBounds {
       verdict,
       warnings,
       growth,
+      mismatch: undefined,
+      ruledOut: undefined,
       expectation: expectation && checkExpectation([holds], verdict),
     };
   }

@@ -78,6 +78,13 @@ export interface UnfinishedTask {
   readonly limit: Limit;
 }
 
+/**
+ * Whether the `expect` clause or a scenario fails, so that larger sizes need not be tried. They must be if an expected
+ * violation is gone: both then fail after a fix, but also if a bound only hides the bug.
+ */
+export const failsBesideSearch = ({ mismatch, ruledOut, runs }: JobResult): boolean =>
+  !ruledOut && (mismatch !== undefined || runs.some(({ failure }) => failure));
+
 /** The result before any phase that follows the search. */
 export const resultOfSearch = (
   job: Job,

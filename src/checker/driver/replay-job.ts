@@ -71,12 +71,13 @@ export function replayJob(request: ReplayRequest, library: ReportingLibrary): Ph
   const { job, machine, result } = value;
   const isWitness = origin.kind === "witness";
   if (result.kind === "confirmed") {
-    const answer = `the steps still lead to the ${isWitness ? "claim" : "violation"}`;
+    const answer = `the steps still lead to the ${isWitness ? "claim" : "violation"}${messagesText(result)}`;
     const differences = result.notes.length > 0 ? result.notes : [result.difference ?? []].flat();
     return { value: { job, machine, result, answer, notes: differences }, diagnostics };
   }
-  const { other, doubt } = otherViolation(job, request);
-  const leadToOther = other && `lead to another violation: ${explainFinding(other.finding, other.machine).title}`;
+  const { other, doubt, messages = "" } = otherViolation(job, request);
+  const leadToOther =
+    other && `lead to another violation: ${explainFinding(other.finding, other.machine).title}${messages}`;
   const replayed = { job, machine, result, other };
   if (result.kind === "impossible") {
     const isThatStep = other?.finding.kind === "error" && other.finding.failure.span.start === result.span?.start;
@@ -84,20 +85,26 @@ export function replayJob(request: ReplayRequest, library: ReportingLibrary): Ph
     return { value: { ...replayed, answer: result.reason, notes }, diagnostics };
   }
   const objection = result.isUndecided || isWitness ? result.reason : doubt;
-  const outcome = leadToOther ? `and ${leadToOther}` : objection ? `but ${objection}` : "and violate nothing";
+  const nothing = `and violate nothing${messagesText(result)}; only these steps were tried, and a search decides`;
+  const outcome = leadToOther ? `and ${leadToOther}` : objection ? `but ${objection}` : nothing;
   const notes = [...(outcome.endsWith(result.reason) ? [] : [result.reason]), ...result.notes];
   return { value: { ...replayed, answer: `all steps are possible, ${outcome}`, notes }, diagnostics };
 }
+
+const messagesText = ({ hasOtherMessages }: Pick<Replay, "hasOtherMessages">): string =>
+  hasOtherMessages ? " (with other messages)" : "";
 
 /** The job's model has the history and the records that the saved property needs, so the others get their own model. */
 function otherViolation(
   { path, program }: Job,
   { document, model, config, settings }: ReplayRequest,
-): Pick<ReplayedJob, "other"> & { readonly doubt?: string } {
+): Pick<ReplayedJob, "other"> & { readonly doubt?: string; readonly messages?: string } {
   const choice = { model, config, settings, all: false, only: [], continue: true };
   const job = selectFromProgram(path, program(), choice).value?.jobs[0];
   if (!job) return { doubt: "the other properties cannot be checked" };
   const machine = createMachine(modelToReplay(job.model, document));
   const found = violationOnSteps(document, machine, checksProperty("deadlock", job));
-  return found && "kind" in found ? { other: { finding: found, machine } } : { doubt: found?.reason };
+  return found && "finding" in found
+    ? { other: { finding: found.finding, machine }, messages: messagesText(found) }
+    : { doubt: found?.reason };
 }

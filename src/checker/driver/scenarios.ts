@@ -4,7 +4,7 @@ import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { expectedViolations, expectsFailure, type Run, type Scenario, scenariosOf } from "../../language/ir/index.ts";
 import type { Setting } from "../../language/syntax/index.ts";
 import { type RunResult, runScenario, type ScenarioViolation, type Verdict } from "../counterexample/index.ts";
-import { createMachine, type Machine } from "../interpreter/index.ts";
+import { createMachine, type Failure, type Machine } from "../interpreter/index.ts";
 import { withUnusedPartsAsNotes } from "./run-warnings.ts";
 import { scenarioHeading } from "./scenario-text.ts";
 import { checksProperty, isJob, type Job, override, selectModel } from "./selection.ts";
@@ -64,25 +64,37 @@ export function judgeScenario(
   // A scenario that is there to show a violation has done so, whatever else its lines match.
   if (!first && result.partialCut && !violations.some(isExpected))
     return { ...result, failure: result.partialCut, isCut: true };
+  const open = result.unevaluated?.find(({ name }) => counts(name));
+  if (!first && open)
+    return {
+      ...result,
+      failure: evaluationError(run, open.name, open.step, open.failure),
+      isCut: true,
+      isAtLimit: true,
+    };
   if (!first || (result.failure && !result.isCut)) return result;
   return { ...result, failure: violationError(run, first, job), unexpected: first.kind, isCut: undefined };
 }
+
+const whenText = (step: number): string => (step === 0 ? "in the initial state" : `at step ${step}`);
+
+const evaluationError = (run: Run, name: string, step: number, { span, message }: Failure): Diagnostic => ({
+  rule: "scenario",
+  span,
+  message: `run ${run.name}: ${name} cannot be evaluated ${whenText(step)}: ${message}`,
+});
 
 function violationError(
   run: Run,
   { kind, name, step, finding }: ScenarioViolation,
   { configuration }: Job,
 ): Diagnostic {
-  const when = step === 0 ? "in the initial state" : `at step ${step}`;
-  if (finding?.kind === "error") {
-    const { span, message } = finding.failure;
-    return { rule: "scenario", span, message: `run ${run.name}: ${name} cannot be evaluated ${when}: ${message}` };
-  }
+  if (finding?.kind === "error") return evaluationError(run, name, step, finding.failure);
   const outcome = kind === "deadlock" ? "deadlocks" : `violates ${name}`;
   return {
     rule: "scenario",
     span: run.span,
-    message: `run ${run.name} ${outcome} ${when}`,
+    message: `run ${run.name} ${outcome} ${whenText(step)}`,
     hint: expectsFailure(configuration)
       ? `\`check ${configuration.name}\` expects another violation; add this one to its \`expect\` clause if it is known too`
       : `if it shows a known bug, declare \`check bug { … } expect ${outcome}\`, and write \`run ${run.name} in bug\``,
@@ -100,7 +112,7 @@ export function runScenariosOf(job: Job, machine: Machine): readonly RunResult[]
     const withAllClaims = (): RunResult => {
       const { value, diagnostics } = selectScenario(job, scenario);
       if (!value) return { run: { name, span }, failure: { span, ...diagnostics[0]!, rule: "scenario" } };
-      const { trace: _, violations, ...result } = judgeScenario(value, undefined, counts);
+      const { trace: _, unevaluated: __, violations, ...result } = judgeScenario(value, undefined, counts);
       const heading = scenarioHeading(name, value.job);
       return {
         ...result,

@@ -54,6 +54,19 @@ const fillStorage = (page: Page) =>
       } catch {}
   });
 
+it("sets a restored edit aside again if it is undone", async () => {
+  const { page, path } = await open();
+  await append(page, "// one");
+  writeFileSync(path, `// saved\n${text}`);
+  await sees(page, ".remark", "The file has changed");
+  expect(await restored(page, 1)).toEqual(["// one"]);
+  await page.locator(".cm-content").focus();
+  await page.keyboard.press("ControlOrMeta+z");
+  expect(await lastLine(page)).toBe("");
+  await append(page, "// two");
+  expect(await restored(page, 2)).toEqual(["// one", "// two"]);
+});
+
 it("keeps every version through changes on disk, Revert, Restore, another example, a link and a reload", async () => {
   const { page, path, address } = await open();
   await append(page, "// one");

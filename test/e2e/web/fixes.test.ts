@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { launch } from "./browser.ts";
+import { newProfile, projectWith, sees, serve } from "./served.ts";
 
 let browser: Browser;
 beforeAll(async () => {
@@ -49,6 +50,21 @@ it("gives the three answers of a replay", async () => {
   await page.getByText("the steps still lead to the violation").waitFor();
   await edit("from saga_ {", "from saga_ when outcome[saga_] = Done {");
   await heading("step 4 (Service.on Compensate) is no longer possible: outcome[saga_] = Done is false");
+});
+
+it("shows a failing scenario beside the property that now holds", async () => {
+  const text = `model M
+state n: 0..3 = 0
+action up when n < 1 { n += 1 }
+terminal when True
+invariant Small: n < 2
+run other { up; expect n = 0 }
+check default {} expect violates Small
+`;
+  const page = await newProfile(browser);
+  await page.goto(await serve(projectWith({ "m.spec": text }), "m.spec"));
+  await sees(page, ".headline h1", /✓.*invariant Small now holds/);
+  expect(await page.locator(".headline h2").innerText()).toMatch(/✗.*run other failed/s);
 });
 
 it.each([

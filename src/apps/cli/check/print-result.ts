@@ -25,7 +25,7 @@ import {
   diagnosticText,
   diskJson,
   expectationOf,
-  fixedText,
+  fixedHeadline,
   footnoteLines,
   footnotesOf,
   formatCounterexample,
@@ -104,8 +104,9 @@ export function printResult(
   const { job, machine, verdict, runs, expectation } = result;
   const { paint, print, width } = context;
   const asExpected = expectation?.met === true;
-  const fixed = fixedText(result);
-  if (fixed && !request.asRun) print(`${paint.good("✓")} ${fixed}\n`);
+  const fixed = fixedHeadline(result);
+  if (fixed && !request.asRun)
+    print(`${fixed.tone === "good" ? paint.good("✓") : paint.warning("?")} ${fixed.title}\n`);
   if (request.asRun) {
     const named = job.isNarrowedByUser ? witnessesOf(result) : [];
     for (const finding of [...verdict.findings, ...named]) printAsRun(finding, job, machine, printedRuns, context);

@@ -101,7 +101,7 @@ export function createWorkspace(first: Site) {
       save(id, { link: { path, files: withNewlines(files), overrides, trace }, drafts: [] });
       return { project: id, path };
     },
-    edit: (edited: string) => write(edited, setAside.value),
+    edit: (edited: string, keepsOld: boolean) => write(edited, [...(keepsOld ? [text.value] : []), ...setAside.value]),
     revert: () => write(original.value, [text.value, ...setAside.value]),
     /** The current text joins the end of the queue, so that each text comes back in turn. */
     restore(): void {

@@ -16,7 +16,8 @@ interface EditorOptions {
   readonly language: LanguageClient;
   /** The file to show. A different `id` means a different file. */
   readonly file: ReadonlySignal<{ readonly id: string; readonly text: string; readonly marks: MarkedLines }>;
-  edit(text: string): void;
+  /** `keepsOld` is set if the old text must be set aside, because it may exist nowhere else. */
+  edit(text: string, keepsOld: boolean): void;
   showFile(path: string): void;
   /** Moves the focus out of the editor, where Tab indents instead. */
   leave(): void;
@@ -24,6 +25,8 @@ interface EditorOptions {
 
 export function createEditor({ language, file, edit, showFile, leave }: EditorOptions) {
   const view = new EditorView();
+  /** The texts that were not typed here, but restored or taken from another tab. One undo removes such a text whole. */
+  const received = new Set<string>();
 
   function replaceText(text: string): void {
     const old = view.state.doc.toString();
@@ -63,8 +66,10 @@ export function createEditor({ language, file, edit, showFile, leave }: EditorOp
       { key: "Escape", run: dismiss },
     ]),
     EditorView.contentAttributes.of({ "aria-label": "Model source. Press Escape to leave the editor.", tabindex: "0" }),
-    EditorView.updateListener.of(({ docChanged, state }) => {
-      if (docChanged && state.doc.toString() !== file.peek().text) edit(state.doc.toString());
+    EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+      const old = file.peek().text;
+      if (!docChanged || state.doc.toString() === old) return;
+      edit(state.doc.toString(), received.has(old) && transactions.some((one) => one.isUserEvent("undo")));
     }),
   ];
 
@@ -79,6 +84,7 @@ export function createEditor({ language, file, edit, showFile, leave }: EditorOp
         view.setState(others.get(id)?.state ?? EditorState.create({ doc: text, extensions }));
         view.dispatch({ effects: others.get(id)?.place ?? EditorView.scrollIntoView(0, { yMargin: 8 }) });
       }
+      if (text !== view.state.doc.toString()) received.add(text);
       replaceText(text);
       view.dispatch({ effects: markLines.of(marks) });
     });

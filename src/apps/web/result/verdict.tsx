@@ -18,8 +18,7 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
   const isOverruled =
     run?.kind === "scenario" && run.tone === "good" && result.asked.length === 0 && result.tone !== "good";
   const warning = result.warnings.filter(isWarning).length;
-  // A warning may say that the fix has only disabled the steps.
-  const fixed = result.fixed ? ({ tone: warning > 0 ? "open" : "good", title: result.fixed } as const) : undefined;
+  const [fixed, ...failures] = result.fixed ?? [];
   const headed = (isOverruled ? undefined : run) ?? fixed;
   const title = headed?.title ?? result.verdict;
   // For a failure, notes that only qualify a success are shown in the summary instead.
@@ -35,6 +34,13 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
           <VerdictSymbol tone={(headed ?? result).tone} />
           {title}
         </h1>
+        {headed === fixed &&
+          failures.map(({ tone, title }) => (
+            <h2>
+              <VerdictSymbol tone={tone} />
+              {title}
+            </h2>
+          ))}
         {run?.extent && <span class="soft">{run.extent}</span>}
         <LocationLink place={run?.place}>
           {isOfModel && run?.place && run.place.path === result.path ? `line ${run.place.first}` : undefined}

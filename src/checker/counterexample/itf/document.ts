@@ -96,20 +96,23 @@ export const actionName = (label: Pick<Label, "action">): string =>
   label.action.process ? `${label.action.process.name}.${label.action.name}` : label.action.name;
 
 /**
- * Encodes the choices that distinguish a step from others of the same action. Each value is wrapped in `Some`, as in
- * Quint.
+ * Encodes the choices that distinguish a step from others of the same action, in order. A name may recur. Each value is
+ * wrapped in `Some`, as in Quint.
  */
-export function nondetPicks(label: Label, encode = encodeValue): { readonly [name: string]: Json } {
-  const some = (value: Json): Json => ({ tag: "Some", value });
-  const chosen: Record<string, Json> = {};
-  if (label.self !== undefined) chosen.self = some(label.self);
+export function encodeChoices(label: Label, encode = encodeValue): readonly (readonly [name: string, value: Json])[] {
+  const chosen: [string, Json][] = [];
+  const add = (name: string, value: Json) => chosen.push([name, { tag: "Some", value }]);
+  if (label.self !== undefined) add("self", label.self);
   for (const [at, { name, value }] of label.parameters.entries())
-    chosen[name] = some(encode(label.action.parameters[at]!.local.type, value));
-  for (const { name, type, value } of label.picks) chosen[name] = some(encode(type, value));
-  if (label.envelope) chosen.message = some(encodeEnvelope(label.envelope));
-  if (label.forged) chosen.forged = some(true);
+    add(name, encode(label.action.parameters[at]!.local.type, value));
+  for (const { name, type, value } of label.picks) add(name, encode(type, value));
+  if (label.envelope) add("message", encodeEnvelope(label.envelope));
+  if (label.forged) add("forged", true);
   return chosen;
 }
+
+/** The choices as a document stores them: the last of each name. */
+const nondetPicks = (label: Label): { readonly [name: string]: Json } => Object.fromEntries(encodeChoices(label));
 
 function encodeEnvelope(envelope: Envelope): Json {
   return {

@@ -29,7 +29,7 @@ export const scenarioOutcomeText = ({ failure, isCut }: RunResult): string =>
 export interface ScenarioResult {
   readonly name: string;
   readonly passed: boolean;
-  /** True if it did not pass because a bound cuts one of its steps. Otherwise absent. */
+  /** True if it did not pass because a bound cuts one of its steps, or a property exceeds a limit of the evaluator. Otherwise absent. */
   readonly inconclusive?: boolean;
   /** Why it did not pass. */
   readonly message?: string;

@@ -37,8 +37,8 @@ export interface ResultData {
   readonly tone: Tone;
   /** The verdict with its bounds: `Replica fails for Writes=2 with at most 1 crash`. */
   readonly verdict: string;
-  /** Set if the violation that the file expects is gone, and no other is found: `invariant Safety now holds`. It is shown first. */
-  readonly fixed?: string;
+  /** Set if the violation that the file expects is gone, and no other is found: `invariant Safety now holds`. It is shown first, and then what else fails. */
+  readonly fixed?: readonly HeadlineData[];
   /** Statistics such as `416 states` and `depth 8`. */
   readonly figures: readonly string[];
   /** Whether a reduction has made the figures smaller than the state space. */
@@ -56,6 +56,11 @@ export interface ResultData {
   readonly actions?: readonly ActionCounts[];
   /** Present if coverage was measured: a summary such as `31 of 32 lines, …`, and the gaps. */
   readonly coverage?: { readonly summary: string; readonly gaps: readonly DiagnosticData[] };
+}
+
+export interface HeadlineData {
+  readonly tone: Tone;
+  readonly title: string;
 }
 
 export interface DiagnosticData {

@@ -10,6 +10,7 @@ import type { Model } from "../../../language/ir/index.ts";
 import {
   type Checked,
   type CheckListOptions,
+  checkOfScenario,
   checksOfResult,
   checksOfVerdict,
   coverageContent,
@@ -17,12 +18,13 @@ import {
   expectationOf,
   type FamilySummary,
   type Footnote,
-  fixedText,
+  fixedHeadline,
   footnotesOf,
   type NoteOptions,
   omissionNotes,
   outcomeCell,
   qualifiedName,
+  scenarioOutcomeText,
   shortestOption,
   unselectedConfigurations,
   verdictParts,
@@ -30,7 +32,7 @@ import {
   violatedSizesText,
 } from "../../report/index.ts";
 import { liveFinding, liveScenario } from "./counterexamples.ts";
-import type { CheckData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
+import type { CheckData, HeadlineData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
 import { diagnosticData, filesIn, lineRange } from "./line-ranges.ts";
 
 interface Options extends NoteOptions, CheckListOptions {
@@ -56,8 +58,8 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   const notes: ResultData["notes"][number][] = footnotesOf(result, options, "full").map(noteData);
   if (verdict.findings.length === 0)
     notes.push(...omissionNotes(unselectedConfigurations(job)).map((text) => ({ text, tone: "open" as const })));
-  const fixed = fixedText(result);
-  if (fixed && verdict.findings.length > 0) notes.push({ text: fixed, tone: "good" });
+  const fixed = fixedHeadline(result);
+  if (fixed && verdict.findings.length > 0) notes.push({ text: fixed.title, tone: fixed.tone });
   const sizes = violatedSizesText(result);
   if (sizes) notes.push({ text: sizes, tone: "bad" });
   const expectation = expectationOf(result);
@@ -79,7 +81,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       // An expected violation passes, and is still drawn as a counterexample.
       tone: verdict.findings.length > 0 ? "bad" : verdictTone(checks),
       verdict: text,
-      fixed: verdict.findings.length > 0 ? undefined : fixed,
+      fixed: fixed && verdict.findings.length === 0 ? [fixed, ...scenarioHeadlines(result)] : undefined,
       figures: size.split(" · "),
       isReduced: countsRepresentatives(verdict) || Boolean(verdict.partialOrder),
       notes,
@@ -107,6 +109,14 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
     ],
     filesIn(lineRange(job.configuration.span)),
   );
+}
+
+/** Nothing says which scenario was written to show the bug, so each that does not pass is named. */
+function scenarioHeadlines({ job, runs }: JobResult): readonly HeadlineData[] {
+  const failed = runs.filter(({ failure }) => failure);
+  if (failed.length === 0) return [];
+  const title = failed.map((one) => `run ${one.run.name} ${scenarioOutcomeText(one)}`).join(", ");
+  return [{ tone: verdictTone(failed.map((one) => checkOfScenario(job, one))), title }];
 }
 
 function boundsOf(model: Model, { cut, fullNetworks = [] }: JobResult["verdict"]["statistics"]): ResultData["bounds"] {

@@ -49,6 +49,49 @@ terminal when True
 invariant Empty: s.got = 0
 `;
 
+const fence = `model Fence
+message Write { token: 0..5 } from Client to Store
+network unordered capacity 2
+process Client as c { durable n: 0..2 = 0
+  action write when n < 2 { send Write { token: n + 1 } to store; n += 1 } }
+process Store as store { durable last: 0..5 = 0
+  ghost back: Bool = False
+  on Write { back := back or msg.token < last; last := msg.token } }
+terminal when True
+invariant Monotonic: not store.back
+`;
+const picking = counter(`state other: 0..1 = 0
+procedure setN() { pick v in 0..3; n := v }
+procedure setOther() { pick v in 0..1; other := v }
+action go { setN() }
+invariant Small: n < 3`);
+
+describe("the saved fields denote another message", () => {
+  it.each([
+    [0, ["token: n + 1", "token: n + 2"], /still a counterexample.*step 3 has another message/s],
+    [
+      0,
+      ["token: n + 1", "token: n + 2", "on Write", "on Write when msg.token != 3 or last = 0"],
+      /still a counterexample/,
+    ],
+    [1, ["back or msg.token < last; last := msg.token", "False"], /violate nothing; only these steps/],
+    [
+      1,
+      ["on Write", "on Write when msg.token > last"],
+      /violate nothing \(with other messages\).*with the saved messages, step 4 .* msg.token > last is false/s,
+    ],
+    [1, ["on Write", "on Write when last = 0"], /is stale: step 4 .* is no longer possible: last = 0 is false/],
+  ])("case %#", async (exit, edits, answer) => {
+    expect(await replayAfter(fence, edits)).toEqual({ exit, text: expect.stringMatching(answer) });
+  });
+});
+
+it("says that a search decides, if a deadlock is only postponed", async () => {
+  expect((await replayAfter(stuck, ["n < 2", "n < 3"])).text).toContain(
+    "violate nothing; only these steps were tried, and a search decides",
+  );
+});
+
 describe("the steps still lead to the violation", () => {
   it.each([
     ["through other states", stock, ["hasSeen := False; ", ""]],
@@ -71,6 +114,8 @@ describe("the steps still lead to the violation", () => {
       ["state n", "state k: 0..2 in 0..2\nstate n", "when n < 3", "when k = 2 and n < 3"],
     ],
     ["for one value of a new pick", rising, ["n += 1", "pick d in 0..1; n += d"]],
+    ["with a later pick of the same name", picking, ["{ setN() }", "{ setN(); setOther() }"]],
+    ["with an earlier pick of the same name", picking, ["{ setN() }", "{ setOther(); setN() }"]],
     ["from another initial state", rising, ["= 0", "= 1"]],
     ["sooner, although a later step is blocked", rising, ["Small: n < 3", "Small: n < 1", "when n < 3", "when n < 2"]],
     ["of a step invariant, sooner", jumping, ["or n < 2", "or n > 1"]],
@@ -166,6 +211,58 @@ it.each([
   const text = `${rising.replace("Small: n < 3", edited)}check default {} expect violates Small\n`;
   expect((await runLine(`m.spec${flags}`, { "m.spec": text })).output).toMatch(start);
 });
+
+describe("an expected violation that is gone", () => {
+  const model = (up: string, rest = "") =>
+    counter(`param K = 1
+action up ${up} { n += 1 }
+terminal when True
+invariant Small: n < 2
+check default {} expect violates Small
+${rest}`);
+  const check = async (text: string, flags = "") => (await runLine(`m.spec${flags}`, { "m.spec": text })).output;
+
+  it.each([
+    ["", ""],
+    ["run bug { up; up }", ""],
+    ["", " --grow K --max-time 20"],
+  ])("is found beyond a bound that hides it (case %#)", async (rest, flags) => {
+    const output = await check(model("bound n < K", rest), flags);
+    expect(output).toMatch(/^✗ invariant Small violated/m);
+    expect(output).not.toMatch(/now holds|mismatch/);
+  });
+
+  it.each([
+    ["a scenario violates it", model("when n < K", "run big with { K = 3 } { up; up }")],
+    ["another violation prevents the walks", model("bound n < K", "invariant Other: n = 0")],
+  ])("is not said to hold if %s", async (_, text) => {
+    expect(await check(text)).not.toContain("now holds");
+  });
+
+  it("holds although another configuration still shows the bug", async () => {
+    const rest = "check big { K = 3 } expect violates Small\nrun bug in big { up; up }";
+    expect(await check(model("when n < K", rest))).toMatch(/^✓ invariant Small now holds/);
+  });
+
+  it.each(["", " -c bug"])("is left open if the action never runs%s", async (flags) => {
+    const text = model("when n > 0", "action stay { n := 0 }\ncheck bug { K = 2 } expect violates Small");
+    expect(await check(text, flags)).toMatch(/^\? invariant Small is not violated, but up never runs/);
+  });
+});
+
+it.each(["invariant Deep: f(n * 100000) < 5", "property Deep: always f(n * 100000) < 5"])(
+  "a scenario is inconclusive if the evaluator gives up on `%s`",
+  async (property) => {
+    const text = counter(`define f(k: Int): Int = if k <= 0 then 0 else 1 + f(k - 1)
+action up when n < 3 { n += 1 }
+${property}
+run r { up; up }`);
+    const { exit, output, errors } = await runLine("m.spec --scenario r", { "m.spec": text });
+    expect(output + errors).toContain("run r: Deep cannot be evaluated at step 1");
+    expect(output).toContain("run r is inconclusive");
+    expect(exit).not.toBe(0);
+  },
+);
 
 it("names the step in JSON", async () => {
   const { text } = await replayAfter(rising, ["when n < 3", "when n < 2"], "--json");
