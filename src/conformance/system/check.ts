@@ -104,6 +104,8 @@ const minLateShare = 0.25;
 const walksPerPlainWalk = 8;
 /** The time limit of shrinking, for a new failure and for one like an earlier one. */
 const shrinkingSeconds = { first: 30, repeat: 3 };
+/** A check that continues spends at most this share of its remaining time on one failure. */
+const shareForShrinking = 0.25;
 
 /** Throws `SetupError`. */
 export const checkSystem = (input: SystemCheckInput): Promise<SystemOutcome> => new SystemCheck(input).run();
@@ -194,7 +196,7 @@ class SystemCheck {
 
   /** Shrinks a failure, and adds it to the findings. */
   async #report(failed: FailedRun): Promise<FailedRun> {
-    const { method, positions, system, accepted, onFailure } = this.#input;
+    const { method, positions, system, accepted, continues, supervisor, onFailure } = this.#input;
     const isReplay = method.kind === "replay";
     const explain = (one: ShrunkRun): SystemFailure =>
       explainFailure(one, { positions, system, accepted, isReplay, hasOverlapped: this.#tally.overlaps.total > 0 });
@@ -203,7 +205,9 @@ class SystemCheck {
       const unshrunk = explain(shrunk);
       const isRepeat = this.#findings.has(unshrunk, failed);
       const onShrunk = isRepeat ? undefined : onFailure(unshrunk, this.#seed);
-      shrunk = await this.#shrink(failed, shrinkingSeconds[isRepeat ? "repeat" : "first"]).finally(onShrunk);
+      const spare = continues ? shareForShrinking * (supervisor.secondsLeft ?? Infinity) : Infinity;
+      const seconds = Math.min(shrinkingSeconds[isRepeat ? "repeat" : "first"], spare);
+      shrunk = await this.#shrink(failed, seconds).finally(onShrunk);
     }
     const { calls, skipsFirstShows, cause } = shrunk.run;
     const runs = isReplay ? savedRunsIn(method.calls) : savedRunsOf(shrunk);

@@ -1,6 +1,6 @@
 /**
- * Collects the failures of a check that continues. Two are *alike* if the same actions fail in the same way: with the same
- * error, or in the same variables by the same line of the model. The later one is then a *repeat*, which gets one line.
+ * Collects the failures of a check that continues. Two are *alike* if one action throws the same error, or if the same
+ * actions differ in the same variables by the same line of the model. The later one is then a *repeat*, which gets one line.
  */
 import { culpritIn } from "./avoided-steps.ts";
 import { callText, membersOf } from "./calls.ts";
@@ -110,9 +110,10 @@ function kindOf({ span, explanation }: SystemFailure, { calls, cause }: FailedRu
   const [last, culprit] = [calls.at(-1), culpritIn(calls)];
   const result = "result" in cause ? cause.result : undefined;
   const error = cause.kind === "exit" ? cause.text : result && "error" in result ? thrownText(result.error) : "";
+  // Numbers and random names, such as those of a temporary file, differ each time.
+  if (error) return JSON.stringify([cause.kind, cause.kind !== "shows" && span?.start, error.replace(/\w*\d\w*/g, "")]);
   // In a race, it is chance which call comes first, and which shows the damage.
   const isRace = culprit?.call.partners !== undefined;
   const place = isRace ? [] : [actionsOf(last), span?.start, explanation.differences.map(({ what }) => what)];
-  // Numbers and random names, such as those of a temporary file, differ each time.
-  return JSON.stringify([actionsOf(culprit), cause.kind, error.replace(/\w*\d\w*/g, ""), place]);
+  return JSON.stringify([cause.kind, actionsOf(culprit), place]);
 }

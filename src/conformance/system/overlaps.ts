@@ -327,7 +327,8 @@ export class Overlaps {
         !transitions.isDown(position.candidates[0]!.state, call) && random.chance(0.8) ? [call, fault] : [fault, call];
       const partners = [{ call: second, delay: random.fraction() * this.#durationOf(first) }];
       const move = this.#moveOf(position, { ...first, partners });
-      if (move) this.#serve(keyOf(call.handled));
+      // Each write to a file is a moment of its own.
+      if (move) this.#serve(keyOf(call.handled), 1 / Math.max(this.#operationsOf(call.handled).writes, 1));
       return move;
     });
   }
