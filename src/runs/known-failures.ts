@@ -18,7 +18,7 @@ export interface KnownTest extends KnownFailure {
 /** `path` is undefined for a missing file. A test in another folder finds the files from the model's. */
 export const knownFailureFiles = ({ system, file: program, model }: LoadedSystem, files: Pick<Files, "kind">) =>
   (system.knownFailures ?? []).map((entry) => {
-    const { file, everywhere } = typeof entry === "string" || isUrl(entry) ? { file: entry, everywhere: false } : entry;
+    const { file, everywhere = false } = typeof entry === "string" || isUrl(entry) ? { file: entry } : entry;
     return { file, everywhere, path: pathOfModel(file, program, files) ?? pathOfModel(file, model, files) };
   });
 

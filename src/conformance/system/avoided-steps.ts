@@ -15,6 +15,8 @@ interface Entry {
   readonly states: ReadonlySet<string> | undefined;
   /** For one action in all states: whether its enabled calls are meant, or else its disabled ones. */
   readonly isEnabled: boolean;
+  /** Whether the call may be made alone, if its answer is ignored. */
+  readonly onlyAnswer: boolean;
 }
 
 /** A step of a run, and the states before it. */
@@ -35,18 +37,19 @@ export class AvoidedSteps {
     this.#transitions = transitions;
   }
 
-  add({ call, from: { candidates } }: Step, { everywhere = false } = {}): void {
+  add({ call, from: { candidates } }: Step, { everywhere = false, onlyAnswer = false } = {}): void {
     this.#entries.push({
       calls: membersOf(call),
       isOverlap: isOverlap(call),
+      onlyAnswer,
       states: everywhere ? undefined : new Set(candidates.map(({ state }) => this.#keyOf(state))),
       isEnabled: candidates.some(({ state }) => this.#transitions.take(state, call).steps.length > 0),
     });
   }
 
-  /** `ends` returns the end of each order of the step's calls, which is none if the model fails. */
-  covers(candidates: readonly Candidate[], call: Call, ends: () => readonly Candidate[]): boolean {
-    return this.#entries.some((entry) => {
+  /** Says what to avoid of a step. `ends` returns the end of each order of its calls, which is none if the model fails. */
+  partOf(candidates: readonly Candidate[], call: Call, ends: () => readonly Candidate[]): "all" | "answer" | undefined {
+    const matching = this.#entries.filter((entry) => {
       const { calls, states, isEnabled } = entry;
       const { machine } = this.#transitions;
       const isLike = (known: Call, one: Call): boolean =>
@@ -68,6 +71,7 @@ export class AvoidedSteps {
         ),
       );
     });
+    return matching[0] && (matching.every(({ onlyAnswer }) => onlyAnswer) ? "answer" : "all");
   }
 
   #keyOf(state: State): string {

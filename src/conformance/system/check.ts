@@ -4,6 +4,7 @@ import { Cancelled, millisecondsBetweenPauses, type Stop } from "../../base/supp
 import type { Property } from "../../language/ir/index.ts";
 import { isProgramSystem, type SystemCoverage } from "../protocol/definition/index.ts";
 import { createRandom, type Random } from "../simulation/index.ts";
+import type { Repeat } from "./avoidance.ts";
 import { SetupError, unlistedAnswers } from "./binding.ts";
 import { type Call, Calls } from "./calls.ts";
 import { coverageOf } from "./coverage.ts";
@@ -184,18 +185,19 @@ class SystemCheck {
   /** After each failure, the tours begin again, and so does the failed walk. */
   async #searchAll(): Promise<Unfinished | undefined> {
     const { method, positions, knownFailures, continues } = this.#input;
-    const { results, unexpected } = await avoidKnownFailures(knownFailures, this.#replays, positions);
+    const repeat: Repeat = (calls, like) => this.#repeatLike(like, calls, { skipsFirstShows: like.skipsFirstShows });
+    const { results, unexpected } = await avoidKnownFailures(knownFailures, this.#replays, positions, repeat);
     this.#known = results;
     if (method.kind === "replay" && results[0] && !unexpected) return undefined;
     for (let ending = unexpected ?? (await this.#search()); ; ending = await this.#search()) {
       if (!ending || "kind" in ending) return ending;
-      const run = await this.#report(ending);
-      if (!continues || method.kind === "replay" || !this.#findings.avoid(run)) return undefined;
+      const shrunk = await this.#report(ending);
+      if (!continues || method.kind === "replay" || !(await this.#findings.avoid(shrunk, repeat))) return undefined;
     }
   }
 
   /** Shrinks a failure, and adds it to the findings. */
-  async #report(failed: FailedRun): Promise<FailedRun> {
+  async #report(failed: FailedRun): Promise<ShrunkRun> {
     const { method, positions, system, accepted, continues, supervisor, onFailure } = this.#input;
     const isReplay = method.kind === "replay";
     const explain = (one: ShrunkRun): SystemFailure =>
@@ -217,7 +219,7 @@ class SystemCheck {
       settings,
     );
     this.#findings.add({ failure: explain(shrunk), savedCalls: saved, seed: this.#seed }, shrunk.run);
-    return shrunk.run;
+    return shrunk;
   }
 
   /** A system that cannot be started or stopped gives no run to shrink, so any default that was used may be the cause. */
@@ -411,15 +413,19 @@ class SystemCheck {
     return again;
   }
 
+  /** Unknown outcomes fail the repetition only if they have failed the original. */
+  #repeatLike({ cause }: FailedRun, calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined> {
+    const needsKnownOutcomes = cause.kind === "unknown" && cause.outlastsFault !== undefined;
+    const fails = cause.kind === "unknown" && !needsKnownOutcomes ? failsAtUnknown() : () => undefined;
+    return this.#repeat(calls, fails, { ...options, needsKnownOutcomes });
+  }
+
   #shrink(failed: FailedRun, seconds: number): Promise<ShrunkRun> {
     const { positions, server, guard, supervisor } = this.#input;
     let runs = 0;
     const replay = (calls: readonly Call[], options: RunOptions): Promise<FailedRun | undefined> => {
       supervisor.show(`shrinking a failure, run ${++runs}, length ${calls.length}`);
-      const { cause } = failed;
-      const needsKnownOutcomes = cause.kind === "unknown" && cause.outlastsFault !== undefined;
-      const fails = cause.kind === "unknown" && !needsKnownOutcomes ? failsAtUnknown() : () => undefined;
-      return this.#repeat(calls, fails, { ...options, needsKnownOutcomes });
+      return this.#repeatLike(failed, calls, options);
     };
     return shrink(failed, {
       positions,

@@ -2,12 +2,14 @@
  * Collects the failures of a check that continues. Two are *alike* if one action throws the same error, or if the same
  * actions differ in the same variables by the same line of the model. The later one is then a *repeat*, which gets one line.
  */
+import { avoid, avoidEverywhere, type Repeat, stepText } from "./avoidance.ts";
 import { culpritIn } from "./avoided-steps.ts";
 import { callText, membersOf } from "./calls.ts";
 import type { FailedRun } from "./driver.ts";
 import type { SystemFailure } from "./explanation.ts";
 import { thrownText } from "./guarded-call.ts";
 import type { Positions } from "./positions.ts";
+import type { ShrunkRun } from "./shrink.ts";
 
 interface Failure {
   readonly failure: SystemFailure;
@@ -64,11 +66,7 @@ export class Findings {
     const group = this.#groups.get(kind) ?? { members: [], notes: [] };
     this.#groups.set(kind, group);
     const repeats = group.members.push(found) - 1;
-    const steps = run.calls.map(({ call }) =>
-      membersOf(call)
-        .map((one) => callText(one, this.#positions.machine))
-        .join(" with "),
-    );
+    const steps = run.calls.map(({ call }) => stepText(call, (one) => callText(one, this.#positions.machine)));
     const shown = steps.length > 8 ? ["…", ...steps.slice(-8)] : steps;
     if (repeats > 0 && repeats <= maxListedRepeats)
       group.notes.push({ label: "also", text: `fails in this way at the end of ${shown.join("; ")}` });
@@ -76,21 +74,22 @@ export class Findings {
     this.#count++;
   }
 
-  /** Avoids the last step of the run that was added last. Returns false if the check cannot go on. */
-  avoid(run: FailedRun): boolean {
-    const [last, culprit] = [run.calls.at(-1), culpritIn(run.calls)];
-    if (!last || !culprit) return this.endWith("every run begins with this");
+  /** Avoids the failure that was added last. Returns false if the check cannot go on. */
+  async avoid({ run, isFinished }: ShrunkRun, repeat: Repeat): Promise<boolean> {
+    const culprit = culpritIn(run.calls);
+    if (!culprit) return this.endWith("every run begins with this");
     if (run.stopError ?? run.runningCall) return this.endWith("this run has not ended cleanly");
     if (this.#count >= maxFailures) return this.endWith(`${maxFailures} runs have failed`);
-    this.#positions.avoided.add(last);
+    // A long run may have overlaps and detours that its failure does not need.
+    if (isFinished) await avoid(run, this.#positions, repeat);
+    else this.#positions.avoided.add(run.calls.at(-1)!);
     const { members, notes } = this.#latest!;
     const isRace = culprit.call.partners ?? culprit.call.killedAt;
     if (members.length < maxAlike[isRace ? "races" : "calls"]) return true;
-    this.#positions.avoided.add(culprit, { everywhere: true });
-    const names = membersOf(culprit.call).map(({ handled }) => handled.action.name);
+    const names = avoidEverywhere(run, this.#positions);
     notes.push({
       label: "note",
-      text: `after ${members.length} such failures, ${names.join(" with ")} was avoided everywhere; to do the same for a known failure, list it as \`{ file, everywhere: true }\``,
+      text: `after ${members.length} such failures, ${names} was avoided everywhere; to do the same for a known failure, list it as \`{ file, everywhere: true }\``,
     });
     return true;
   }

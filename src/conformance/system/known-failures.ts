@@ -1,6 +1,5 @@
-/** Replays the saved tests that a definition lists as known failures, and avoids the steps at which they still fail. */
-import { culpritIn } from "./avoided-steps.ts";
-import { callText, membersOf } from "./calls.ts";
+/** Replays the saved tests that a definition lists as known failures, and avoids what still fails in them. */
+import { avoid, avoidEverywhere, type Repeat } from "./avoidance.ts";
 import type { FailedRun } from "./driver.ts";
 import type { Positions } from "./positions.ts";
 import type { Replays } from "./replays.ts";
@@ -25,24 +24,24 @@ export async function avoidKnownFailures(
   known: readonly KnownFailure[],
   replays: Replays,
   positions: Positions,
+  repeat: Repeat,
 ): Promise<{ readonly results: readonly KnownResult[]; readonly unexpected: FailedRun | undefined }> {
   const replayed = [];
   // One test may pass through the last step of another, so nothing is avoided until all have run.
   for (const test of known) replayed.push({ test, ...(await replays.run(test.calls, { findsAll: true })) });
-  const results = replayed.map(({ test, failures, stale }): KnownResult => {
-    const avoided = failures.flatMap(({ run, isAtEnd }) => {
-      if (!isAtEnd) return [];
-      const step = test.everywhere ? culpritIn(run.calls)! : run.calls.at(-1)!;
-      positions.avoided.add(step, test);
-      return membersOf(step.call)
-        .map((call) => (test.everywhere ? call.handled.action.name : callText(call, positions.machine)))
-        .map((text, at) => (membersOf(step.call)[at]!.killedAt ? `a killed ${text}` : text))
-        .join(" with ");
-    });
-    return { ...test, avoided, result: failures[0] ? "fails" : stale === undefined ? "passes" : "stale" };
-  });
   const isUnexplained = ({ calls }: FailedRun): boolean =>
-    !calls[0] || calls.every(({ call, from }) => "call" in positions.move(from, call));
+    calls.every(({ call, from }) => {
+      const move = positions.move(from, call);
+      return "call" in move && !(move.ignoresAnswer && call === calls.at(-1)!.call);
+    });
+  const results: KnownResult[] = [];
+  for (const { test, failures, stale } of replayed) {
+    const avoided: string[] = [];
+    for (const { run } of failures.filter(({ isAtEnd }) => isAtEnd))
+      if (test.everywhere) avoided.push(avoidEverywhere(run, positions));
+      else if (isUnexplained(run)) avoided.push(await avoid(run, positions, repeat));
+    results.push({ ...test, avoided, result: failures[0] ? "fails" : stale === undefined ? "passes" : "stale" });
+  }
   const early = replayed.flatMap(({ failures }) => failures.flatMap(({ run, isAtEnd }) => (isAtEnd ? [] : run)));
   return { results, unexpected: early.find(isUnexplained) };
 }

@@ -56,6 +56,8 @@ export interface Move {
   readonly failure?: Failure;
   /** Whether to wait the whole settling time even after the expected change, which might be undone or repeated. */
   readonly mustLast?: boolean;
+  /** Set if the answer is known to be wrong. */
+  readonly ignoresAnswer?: boolean;
 }
 
 export const keepsPosition = ({ outcomes, failure }: Move, { key }: Position): boolean =>
@@ -115,9 +117,12 @@ export class Positions {
     const whole: Move = "call" in move ? move : { call, isEnabled: true, outcomes: [], ...move };
     const ends = (): readonly Candidate[] => whole.orders?.ends ?? whole.outcomes.flatMap((one) => one.explanations);
     const isKilled = call.killedAt ?? call.partners?.some((one) => one.call.killedAt);
-    return (isKilled && !ends().every(this.#mayBeKilled)) || this.avoided.covers(position.candidates, call, ends)
-      ? { cut: undefined }
-      : whole;
+    if (isKilled && !ends().every(this.#mayBeKilled)) return { cut: undefined };
+    const avoided = this.avoided.partOf(position.candidates, call, ends);
+    if (!avoided) return whole;
+    return avoided === "answer" && isAlone && whole.outcomes.length === 1
+      ? { ...whole, ignoresAnswer: true }
+      : { cut: undefined };
   }
 
   readonly #mayBeKilled = (end: Candidate): boolean =>

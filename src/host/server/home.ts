@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import getPort from "get-port";
 import { OperationLog } from "./operation-log.ts";
+import { markOf } from "./process-tree.ts";
 
 export const loopback = "127.0.0.1";
 
@@ -17,7 +18,7 @@ export class Home {
   readonly #janitor: ReturnType<typeof spawn>;
   readonly #ended: Promise<unknown>;
   readonly #leaders = new Set<number>();
-  readonly #ports: number[] = [];
+  #ports: number[] = [];
 
   /** `dist` is the folder of the package's programs. The caller must call `close`. */
   constructor(dist: string) {
@@ -29,11 +30,12 @@ export class Home {
     this.#janitor = janitor;
     this.#ended = new Promise((resolve) => janitor.on("exit", resolve).on("error", resolve));
     mkdirSync(this.folder, { mode: 0o700 });
+    mkdirSync(markOf(this.folder, ""));
     this.operations = new OperationLog(this.folder);
   }
 
   /**
-   * All runs use the same ports. They are below the range from which the kernel chooses, so no other program is given one
+   * The runs use the same ports, which makes a collision with another check rare. They are below the range from which the kernel chooses, so no other program is given one
    * while its server is down.
    */
   async ports(count: number): Promise<readonly number[]> {
@@ -43,6 +45,11 @@ export class Home {
       this.#ports.push(port);
     }
     return this.#ports;
+  }
+
+  /** Later runs get other ports. A client may still retry a call at the present ones. */
+  abandonPorts(): void {
+    this.#ports = [];
   }
 
   /** Tells the janitor whether a process group exists. */

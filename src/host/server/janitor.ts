@@ -3,7 +3,6 @@
  * servers. The input closes however the check ends, also if a test runner kills its worker or terminates its thread.
  */
 import { rmSync } from "node:fs";
-import { sep } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout } from "node:timers/promises";
 import { signalTrees } from "./process-tree.ts";
@@ -15,7 +14,7 @@ async function cleanUp(home: string): Promise<void> {
   for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"]) process.on(signal, () => {});
   let leaders: readonly number[] = [];
   for await (const line of createInterface(process.stdin)) leaders = JSON.parse(line);
-  const send = (signal: NodeJS.Signals | 0): boolean => signalTrees(leaders, home + sep, signal);
+  const send = (signal: NodeJS.Signals | 0): boolean => signalTrees(leaders, signal, home);
   send("SIGTERM");
   send("SIGCONT");
   for (const end = Date.now() + graceMilliseconds; Date.now() < end && send(0); ) await setTimeout(10);

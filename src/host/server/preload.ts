@@ -35,10 +35,11 @@ const others = {
 };
 const withTwoPaths = ["rename", "copy", "link"];
 
-const home = dirname(process.env[serverVariable]!);
-const server = basename(process.env[serverVariable]!);
-const binding = (process as unknown as { binding(name: string): Binding }).binding("fs");
-const [orders, log] = [fs.openSync(join(home, ordersFile), "r"), fs.openSync(join(home, logFile), "a")];
+const mark = process.env[serverVariable] ?? "";
+const [home, server] = [dirname(dirname(mark)), basename(mark)];
+let binding: Binding;
+let orders: number;
+let log: number;
 const { readSync, writeSync, writeFileSync, constants } = fs;
 const buffer = Buffer.alloc(orderLength);
 /** The paths of the open files. */
@@ -136,8 +137,19 @@ function wrap(operation: string, native: Native): Native {
   };
 }
 
-for (const [operation, names] of Object.entries({ ...writes, ...others }))
-  for (const name of names) if (binding[name]) binding[name] = wrap(operation, binding[name]);
-// This shortcut truncates and writes a file in one call, but a kill can fall between the two.
-binding.writeFileUtf8 = (file, text, flag, mode) =>
-  writeFileSync(file as string, Buffer.from(text as string), { flag: flag as string, mode: mode as number });
+function install(): void {
+  const { noDeprecation } = process;
+  // With `--pending-deprecation`, it would warn or throw. With `--no-deprecation`, the property is read-only.
+  Reflect.set(process, "noDeprecation", true);
+  binding = (process as unknown as { binding(name: string): Binding }).binding("fs");
+  Reflect.set(process, "noDeprecation", noDeprecation);
+  [orders, log] = [fs.openSync(join(home, ordersFile), "r"), fs.openSync(join(home, logFile), "a")];
+  for (const [operation, names] of Object.entries({ ...writes, ...others }))
+    for (const name of names) if (binding[name]) binding[name] = wrap(operation, binding[name]);
+  // This shortcut truncates and writes a file in one call, but a kill can fall between the two.
+  binding.writeFileUtf8 = (file, text, flag, mode) =>
+    writeFileSync(file as string, Buffer.from(text as string), { flag: flag as string, mode: mode as number });
+}
+
+// Node's permission model forbids the binding, and a child may have been given only a part of the environment.
+if (mark && !process.permission) install();

@@ -1,21 +1,17 @@
 /** One server with its folder and ports, through all its kills and restarts. */
+import type { StdioOptions } from "node:child_process";
 import { EventEmitter, once } from "node:events";
-import { mkdirSync } from "node:fs";
+import { closeSync, mkdirSync, openSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { x } from "tinyexec";
 import { errorMessage } from "../../base/support/index.ts";
 import type { NodeContext, RunningServer, ServerPlan } from "../../conformance/protocol/definition/index.ts";
 import type { FilePoint } from "../../conformance/system/index.ts";
-import { splitCommand } from "../program.ts";
+import { commandOf, ServerError } from "./command.ts";
 import { type Home, loopback } from "./home.ts";
-import { serverVariable, signalTrees } from "./process-tree.ts";
+import { markOf, serverVariable, signalTrees } from "./process-tree.ts";
 import { now, sleep } from "./sleep.ts";
-
-/** A server that does not start. No `unknown` accepts it. */
-export class ServerError extends Error {
-  override readonly name = "ServerError";
-}
 
 export interface ServerContext {
   readonly plan: ServerPlan;
@@ -144,11 +140,7 @@ export class ServerProcess implements RunningServer<unknown> {
 
   #send(signal: NodeJS.Signals): boolean {
     const leader = this.#life?.leader;
-    return leader !== undefined && signalTrees([leader], `${this.#mark}\0`, signal);
-  }
-
-  get #mark(): string {
-    return join(this.#context.home.folder, this.name);
+    return leader !== undefined && signalTrees([leader], signal, this.#context.home.folder, this.name);
   }
 
   /** Makes room for a new process. Whatever still listened on the port would pass for it. */
@@ -197,20 +189,14 @@ export class ServerProcess implements RunningServer<unknown> {
 
   #launch(): Life {
     const { plan, parameters, home, print } = this.#context;
-    const own = { PORT: String(this.port), PEER_PORT: String(this.peerPort), FOLDER: this.folder };
-    const variables = new Map(Object.entries({ ...parameters, ...own, NAME: this.name }));
-    const expand = (text: string): string =>
-      text.replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, plain, braced) => String(variables.get(plain ?? braced) ?? whole));
-    const words =
-      typeof plan.command === "string" ? splitCommand(plan.command)!.map(expand) : plan.command(this, parameters);
-    if (!Array.isArray(words) || words.length === 0)
-      throw new ServerError("the command of `server` must return a list with the program and its arguments");
-    const [program, ...args] = words.map(String) as [string, ...string[]];
-    const given = Object.entries(plan.env ?? {}).map(([name, value]) => [name, value && expand(value)]);
-    const env = { ...process.env, ...own, ...Object.fromEntries(given), [serverVariable]: this.#mark };
-    env.NODE_OPTIONS = `${home.preload} ${env.NODE_OPTIONS ?? ""}`;
+    const { program, args, env } = commandOf(plan, this, parameters, home.preload);
+    const mark = markOf(home.folder, this.name);
+    const file = openSync(mark, "w");
     // In a process group of its own, it does not get Ctrl-C in the middle of a call. Some servers end with their input.
-    const child = x(program, args, { nodeOptions: { cwd: plan.directory, env, detached: true } }).process!;
+    const stdio: StdioOptions = ["pipe", "pipe", "pipe", file];
+    const nodeOptions = { cwd: plan.directory, env: { ...env, [serverVariable]: mark }, stdio, detached: true };
+    const child = x(program, args, { nodeOptions }).process!;
+    closeSync(file);
     if (child.pid !== undefined) home.track(child.pid, true);
     for (const stream of [child.stdout, child.stderr])
       stream?.setEncoding("utf8").on("data", (text) => print(this.name, text));

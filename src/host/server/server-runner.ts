@@ -2,7 +2,7 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { isError } from "../../base/support/index.ts";
+import { isError, truncate } from "../../base/support/index.ts";
 import type { NodeContext, ServerPlan, System } from "../../conformance/protocol/definition/index.ts";
 import {
   defaultTimeout,
@@ -16,8 +16,9 @@ import {
   shortestName,
 } from "../../conformance/system/index.ts";
 import type { Action, Model } from "../../language/ir/index.ts";
+import { ServerError } from "./command.ts";
 import { Home } from "./home.ts";
-import { type ServerContext, ServerError, ServerProcess } from "./server-process.ts";
+import { type ServerContext, ServerProcess } from "./server-process.ts";
 import { now, sleep } from "./sleep.ts";
 
 /** The function of a server for each fault of a process, by the name of its action. */
@@ -122,6 +123,7 @@ export class ServerRunner implements OwnedServer {
     try {
       return await Promise.race([call, blocked.then(() => Promise.reject(new BrokenCall(`the server was ${fault}`)))]);
     } catch (error) {
+      if (error instanceof BrokenCall) this.#home?.abandonPorts();
       if (!fault || error instanceof BrokenCall || error instanceof ServerError) throw error;
       throw new BrokenCall(`the server was ${fault}`);
     } finally {
@@ -212,7 +214,8 @@ export class ServerRunner implements OwnedServer {
   readonly #print = (server: string, output: string): void => {
     for (const piece of output.match(/[^\n]*\n|[^\n]+/g) ?? []) {
       const open = this.#lines.find((line) => line.server === server && !line.isComplete);
-      const text = `${open?.text ?? ""}${piece}`.slice(0, maxLineLength);
+      // The mask for secrets recognizes one that is cut short only by the ellipsis.
+      const text = truncate(`${open?.text ?? ""}${piece}`, maxLineLength);
       const line = text.trim() === "" ? [] : [{ server, text, isComplete: piece.endsWith("\n") }];
       this.#lines = [...this.#lines.filter((one) => one !== open), ...line].slice(-maxOutputLines);
     }

@@ -37,7 +37,8 @@ export type ServerCommand =
 
 /** Options of {@link server}. */
 export interface OwnedServerOptions<Client = undefined, Instance = RunningServer<Client>> {
-  /** Further environment variables, whose values may use the same variables as the command. `undefined` removes one. */
+  /** Further environment variables, whose values may use the same variables as the command. `undefined` removes one,
+   * and `NODE_OPTIONS: undefined` also leaves out the preload that holds the file operations of a Node server. */
   readonly env?: { readonly [name: string]: string | undefined };
   /**
    * Called after each start of the process, once its port accepts connections, and repeated while it throws. The server

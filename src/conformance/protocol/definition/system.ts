@@ -82,7 +82,7 @@ export interface System<Instance = any> {
    * fail, and its last step is then avoided, with those arguments at that position. `everywhere` avoids its actions with
    * all arguments at all positions instead, and so can hide another bug in them.
    */
-  readonly knownFailures?: readonly (string | URL | { readonly file: string | URL; readonly everywhere: boolean })[];
+  readonly knownFailures?: readonly (string | URL | { readonly file: string | URL; readonly everywhere?: boolean })[];
 }
 
 /** A definition with a real system in place of `processes`. */

@@ -126,6 +126,35 @@ describe("a known failure", () => {
     );
   });
 
+  const counting =
+    "state n: 0..2 = 0\nghost size: 0..2 = 0\naction add when n < 2 { n += 1; size := n }\naction clear { n := 0 }";
+  const add = (s) => (s.n < 2 ? ++s.n : 0);
+  const losing = (s) => (s.n = s.n === 2 ? 1 : 0);
+
+  it.each([
+    ["a wrong answer", ["add {}"], { add: (s) => [0, 7, 2][add(s)] }, "the answer of add"],
+    [
+      "damage from an earlier call",
+      ["add {}", "clear {}", "add {}"],
+      {
+        add: (s) => (s.isDamaged ? 0 : add(s)),
+        clear: (s) => Object.assign(s, { isDamaged: s.isDamaged || s.n === 1, n: 0 }),
+      },
+      "clear",
+    ],
+  ])("does not hide the positions behind %s", async (_, calls, actions, avoided) => {
+    const definition = (more) =>
+      definitionOf(
+        counting,
+        counter({ add, ...actions, ...more }, { answers: ["size"], knownFailures: [saved(calls)], randomCalls: 200 }),
+      );
+    const { system, notChecked } = await lockstep(definition({}));
+    expect([system.tours.positions, notChecked[0].name]).toEqual([3, avoided]);
+    await expect(
+      lockstep(definition({ clear: (s) => (s.n === 2 ? losing(s) : (actions.clear ?? losing)(s)) })),
+    ).rejects.toThrow("after clear");
+  });
+
   it("does not excuse a failure at an earlier step", async () => {
     await expect(lockstep(withKnown((n, to) => n === 0 && to === 1, saved(oneToTwo)))).rejects.toThrow("after set(1)");
   });

@@ -2,11 +2,12 @@
 // @module-tag node
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { lockstep, server, simulate } from "../../../../src/index.ts";
 import { newFolder } from "../../../compat/fixtures.ts";
 import { lockWith } from "../../../fixtures/servers/lock.mjs";
 import { storeWith } from "../../../fixtures/servers/store.mjs";
+import { requireProgram } from "../../../programs.ts";
 import { definitionOf, rejectionOf } from "./systems.ts";
 
 const replayed = (definition, ...calls: string[]) => lockstep(definition, {}, { replay: [...calls, "1 times"] });
@@ -44,6 +45,8 @@ function registerWith({
     ...system,
   });
 }
+const isAlive = (pid: string) => existsSync(`/proc/${pid}`) && !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
+const permission = `--${process.allowedNodeEnvironmentFlags.has("--permission") ? "" : "experimental-"}permission --allow-fs-read=* --allow-fs-write=*${process.allowedNodeEnvironmentFlags.has("--allow-net") ? " --allow-net" : ""}`;
 const [put1, put2, restart] = ['s.put {"next":1}', 's.put {"next":2}', "s.restart {}"];
 
 describe("a kill before a write", () => {
@@ -149,9 +152,10 @@ describe("a server that fails", () => {
   it.each([
     ["no-such-program", /`no-such-program` is not installed, or not in PATH/],
     [
-      "sh -c 'echo port $PORT, $Limit and $OTHER. >&2'",
-      /code 0 before it was ready; it must stay in the foreground.*port \d+, 7 and \./,
+      "sh -c 'echo port $PORT, $Limit. >&2'",
+      /code 0 before it was ready; it must stay in the foreground.*port \d+, 7\./,
     ],
+    ["ls $DIR", /has \$DIR, but its variables are \$Limit, \$PORT/],
     ["sleep 100", /not ready within the `timeout`: nothing listens on 127.0.0.1:\d+/],
   ])("is an error if `%s` does not start at all", async (command, message) => {
     const system = {
@@ -202,6 +206,37 @@ it("sends one SIGTERM to a server whose `setup` has failed, and waits for its en
   expect(readFileSync(log, "utf8")).toBe("signal end");
 });
 
+it.each(["--pending-deprecation --throw-deprecation", permission])("starts Node with %s", async (NODE_OPTIONS) => {
+  expect((await replayed(registerWith({ options: { env: { NODE_OPTIONS } } }), put1)).system.calls).toBe(1);
+});
+
+it("masks a secret that is cut in a long line of output", async () => {
+  vi.stubEnv("API_TOKEN", "tok7Qz9Lm2Xv8Rb4Nc6Hd1Js5Wf3Yg0Ka");
+  const boot = 'console.log("-".repeat(275), process.env.API_TOKEN); process.exit(1)';
+  const { text } = await rejectionOf(replayed(registerWith({ boot }), put1)).finally(vi.unstubAllEnvs);
+  expect([text.includes("$API_TOKEN"), text.includes("tok7Qz")]).toEqual([true, false]);
+});
+
+it("gives the next run another port than that of a call which is still running", async () => {
+  const ports = [];
+  const put = ({ port }) => new Promise(() => ports.push(port));
+  const definition = registerWith({ system: { actions: { put } } });
+  await lockstep(definition, {}, { replay: [put1, `+0ms ${restart}`, "2 times"] });
+  expect(new Set(ports).size).toBe(2);
+});
+
+it("ends a daemon that has overwritten its environment", async () => {
+  const file = join(newFolder(), "pid");
+  const command = `${requireProgram("redis-server")} --port $PORT --bind 127.0.0.1 --dir $FOLDER --daemonize yes --pidfile ${file}`;
+  const system = {
+    ...server(`sh -c '${command}; until [ -s ${file} ]; do sleep 0.01; done; cp ${file} ${file}2; exec sleep 100'`),
+    actions: { put: Object },
+  };
+  const shows = () => vi.waitFor(() => ({ value: readFileSync(`${file}2`, "utf8") && 0 }), 9000);
+  await replayed(definitionOf(register(), { ...system, shows }));
+  expect(isAlive(readFileSync(`${file}2`, "utf8").trim())).toBe(false);
+});
+
 it("gives a call that a pause blocks an unknown outcome", async () => {
   const { system } = await replayed(registerWith({ model: register("", "pause") }), put1, put2, "+write1 s.pause {}");
   expect(system.unknown).toMatchObject({ calls: 1 });
@@ -211,8 +246,6 @@ it.runIf(process.platform === "linux")("kills a descendant that has left the pro
   const pids = join(newFolder(), "pids");
   const boot = `fs.appendFileSync(${JSON.stringify(pids)}, require("node:child_process").spawn("sleep", ["100"], { detached: true }).pid + " ")`;
   await replayed(registerWith({ boot }), put1, restart);
-  const isAlive = (pid: string) =>
-    existsSync(`/proc/${pid}`) && !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
   expect(readFileSync(pids, "utf8").trim().split(" ").map(isAlive)).toEqual([false, false]);
 });
 

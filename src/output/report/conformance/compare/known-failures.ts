@@ -22,7 +22,7 @@ function outcomeOf({ result, file, title }: KnownResult): CheckOutcome {
 const avoidedBy = ({ avoided, everywhere, file }: KnownResult): readonly Omission[] =>
   avoided.map((step) => [
     step,
-    `avoided ${everywhere ? "everywhere for" : "at the position of"} a known failure in ${file}`,
+    `avoided ${everywhere ? "everywhere for" : "at the position of"} a known failure in ${file}, and so is any position that only this leads to`,
   ]);
 
 /** The headline of a check that has found no difference, but in which a known failure passes. */

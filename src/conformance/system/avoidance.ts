@@ -1,0 +1,64 @@
+/**
+ * Decides what to avoid of a failed run. That is normally its last step. But the positions that only this step leads to
+ * could then hide another bug, so the step stays if something narrower prevents the failure:
+ *
+ * 1. The failure needs an overlap or a killed start. That is avoided, and its calls are still made in the plain way.
+ * 2. The failure needs a detour. If `unlock` forgets to reset a count, the `login` after it fails at the initial position,
+ *    where it is otherwise right. So the `unlock` that returns there is avoided.
+ * 3. Only the answer is wrong, and the system shows the right change. The call is still made, but its answer is ignored.
+ */
+import { culpritIn } from "./avoided-steps.ts";
+import { type Call, callText, isOverlap, membersOf } from "./calls.ts";
+import type { FailedRun, RunStep } from "./driver.ts";
+import { showsView } from "./observation.ts";
+import type { Positions } from "./positions.ts";
+
+/** Makes calls on a new system, and returns the run if it fails. */
+export type Repeat = (calls: readonly Call[], like: FailedRun) => Promise<FailedRun | undefined>;
+
+/** Returns what is left out from now on, such as `put(1) with remove(1)`. The run must have a step. */
+export async function avoid(run: FailedRun, positions: Positions, repeat: Repeat): Promise<string> {
+  const leaveOut = (step: RunStep): string => {
+    positions.avoided.add(step);
+    return stepText(step.call, (call) => callText(call, positions.machine));
+  };
+  const [last, culprit] = [run.calls.at(-1)!, culpritIn(run.calls)!];
+  if (isOverlap(culprit.call) || culprit.call.killedAt) return leaveOut(culprit);
+  const calls = run.calls.map(({ call }) => (call === last.call ? { ...call, skipsShows: false } : call));
+  const detour = detourIn(run.calls, positions);
+  if (detour) {
+    const direct = await repeat(calls.toSpliced(detour.start, detour.length), run);
+    if (!direct) return leaveOut(run.calls[detour.end]!);
+    if (direct.calls[0]) return avoid(direct, positions, repeat);
+  }
+  const { cause } = run;
+  const [outcome, other] = cause.kind === "difference" && !cause.ends && !cause.observation.view ? cause.expected : [];
+  if (!outcome || other || showsView(last.from.view, outcome)) return leaveOut(last);
+  positions.avoided.add(last, { onlyAnswer: true });
+  return (await repeat(calls, run)) ? leaveOut(last) : `the answer of ${callText(last.call, positions.machine)}`;
+}
+
+/** Avoids the actions of a failure with all arguments at all positions, and returns their names. */
+export function avoidEverywhere(run: FailedRun, positions: Positions): string {
+  const culprit = culpritIn(run.calls)!;
+  positions.avoided.add(culprit, { everywhere: true });
+  return stepText(culprit.call, ({ handled }) => handled.action.name);
+}
+
+export const stepText = (step: Call, textOf: (call: Call) => string): string =>
+  membersOf(step)
+    .map((call) => `${call.killedAt ? "a killed " : ""}${textOf(call)}`)
+    .join(" with ");
+
+/** Finds the latest step `end` whose position is also reached without `length` steps from `start` on. */
+function detourIn(steps: readonly RunStep[], positions: Positions) {
+  for (let end = steps.length - 2; end >= 0; end--)
+    for (let start = 0; start <= end; start++) {
+      const [{ from }, { key }] = [steps[start]!, steps[end + 1]!.from];
+      if (from.key === key) return { start, end, length: end - start + 1 };
+      const move = from.key !== steps[end]!.from.key && positions.move(from, steps[end]!.call);
+      if (move && "call" in move && move.outcomes.every((one) => one.key === key))
+        return { start, end, length: end - start };
+    }
+  return undefined;
+}
