@@ -1551,7 +1551,8 @@ export interface Options {
 }
 /** Options of {@link server}. */
 export interface OwnedServerOptions<Client = undefined, Instance = RunningServer<Client>> {
-  /** Further environment variables, whose values may use the same variables as the command. `undefined` removes one. */
+  /** Further environment variables, whose values may use the same variables as the command. `undefined` removes one,
+   * and `NODE_OPTIONS: undefined` also leaves out the preload that holds the file operations of a Node server. */
   readonly env?: {
     readonly [name: string]: string | undefined;
   };
@@ -2064,7 +2065,7 @@ export interface System<Instance = any> {
    */
   readonly knownFailures?: readonly (string | URL | {
     readonly file: string | URL;
-    readonly everywhere: boolean;
+    readonly everywhere?: boolean;
   })[];
 }
 /** What a check of a real system has covered. */
@@ -2802,7 +2803,7 @@ interface WithCheckLists {
 interface ScenarioResult {
   readonly name: string;
   readonly passed: boolean;
-  /** True if it did not pass because a bound cuts one of its steps. Otherwise absent. */
+  /** True if it did not pass because a bound cuts one of its steps, or a property exceeds a limit of the evaluator. Otherwise absent. */
   readonly inconclusive?: boolean;
   /** Why it did not pass. */
   readonly message?: string;

@@ -1,7 +1,7 @@
 // Package lockstep lets Lockstep check Go code that keeps its state in memory.
 //
 // Implement Node, and pass a function that boots one to Serve. Lockstep then creates as many nodes as it needs, and
-// replays their inputs to return to a state. See docs/tutorials/other-languages.md in the Lockstep package.
+// replays their inputs to return to a state. See docs/code/compare.md#programs-in-other-languages in the Lockstep package.
 package lockstep
 
 import "encoding/json"

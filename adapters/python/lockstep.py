@@ -1,7 +1,7 @@
 """Lets Lockstep check Python code that keeps its state in memory.
 
 Write a class with the methods `step(input, out)` and `show()`, and pass it to `serve`. Lockstep then creates as many
-nodes as it needs, and replays their inputs to return to a state. See docs/tutorials/other-languages.md in the Lockstep package.
+nodes as it needs, and replays their inputs to return to a state. See docs/code/compare.md#programs-in-other-languages in the Lockstep package.
 """
 
 import collections

@@ -26,7 +26,6 @@ const models = {
   "the README's order": onPage("README.md", "order.spec"),
   "the first tutorial's lock": onPage("docs/tutorials/model.md", "lock.spec"),
   "the proof tutorial's lock": onPage("docs/models/prove.md", "lock.spec"),
-  "the tutorials' workshop": onPage("docs/tutorials/http-service.md", "workshop.spec"),
   "the tutorials' booking": onPage("docs/code/compare.md", "models/booking.spec"),
   Raft: () => "models/raft.spec",
 };

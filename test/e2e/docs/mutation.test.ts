@@ -24,10 +24,6 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
   // The action then changes nothing, and the short model claims no progress.
   "order.spec of README.md": ["cancel without `status := Cancelled`", "pay without `status := Paid`"],
   "order.spec of examples/shop/payments/README.md": orderSurvivors,
-  "workshop.spec of docs/tutorials/http-service.md": [
-    // For any other guest, the action changes nothing.
-    "cancel without `guest in seated or guest in waiting`",
-  ],
   "lock.spec of docs/code/compare.md": lockSurvivors,
   "lock.spec of docs/tutorials/model.md": [
     // `current` matters only while there is a holder, and each grant sets it. The reset only saves states.

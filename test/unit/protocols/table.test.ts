@@ -43,7 +43,7 @@ it("the table of protocols is up to date", async () => {
   for (const model of missing) rows.push(row("**missing**", linked(model), "", "", "", ""));
   const text = `# Protocols
 
-Each folder implements one protocol with the same [public API](../../docs/tutorials/pure-functions.md) that your own code uses, so you can copy a folder and its model as a starting point. \`raft-compaction\` and \`raft-membership\` also need the \`raft\` folder next to them.
+Each folder implements one protocol with the same [public API](../../docs/code/compare.md#check-pure-functions) that your own code uses, so you can copy a folder and its model as a starting point. \`raft-compaction\` and \`raft-membership\` also need the \`raft\` folder next to them.
 
 * \`check compare NAME\` checks the implementation against its model, in all its named searches. \`--search small\` runs only the first.
 * \`check simulate NAME\` runs it in a simulation with faults.
