@@ -24,9 +24,9 @@ const models = {
   "`examples/election`": () => "examples/election/election.spec",
   "`examples/account`": () => "examples/account/account.spec",
   "the README's order": onPage("README.md", "order.spec"),
-  "the first tutorial's lock": onPage("docs/tutorials/model.md", "lock.spec"),
-  "the proof tutorial's lock": onPage("docs/models/prove.md", "lock.spec"),
-  "the tutorials' booking": onPage("docs/code/compare.md", "models/booking.spec"),
+  "the tutorial's lock": onPage("docs/tutorials/model.md", "lock.spec"),
+  "the lock of the page on proofs": onPage("docs/models/prove.md", "lock.spec"),
+  "the booking of the page on protocols": onPage("docs/code/compare.md", "models/booking.spec"),
   Raft: () => "models/raft.spec",
 };
 

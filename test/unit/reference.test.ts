@@ -64,7 +64,7 @@ it("explains every rule and term", () => {
 });
 
 it.each([
-  ["counterexample", /^counterexample\n {4}A trace that violates/],
+  ["counterexample", /^## Reading a counterexample\n.*^counterexample\n {4}A trace that violates/ms],
   ["delays", /^explore --delays <\w+>\n {4}\w.*^ExploreOptions\.delays\?: number[^\n]*\n {4}\w/ms],
   ["faults.crash", /^ExploreOptions\.faults\.crash\?: number\n {4}A node loses/],
   ["knownFailures", /^System\.knownFailures/m],

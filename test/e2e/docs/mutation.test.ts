@@ -1,5 +1,5 @@
 /** Mutates the models that new users copy. None has a weak property, and each surviving edit is known to be harmless. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { disk } from "../../../src/host/host.ts";
@@ -40,21 +40,22 @@ const floods = [
   "Client.ask without `phase := Waiting`",
 ];
 
-/** The last version of each model on a page that is meant to hold. */
-const shownModels: ReadonlyMap<string, string> = new Map(
-  [
-    "README.md",
-    "docs/code/compare.md",
-    "examples/shop/payments/README.md",
-    ...readdirSync("docs/tutorials").map((name) => `docs/tutorials/${name}`),
-  ].flatMap((page) =>
-    readPage(readFileSync(page, "utf8")).blocks.flatMap((block) =>
-      block.kind === "spec" && !block.extendsOutput && (block.expect ?? "holds") === "holds"
-        ? [[`${block.file ?? `line ${block.line}`} of ${page}`, block.text] as const]
-        : [],
-    ),
+/** The models on a page that are meant to hold, with their names. */
+const modelsOn = (page: string) =>
+  readPage(readFileSync(page, "utf8")).blocks.flatMap((block) =>
+    block.kind === "spec" && !block.extendsOutput && (block.expect ?? "holds") === "holds"
+      ? [[`${block.file ?? `line ${block.line}`} of ${page}`, block.text] as const]
+      : [],
+  );
+
+/** The last version of each model. */
+const shownModels: ReadonlyMap<string, string> = new Map([
+  ...["README.md", "docs/tutorials/model.md", "docs/code/compare.md", "examples/shop/payments/README.md"].flatMap(
+    modelsOn,
   ),
-);
+  // The later models of this page each show one technique of proof.
+  ...modelsOn("docs/models/prove.md").slice(0, 1),
+]);
 
 async function expectSurvivors(model: string, survivors: readonly string[]): Promise<void> {
   const session = createSession();

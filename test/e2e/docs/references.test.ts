@@ -57,7 +57,7 @@ const exampleWorkflow = ".github/workflows/models.yml";
 /** A path that starts with one of these folders refers to this repository rather than to the reader's project. */
 const folders = new Set(
   [".", "src"].flatMap((folder) =>
-    readdirSync(folder).filter((name) => statSync(path.join(folder, name)).isDirectory()),
+    readdirSync(folder).filter((name) => name !== "node_modules" && statSync(path.join(folder, name)).isDirectory()),
   ),
 );
 
