@@ -65,6 +65,7 @@ it("explains every rule and term", () => {
 
 it.each([
   ["counterexample", /^## Reading a counterexample\n.*^counterexample\n {4}A trace that violates/ms],
+  ["prove", /^# Prove a model/],
   ["delays", /^explore --delays <\w+>\n {4}\w.*^ExploreOptions\.delays\?: number[^\n]*\n {4}\w/ms],
   ["faults.crash", /^ExploreOptions\.faults\.crash\?: number\n {4}A node loses/],
   ["knownFailures", /^System\.knownFailures/m],
