@@ -33,7 +33,7 @@ const searchOptions = {
   // The notes on releases and the generated reference rank below both.
   boostDocument: (id, term, { title, titles }) => {
     if (titles.length === 0) return title.toLowerCase().startsWith(`${term}: `) ? 6 : 1.5;
-    return /\/(?:upgrading|flags|rules|library-options|result-fields)\.html/.test(id) ? 0.5 : 1;
+    return /\/(?:upgrading|flags|rules|library-options|result-fields)\.html/.test(id) ? 0.2 : 1;
   },
 };
 
