@@ -2060,8 +2060,8 @@ export interface System<Instance = any> {
   unknown?(error: any): boolean;
   /**
    * Files that `--test-out` has saved, for bugs that are not fixed yet. They are found as the model is. Each test must still
-   * fail, and its last step is then avoided, with those arguments at that position. `everywhere` avoids its actions with
-   * all arguments at all positions instead, and so can hide another bug in them.
+   * fail, and its last step is then avoided, with those arguments at that position. For the races and killed starts of a
+   * file, `everywhere` avoids that overlap or kill with all arguments at all positions, and so can hide another such bug.
    */
   readonly knownFailures?: readonly (string | URL | {
     readonly file: string | URL;

@@ -8,7 +8,7 @@
  * 3. Only the answer is wrong, and the system shows the right change. The call is still made, but its answer is ignored.
  */
 import { culpritIn } from "./avoided-steps.ts";
-import { type Call, callText, isOverlap, membersOf } from "./calls.ts";
+import { type Call, callKey, callText, isOverlap, membersOf } from "./calls.ts";
 import type { FailedRun, RunStep } from "./driver.ts";
 import { showsView } from "./observation.ts";
 import type { Positions } from "./positions.ts";
@@ -16,33 +16,46 @@ import type { Positions } from "./positions.ts";
 /** Makes calls on a new system, and returns the run if it fails. */
 export type Repeat = (calls: readonly Call[], like: FailedRun) => Promise<FailedRun | undefined>;
 
-/** Returns what is left out from now on, such as `put(1) with remove(1)`. The run must have a step. */
-export async function avoid(run: FailedRun, positions: Positions, repeat: Repeat): Promise<string> {
-  const leaveOut = (step: RunStep): string => {
+/** What a check leaves out from now on. */
+export interface Avoided {
+  /** Such as `put(1) with remove(1)`. */
+  readonly text: string;
+  /** `position`: a plain call, so also the positions that only it leads to. `part`: one of the narrower things. */
+  readonly extent: "position" | "part" | "everywhere";
+}
+
+/** Whether a failure needs an overlap or a killed start. */
+export const needsTiming = ({ calls }: FailedRun): boolean =>
+  calls.some(({ call }) => isOverlap(call) || call.killedAt);
+
+/** The run must have a step. */
+export async function avoid(run: FailedRun, positions: Positions, repeat: Repeat): Promise<Avoided> {
+  const leaveOut = (step: RunStep, extent: Avoided["extent"]): Avoided => {
     positions.avoided.add(step);
-    return stepText(step.call, (call) => callText(call, positions.machine));
+    return { text: stepText(step.call, (call) => callText(call, positions.machine)), extent };
   };
-  const [last, culprit] = [run.calls.at(-1)!, culpritIn(run.calls)!];
-  if (isOverlap(culprit.call) || culprit.call.killedAt) return leaveOut(culprit);
+  if (needsTiming(run)) return leaveOut(culpritIn(run.calls)!, "part");
+  const [last, { cause }] = [run.calls.at(-1)!, run];
   const calls = run.calls.map(({ call }) => (call === last.call ? { ...call, skipsShows: false } : call));
   const detour = detourIn(run.calls, positions);
   if (detour) {
     const direct = await repeat(calls.toSpliced(detour.start, detour.length), run);
-    if (!direct) return leaveOut(run.calls[detour.end]!);
-    if (direct.calls[0]) return avoid(direct, positions, repeat);
+    if (!direct) return leaveOut(run.calls[detour.end]!, "part");
+    // A failure at an earlier step is another bug, which must stay.
+    if (direct.calls.length === calls.length - detour.length) return avoid(direct, positions, repeat);
   }
-  const { cause } = run;
   const [outcome, other] = cause.kind === "difference" && !cause.ends && !cause.observation.view ? cause.expected : [];
-  if (!outcome || other || showsView(last.from.view, outcome)) return leaveOut(last);
+  if (!outcome || other || showsView(last.from.view, outcome)) return leaveOut(last, "position");
   positions.avoided.add(last, { onlyAnswer: true });
-  return (await repeat(calls, run)) ? leaveOut(last) : `the answer of ${callText(last.call, positions.machine)}`;
+  if (await repeat(calls, run)) return leaveOut(last, "position");
+  return { text: `the answer of ${callText(last.call, positions.machine)}`, extent: "part" };
 }
 
-/** Avoids the actions of a failure with all arguments at all positions, and returns their names. */
-export function avoidEverywhere(run: FailedRun, positions: Positions): string {
+/** Avoids the actions of a failure with all arguments at all positions. */
+export function avoidEverywhere(run: FailedRun, positions: Positions): Avoided {
   const culprit = culpritIn(run.calls)!;
   positions.avoided.add(culprit, { everywhere: true });
-  return stepText(culprit.call, ({ handled }) => handled.action.name);
+  return { text: stepText(culprit.call, ({ handled }) => handled.action.name), extent: "everywhere" };
 }
 
 export const stepText = (step: Call, textOf: (call: Call) => string): string =>
@@ -50,10 +63,16 @@ export const stepText = (step: Call, textOf: (call: Call) => string): string =>
     .map((call) => `${call.killedAt ? "a killed " : ""}${textOf(call)}`)
     .join(" with ");
 
-/** Finds the latest step `end` whose position is also reached without `length` steps from `start` on. */
+/**
+ * Finds the latest step `end` whose position is also reached without `length` steps from `start` on. A step that repeats
+ * an earlier one does not count, since the run itself has needed that.
+ */
 function detourIn(steps: readonly RunStep[], positions: Positions) {
+  const keys = steps.map(
+    ({ from, call }) => `${from.key} ${membersOf(call).map((one) => callKey(one, positions.machine))}`,
+  );
   for (let end = steps.length - 2; end >= 0; end--)
-    for (let start = 0; start <= end; start++) {
+    for (let start = 0; start <= end && keys.indexOf(keys[end]!) === end; start++) {
       const [{ from }, { key }] = [steps[start]!, steps[end + 1]!.from];
       if (from.key === key) return { start, end, length: end - start + 1 };
       const move = from.key !== steps[end]!.from.key && positions.move(from, steps[end]!.call);

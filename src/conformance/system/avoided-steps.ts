@@ -5,7 +5,7 @@
  */
 import type { State } from "../../checker/interpreter/index.ts";
 import { type Call, callKey, isOverlap, membersOf } from "./calls.ts";
-import { type Candidate, statesBefore, type Transitions } from "./transitions.ts";
+import { type Candidate, type Effect, statesBefore, type Transitions } from "./transitions.ts";
 
 interface Entry {
   readonly calls: readonly Call[];
@@ -15,7 +15,7 @@ interface Entry {
   readonly states: ReadonlySet<string> | undefined;
   /** For one action in all states: whether its enabled calls are meant, or else its disabled ones. */
   readonly isEnabled: boolean;
-  /** Whether the call may be made alone, if its answer is ignored. */
+  /** Whether the call may be made, if its answer is ignored. */
   readonly onlyAnswer: boolean;
 }
 
@@ -72,6 +72,21 @@ export class AvoidedSteps {
       );
     });
     return matching[0] && (matching.every(({ onlyAnswer }) => onlyAnswer) ? "answer" : "all");
+  }
+
+  /** Marks the effects of an order whose answers are known to be wrong. */
+  withIgnoredAnswers(end: Candidate): Candidate {
+    const { machine } = this.#transitions;
+    const isKnown = ({ call }: Effect, at: number): boolean =>
+      this.#entries.some(
+        ({ onlyAnswer, calls, states }) =>
+          onlyAnswer &&
+          callKey(calls[0]!, machine) === callKey(call, machine) &&
+          statesBefore(end, at).some((state) => states!.has(this.#keyOf(state))),
+      );
+    return end.effects.some(isKnown)
+      ? { ...end, effects: end.effects.map((one, at) => (isKnown(one, at) ? { ...one, ignoresAnswer: true } : one)) }
+      : end;
   }
 
   #keyOf(state: State): string {

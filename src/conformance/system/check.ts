@@ -115,7 +115,7 @@ class SystemCheck {
   readonly #input: SystemCheckInput;
   readonly #driver: Driver;
   readonly #calls: Calls;
-  readonly #tally: Tally;
+  #tally: Tally;
   readonly #overlaps: Overlaps;
   readonly #points: FaultPoints;
   readonly #replays: Replays;
@@ -189,6 +189,8 @@ class SystemCheck {
     const { results, unexpected } = await avoidKnownFailures(knownFailures, this.#replays, positions, repeat);
     this.#known = results;
     if (method.kind === "replay" && results[0] && !unexpected) return undefined;
+    // What the known failures have called says nothing about the rest of the system.
+    if (results[0] && !unexpected) this.#tally = new Tally(positions.transitions);
     for (let ending = unexpected ?? (await this.#search()); ; ending = await this.#search()) {
       if (!ending || "kind" in ending) return ending;
       const shrunk = await this.#report(ending);

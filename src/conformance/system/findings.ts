@@ -2,7 +2,7 @@
  * Collects the failures of a check that continues. Two are *alike* if one action throws the same error, or if the same
  * actions differ in the same variables by the same line of the model. The later one is then a *repeat*, which gets one line.
  */
-import { avoid, avoidEverywhere, type Repeat, stepText } from "./avoidance.ts";
+import { avoid, avoidEverywhere, needsTiming, type Repeat, stepText } from "./avoidance.ts";
 import { culpritIn } from "./avoided-steps.ts";
 import { callText, membersOf } from "./calls.ts";
 import type { FailedRun } from "./driver.ts";
@@ -76,20 +76,20 @@ export class Findings {
 
   /** Avoids the failure that was added last. Returns false if the check cannot go on. */
   async avoid({ run, isFinished }: ShrunkRun, repeat: Repeat): Promise<boolean> {
-    const culprit = culpritIn(run.calls);
-    if (!culprit) return this.endWith("every run begins with this");
+    if (!run.calls[0]) return this.endWith("every run begins with this");
     if (run.stopError ?? run.runningCall) return this.endWith("this run has not ended cleanly");
     if (this.#count >= maxFailures) return this.endWith(`${maxFailures} runs have failed`);
     // A long run may have overlaps and detours that its failure does not need.
     if (isFinished) await avoid(run, this.#positions, repeat);
     else this.#positions.avoided.add(run.calls.at(-1)!);
     const { members, notes } = this.#latest!;
-    const isRace = culprit.call.partners ?? culprit.call.killedAt;
+    const isRace = needsTiming(run);
     if (members.length < maxAlike[isRace ? "races" : "calls"]) return true;
-    const names = avoidEverywhere(run, this.#positions);
+    const { text } = avoidEverywhere(run, this.#positions);
+    const advice = isRace ? "; to do the same for a known failure, list it as `{ file, everywhere: true }`" : "";
     notes.push({
       label: "note",
-      text: `after ${members.length} such failures, ${names} was avoided everywhere; to do the same for a known failure, list it as \`{ file, everywhere: true }\``,
+      text: `after ${members.length} such failures, ${text} was avoided everywhere${advice}`,
     });
     return true;
   }

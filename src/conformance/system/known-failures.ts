@@ -1,5 +1,5 @@
 /** Replays the saved tests that a definition lists as known failures, and avoids what still fails in them. */
-import { avoid, avoidEverywhere, type Repeat } from "./avoidance.ts";
+import { type Avoided, avoid, avoidEverywhere, needsTiming, type Repeat } from "./avoidance.ts";
 import type { FailedRun } from "./driver.ts";
 import type { Positions } from "./positions.ts";
 import type { Replays } from "./replays.ts";
@@ -8,15 +8,14 @@ export interface KnownFailure {
   readonly file: string;
   readonly title: string;
   readonly calls: readonly string[];
-  /** Whether to avoid its actions with all arguments at all positions. */
+  /** Whether to avoid its overlap or its killed start with all arguments at all positions. */
   readonly everywhere: boolean;
 }
 
 export interface KnownResult extends KnownFailure {
   /** `stale`: the model does not allow its calls. */
   readonly result: "fails" | "passes" | "stale";
-  /** The steps that the check leaves out for it, such as `put(1) with remove(1)`. */
-  readonly avoided: readonly string[];
+  readonly avoided: readonly Avoided[];
 }
 
 /** `unexpected` is a run that has failed before the last step of its test, at a step that no other test explains. */
@@ -36,9 +35,9 @@ export async function avoidKnownFailures(
     });
   const results: KnownResult[] = [];
   for (const { test, failures, stale } of replayed) {
-    const avoided: string[] = [];
+    const avoided: Avoided[] = [];
     for (const { run } of failures.filter(({ isAtEnd }) => isAtEnd))
-      if (test.everywhere) avoided.push(avoidEverywhere(run, positions));
+      if (test.everywhere && needsTiming(run)) avoided.push(avoidEverywhere(run, positions));
       else if (isUnexplained(run)) avoided.push(await avoid(run, positions, repeat));
     results.push({ ...test, avoided, result: failures[0] ? "fails" : stale === undefined ? "passes" : "stale" });
   }

@@ -96,9 +96,9 @@ export const orderIn = ({ effects }: Candidate, made: readonly MadeCall[]): read
 
 /** Returns the first call that answered otherwise than it does in a candidate. */
 export function wrongAnswerIn({ effects }: Candidate, made: readonly MadeCall[]) {
-  for (const { call, answer: expected } of effects) {
+  for (const { call, answer: expected, ignoresAnswer } of effects) {
     const one = made.find((other) => other.call === call);
-    if (one && !one.isUnknown && !agrees(one.answer, expected)) return { made: one, expected };
+    if (one && !one.isUnknown && !ignoresAnswer && !agrees(one.answer, expected)) return { made: one, expected };
   }
   return undefined;
 }

@@ -123,9 +123,8 @@ export class Positions {
     if (isKilled && !ends().every(this.#mayBeKilled)) return { cut: undefined };
     const avoided = this.avoided.partOf(position.candidates, call, ends);
     if (!avoided) return whole;
-    return avoided === "answer" && isAlone && whole.outcomes.length === 1
-      ? { ...whole, ignoresAnswer: true }
-      : { cut: undefined };
+    const isClear = !isAlone || whole.outcomes.length === 1;
+    return avoided === "answer" && isClear ? { ...whole, ignoresAnswer: true } : { cut: undefined };
   }
 
   readonly #mayBeKilled = (end: Candidate): boolean =>

@@ -42,6 +42,8 @@ export interface Effect {
   readonly answer: Value | undefined;
   /** Set if the call's process was down or paused, so that the model itself would not have taken the step. */
   readonly isForced?: true;
+  /** Set if the system is known to give a wrong answer here. */
+  readonly ignoresAnswer?: true;
 }
 
 /** A model state, and how the last calls led to it. */

@@ -120,6 +120,9 @@ export class ServerRunner implements OwnedServer {
       };
     });
     for (const { events } of servers) events.on("fault", onFault);
+    // A call may start just after the fault. It may then wait for a restart, but not for a server that stays away.
+    const isAway = (): boolean => servers.every(({ state }) => state === "paused" || state === "down");
+    if (fault) sleep(replyMilliseconds, call).then(() => isAway() && onFault("not ready"), Object);
     try {
       return await Promise.race([call, blocked.then(() => Promise.reject(new BrokenCall(`the server was ${fault}`)))]);
     } catch (error) {

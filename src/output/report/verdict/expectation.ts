@@ -66,6 +66,8 @@ function doubtOf({ verdict, warnings, runs, unfinished }: JobResult): string | u
     isAboutUnusedPart(one) && modelWarningRules[one.rule]?.needs === "search";
   const warning = warnings.find((one) => !one.acceptance && (severityOf(one) === "warning" || isUntested(one)));
   if (warning) return warning.gist ?? warning.message;
+  // A violation ends the search for unused parts, and a deadlock may be all that keeps the model from its bug.
+  if (verdict.findings.some(({ kind }) => kind === "deadlock")) return "the model deadlocks";
   const undecided = runs.find(({ isCut }) => isCut);
   if (undecided) return `run ${undecided.run.name} is inconclusive`;
   return verdictKind(verdict) === "inconclusive" || unfinished.length > 0 ? "the check is incomplete" : undefined;

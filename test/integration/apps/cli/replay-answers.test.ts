@@ -244,6 +244,12 @@ ${rest}`);
     expect(await check(model("when n < K", rest))).toMatch(/^✓ invariant Small now holds/);
   });
 
+  it("is left open if the model deadlocks instead", async () => {
+    const text =
+      "model M\nstate n: 0..3 = 0\naction up when False { n += 1 }\ninvariant Small: n < 2\ncheck default {} expect violates Small";
+    expect(await check(text)).toMatch(/^\? invariant Small is not violated, but the model deadlocks/);
+  });
+
   it.each(["", " -c bug"])("is left open if the action never runs%s", async (flags) => {
     const text = model("when n > 0", "action stay { n := 0 }\ncheck bug { K = 2 } expect violates Small");
     expect(await check(text, flags)).toMatch(/^\? invariant Small is not violated, but up never runs/);

@@ -155,6 +155,59 @@ describe("a known failure", () => {
     ).rejects.toThrow("after clear");
   });
 
+  it("avoids the step that does the damage, and not one that repeats after it", async () => {
+    const actions = {
+      add: (s) => (s.isDamaged && s.n === 1 ? 0 : add(s)),
+      clear: (s) => Object.assign(s, { isDamaged: s.isDamaged || s.n === 1, n: 0 }),
+    };
+    const knownFailures = [saved(["add {}", "clear {}", "add {}", "add {}"])];
+    const { system, notChecked } = await lockstep(
+      definitionOf(counting, counter(actions, { answers: ["size"], knownFailures })),
+    );
+    expect([system.tours.positions, notChecked[0].name]).toEqual([3, "clear"]);
+  });
+
+  it("does not adopt another bug that shows without its detour", async () => {
+    const system = cell(
+      (n, to) => isOneToTwo(n, to),
+      { knownFailures: [saved(["clear {}", ...oneToTwo])] },
+      (s) => Object.assign(s, { n: 0, isCleared: true }),
+    );
+    const set = (s, args) =>
+      s.isCleared || args.next !== 1 || s.n > 0 ? system.actions.set(s, args) : Promise.reject(new Error("new"));
+    await expect(lockstep(definitionOf(model, { ...system, actions: { ...system.actions, set } }))).rejects.toThrow(
+      "Error: new",
+    );
+  });
+
+  it.each([false, true])("with a wrong answer still overlaps that call, whose race is %s", async (isRacy) => {
+    async function slowAdd(s) {
+      const { n } = s;
+      await null;
+      if (isRacy && n === 1) s.n = n;
+      return [0, 1, 7][add(s)];
+    }
+    const others = {
+      answers: ["size"],
+      knownFailures: [saved(["add {}", "add {}"])],
+      randomCalls: 300,
+      overlap: ["add"],
+    };
+    const check = lockstep(definitionOf(counting, counter({ add: slowAdd }, others)));
+    if (isRacy) await expect(check).rejects.toThrow("no order of add and add");
+    else expect((await check).system.overlaps.total).toBeGreaterThan(20);
+  });
+
+  it("is avoided everywhere only if it is a race", async () => {
+    const entry = { file: saved(oneToTwo), everywhere: true };
+    await expect(lockstep(withKnown((n, to) => isOneToTwo(n, to) || to === 3, entry))).rejects.toThrow("after set(3)");
+  });
+
+  it("leaves the check undecided if nothing else can be called", async () => {
+    const definition = withKnown(() => true, ...[1, 2, 3].map((next) => saved([`set {"next":${next}}`])));
+    await expect(lockstep(definition)).rejects.toThrow("inconclusive");
+  });
+
   it("does not excuse a failure at an earlier step", async () => {
     await expect(lockstep(withKnown((n, to) => n === 0 && to === 1, saved(oneToTwo)))).rejects.toThrow("after set(1)");
   });

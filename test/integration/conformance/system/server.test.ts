@@ -237,6 +237,11 @@ it("ends a daemon that has overwritten its environment", async () => {
   expect(isAlive(readFileSync(`${file}2`, "utf8").trim())).toBe(false);
 });
 
+it("gives an unknown outcome to a call that starts just after a pause", async () => {
+  const { system } = await replayed(registerWith({ model: register("", "pause") }), put1, "s.pause {}", `+0ms ${put2}`);
+  expect(system.unknown).toMatchObject({ calls: 1 });
+});
+
 it("gives a call that a pause blocks an unknown outcome", async () => {
   const { system } = await replayed(registerWith({ model: register("", "pause") }), put1, put2, "+write1 s.pause {}");
   expect(system.unknown).toMatchObject({ calls: 1 });

@@ -19,11 +19,11 @@ function outcomeOf({ result, file, title }: KnownResult): CheckOutcome {
     : { verdict: "undecided", reason: `the model no longer allows the calls of ${subject}; save the test again` };
 }
 
-const avoidedBy = ({ avoided, everywhere, file }: KnownResult): readonly Omission[] =>
-  avoided.map((step) => [
-    step,
-    `avoided ${everywhere ? "everywhere for" : "at the position of"} a known failure in ${file}, and so is any position that only this leads to`,
-  ]);
+const avoidedBy = ({ avoided, file }: KnownResult): readonly Omission[] =>
+  avoided.map(({ text, extent }) => {
+    const reason = `avoided ${extent === "everywhere" ? extent : "at one position"} for a known failure in ${file}`;
+    return [text, extent === "position" ? `${reason}, with any position that only this leads to` : reason];
+  });
 
 /** The headline of a check that has found no difference, but in which a known failure passes. */
 export function fixedVerdict(known: readonly KnownResult[]): string | undefined {
