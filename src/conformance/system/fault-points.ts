@@ -71,8 +71,11 @@ export class FaultPoints {
       const partner = { ...one, call: withKills(one.call) };
       if (one.delay === "after" || keeps(one.delay)) return partner;
       const previous = all[at - 1]?.call ?? call;
-      const point = typeof one.delay === "object" && this.#drawPoint(previous, one.call, random);
-      return { ...partner, delay: point || drawDelay(this.#handlers.durationOf(previous), random) };
+      if (typeof one.delay === "number")
+        return { ...partner, delay: drawDelay(this.#handlers.durationOf(previous), random) };
+      // The operations of an action are not counted until it is called alone.
+      const nearby = { ...one.delay, number: random.between(1, 2 * one.delay.number + 2) };
+      return { ...partner, delay: this.#drawPoint(previous, one.call, random) ?? nearby };
     });
     return partners ? { ...withKills(call), partners } : withKills(call);
   }

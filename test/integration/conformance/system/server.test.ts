@@ -60,6 +60,14 @@ describe("a kill before a write", () => {
     expect(text).toMatch(/its server waits before write value.*the server was killed.*value: 1 → 0/);
   });
 
+  it("is moved by a saved test, if a wrong fix has moved the write", { tags: "slow" }, async () => {
+    const boot = 'if (!fs.existsSync(file)) fs.writeFileSync(file, "0")';
+    const write =
+      'fs.promises.writeFile(file + 2, text).then(() => fs.promises.writeFile(file, "1")).then(() => fs.promises.writeFile(file, text))';
+    const replay = [put2, `+write2 ${restart}`, "50 times"];
+    expect((await rejectionOf(lockstep(registerWith({ boot, write }), {}, { replay }))).text).toContain("value: 0 → 1");
+  });
+
   it("passes a write that is renamed into place", async () => {
     const write = "fs.promises.writeFile(file + 2, text).then(() => fs.promises.rename(file + 2, file))";
     const calls = [put1, put2, `+write2 ${restart}`, put2, `+write3 ${restart}`];
