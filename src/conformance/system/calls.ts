@@ -17,7 +17,7 @@ export interface Call {
   readonly partners?: readonly Partner[];
   /** Whether to leave out `shows` afterwards, unless only that can tell which outcome the system has chosen. */
   readonly skipsShows?: boolean;
-  /** For a restart: each start that is killed before the one that may finish, at a write or after so many milliseconds. */
+  /** For a restart: each start that is killed before the one that may finish, at a write or after a time in milliseconds. */
   readonly killedAt?: readonly (FilePoint | number)[] | undefined;
 }
 

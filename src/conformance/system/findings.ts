@@ -27,7 +27,7 @@ interface Group {
 }
 
 /**
- * After so many failures that are alike, their actions are avoided everywhere. Races get fewer, since each takes long to
+ * After this number of failures that are alike, their actions are avoided everywhere. Races get fewer, since each takes long to
  * shrink, and a list of their positions could never be complete.
  */
 const maxAlike = { calls: 50, races: 4 };

@@ -156,7 +156,7 @@ export class Handlers {
     if (isMeasured) this.#measure(call, this.#guard.now() - started);
   }
 
-  /** The counts are those of so many calls of one action. */
+  /** `counts` is the total of `calls` calls of one action. */
   #count({ handled }: Call, counts: OperationCounts, calls: number): void {
     const most = (kind: keyof OperationCounts): number =>
       Math.max(this.operationsOf(handled)[kind], Math.ceil(counts[kind] / calls));

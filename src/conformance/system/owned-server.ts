@@ -40,6 +40,6 @@ export interface OwnedServer {
   countOperations(self: string | undefined): () => OperationCounts;
   /** Holds one file operation. The count starts now. */
   hold(self: string | undefined, point: FilePoint): Hold;
-  /** Kills the server, starts it, and kills it again at that point or after so many milliseconds. Says when that was. */
+  /** Kills the server, starts it, and kills it again at that point or after that time in milliseconds. Says when that was. */
   killDuringStart(self: string | undefined, moment: FilePoint | number): Promise<string>;
 }
