@@ -46,7 +46,10 @@ export function timerOmissions({ stages, enabled, facts }: System): OmissionSite
     enabled.unfiredTimers.values(),
     (timer): OmissionSite => ({ kind: "unrefTimer", owner: timer.node.name, ...siteOfTimer(timer) }),
   );
-  for (const timeout of facts.timeouts.untested) unfired.push({ kind: "timeout", owner: "", ...siteOfTimer(timeout) });
+  // A timer that never fires is named once.
+  const named = new Set(Array.from(enabled.unfiredTimers.values(), (timer) => JSON.stringify(siteOfTimer(timer))));
+  for (const site of Array.from(facts.timeouts.untested, siteOfTimer))
+    if (!named.has(JSON.stringify(site))) unfired.push({ kind: "timeout", owner: "", ...site });
   if (!stages) return unfired;
   const { leftTimers, timerPaths } = stages.housekeeping;
   return [

@@ -6,6 +6,7 @@
  * `writeFile` consists of its real steps.
  */
 import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { setTimeout } from "node:timers";
 import { type HoldOrder, type LogEntry, logFile, orderLength, ordersFile } from "./operation-files.ts";
@@ -14,7 +15,9 @@ import { serverVariable } from "./process-tree.ts";
 type Native = (...args: unknown[]) => unknown;
 type Binding = Record<string, Native> & { readonly kUsePromises: unknown };
 /** The last argument of an operation with a callback. */
-type Request = { oncomplete(error: unknown, result?: unknown): void };
+type Request = { oncomplete(...results: unknown[]): void };
+type Job = { run(path: string): unknown; ondone(...results: unknown[]): void };
+type WriteOptions = Exclude<fs.WriteFileOptions, string | null>;
 
 /** The functions of the binding, by the name that a trace gives them. */
 const writes = {
@@ -29,7 +32,7 @@ const writes = {
 };
 const others = {
   open: ["open", "openFileHandle"],
-  read: ["read", "readBuffers", "readFileUtf8", "readdir", "readlink"],
+  read: ["read", "readBuffers", "readFileUtf8", "readdir", "readdirRecursive", "readlink"],
   stat: ["stat", "lstat", "access", "existsSync"],
   sync: ["fsync", "fdatasync"],
 };
@@ -137,6 +140,45 @@ function wrap(operation: string, native: Native): Native {
   };
 }
 
+/** A newer Node opens, writes and closes a file in one native job, although a kill can fall between these steps. */
+function splitWriteJobs(): void {
+  const { writeFile, open, close } = fs;
+  const inSteps = (
+    path: fs.PathLike,
+    data: string | NodeJS.ArrayBufferView,
+    options: WriteOptions,
+    done: fs.NoParamCallback,
+  ): void =>
+    open(path, options.flag || "w", options.mode, (error, file) =>
+      error ? done(error) : writeFile(file, data, options, (failure) => close(file, (other) => done(failure ?? other))),
+    );
+  // The promises look up the class at each call.
+  Reflect.set(binding, "WriteFileJob", function (this: Job, path: string, flag: string, mode: number, data: Buffer) {
+    this.run = () => inSteps(path, data, { flag, mode }, (error) => this.ondone(error));
+  });
+  const split: Native = (...args) => {
+    const [path, data, given, done] = args[3] === undefined ? [args[0], args[1], undefined, args[2]] : args;
+    const isPlain = typeof path !== "number" && (typeof data === "string" || ArrayBuffer.isView(data));
+    const options = (typeof given === "string" ? { encoding: given } : { ...(given as object) }) as WriteOptions;
+    return isPlain && typeof done === "function" && !options.signal?.aborted
+      ? inSteps(path as string, data as string, options, done as fs.NoParamCallback)
+      : (writeFile as Native)(...args);
+  };
+  fs.writeFile = split as typeof writeFile;
+  syncBuiltinESMExports();
+}
+
+/** It also reads a file in one job. That counts as one operation. */
+function wrapReadJobs({ prototype }: { readonly prototype: Job }): void {
+  const { run } = prototype;
+  prototype.run = function (path) {
+    const { ondone } = this;
+    const request: Request = { oncomplete: (...results) => ondone.apply(this, results) };
+    this.ondone = (...results) => request.oncomplete(...results);
+    return wrap("read", () => run.call(this, path))(path, request);
+  };
+}
+
 function install(): void {
   const { noDeprecation } = process;
   // With `--pending-deprecation`, it would warn or throw. With `--no-deprecation`, the property is read-only.
@@ -146,6 +188,8 @@ function install(): void {
   [orders, log] = [fs.openSync(join(home, ordersFile), "r"), fs.openSync(join(home, logFile), "a")];
   for (const [operation, names] of Object.entries({ ...writes, ...others }))
     for (const name of names) if (binding[name]) binding[name] = wrap(operation, binding[name]);
+  if (binding.WriteFileJob) splitWriteJobs();
+  if (binding.ReadFileJob) wrapReadJobs(binding.ReadFileJob);
   // This shortcut truncates and writes a file in one call, but a kill can fall between the two.
   binding.writeFileUtf8 = (file, text, flag, mode) =>
     writeFileSync(file as string, Buffer.from(text as string), { flag: flag as string, mode: mode as number });

@@ -39,7 +39,7 @@ console.log(Object.keys(imported).join(), check === imported.check, check === re
   );
   const shown = execFileSync(process.execPath, [file], { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
   expect(shown).toBe(
-    "asyncProcess,check,conform,effectsOf,explore,isSame,load,lockstep,pageOf,persistentMap,postgres,program,prove,redis,rules,simulate true true holds\n",
+    "asyncProcess,check,conform,effectsOf,explore,isSame,load,lockstep,pageOf,persistentMap,postgres,program,prove,redis,rules,server,simulate true true holds\n",
   );
 });
 

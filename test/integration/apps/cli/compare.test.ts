@@ -74,7 +74,7 @@ it("saves the counterexample as a test with the same settings", async () => {
   expect([exit, text.split("\n").at(-2)]).toEqual([12, `  test saved to ${saved}`]);
   const test = new TextDecoder().decode(disk.read(saved) as Uint8Array);
   expect(test.slice(test.indexOf("import"))).toBe(`import { lockstep } from "lockstep";
-import { test } from "vitest";
+import { test } from "node:test";
 import definition from "./forgetful.mjs";
 
 test("the code takes a step that the model does not allow", () =>

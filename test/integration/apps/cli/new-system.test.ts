@@ -113,5 +113,5 @@ it("lists the handlers and variables under the names that the check expects", as
 });
 
 it("explains `system` with its page", async () => {
-  expect(await run("explain", "system")).toEqual(ending(0, "# How do I connect a class or a server to a model?"));
+  expect(await run("explain", "system")).toEqual(ending(0, "# Check a class or a server"));
 });

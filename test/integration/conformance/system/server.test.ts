@@ -127,6 +127,17 @@ it("stalls a file operation while another call runs", async () => {
   expect((await again("none")).system.server).toMatchObject({ stalls: 1 });
 });
 
+it.each(["fs.promises.readFile(file)", "new Promise((done) => fs.readFile(file, done))"])("stalls %s", async (read) => {
+  const boot = 'fs.writeFileSync(file, "0")';
+  const write = `${read}.then(() => fs.writeFileSync(file, text))`;
+  const { system } = await replayed(registerWith({ boot, write }), put1, `+after1 ${put2}`, put1, `+before1 ${put2}`);
+  expect(system.server).toMatchObject({ stalls: 2 });
+  const { text } = await rejectionOf(
+    replayed(registerWith({ boot, write: `${read}.then(Object)` }), put1, `+after1 ${put2}`),
+  );
+  expect(text).toMatch(/its server waits after (?:open|read) value/);
+});
+
 describe("with default settings", { tags: "slow" }, () => {
   it.each([
     ["a kill during loading", storeWith("loading"), /a start is killed/],
