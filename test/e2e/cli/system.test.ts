@@ -83,7 +83,8 @@ it.each([
 ])("reports the handler %s", { tags: ["slow", "clock"] }, async (put, words) => {
   const { status, stdout, stderr } = (await shelf(put)).node(`${cli} compare changed.mjs --json`, "1");
   expect([status, JSON.parse(stdout).checks[0].reason]).toEqual([12, expect.stringContaining(words)]);
-  expect(stderr).toMatch(/^(stopped\n)+$/);
+  // A slow failure is also printed before it is shrunk.
+  expect(stderr.replace(/^(?:✗| ) .*\n/gm, "")).toMatch(/^(stopped\n)+$/);
 });
 
 it("does not pass a call that hangs until the time limit", { tags: "clock" }, async () => {

@@ -62,6 +62,8 @@ export const clash: SystemSystemOf<number> = { start: () => 1, actions: { go: (_
 `;
 
 const right: readonly (readonly [from: string, to: string])[] = [
+  // `server` may supply it.
+  ["restart() {},", ""],
   [', "answer">', ">"],
   ["tick() {},", "tick() {}, close() {}, pause: (_, { self }) => self, resume() {},"],
   ['"Worker.reset"', "reset"],
@@ -87,7 +89,6 @@ const wrong: readonly (readonly [from: string, to: string, says: string])[] = [
   ['["unlock"]', '["open"]', '"open"'],
   ["tick() {},", "", "'tick' is missing"],
   ["tick() {},", "tick() {}, tock() {},", "'tock'"],
-  ["restart() {},", "", "restart"],
   ['"Boss.reset": (_, args) => args.class === true,', "", "reset"],
   ['held: held.get("w1")', "held: 1", "'number'"],
   ["shows: (held) => ({", "shows: async (held) => ({ open: 1,", "'number'"],
