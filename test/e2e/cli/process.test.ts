@@ -50,7 +50,7 @@ const cpuSecondsOf = (pid) =>
 test("the entry point is an executable script", () => {
   expect(readFileSync(program, "utf8")).toMatch(/^#!\/usr\/bin\/env node\n/);
   const { status, stdout } = run(["--version"]);
-  expect([status, stdout]).toEqual([0, "0.7.0\n"]);
+  expect([status, stdout]).toEqual([0, "0.8.0\n"]);
 });
 
 test("checks a model, also with Windows line endings", () => {

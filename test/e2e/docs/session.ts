@@ -26,7 +26,7 @@ export function createSession(columns = 80): Session {
       let output = "";
       const host: Host = {
         command,
-        version: "0.7.0",
+        version: "0.8.0",
         environment: {},
         output: {
           write: (written) => {
