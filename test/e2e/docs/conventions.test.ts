@@ -6,7 +6,7 @@ import { releases } from "../../compat/releases.ts";
 import { documentation } from "./documentation.ts";
 
 const pages = documentation();
-const upgradePage = "docs/migration/upgrading.md";
+const formatsPage = "docs/reference/formats.md";
 const pagesWith = (pattern: RegExp) => pages.filter((page) => pattern.test(readFileSync(page, "utf8")));
 const commands = ["check", ...subcommands.keys()];
 
@@ -15,9 +15,9 @@ it.each(commands)("has a page or a topic named after `%s`", (name) => {
   expect([...named, ...pagesWith(new RegExp(`^<!-- topic: ${name} -->`, "m"))]).not.toEqual([]);
 });
 
-it.each(releases)("names the commit %s only once, in a table of the upgrade page", (commit) => {
-  expect(pagesWith(new RegExp(commit))).toEqual([upgradePage]);
-  const lines = readFileSync(upgradePage, "utf8").split("\n");
+it.each(releases)("names the commit %s only once, in a table of the page on formats", (commit) => {
+  expect(pagesWith(new RegExp(commit))).toEqual([formatsPage]);
+  const lines = readFileSync(formatsPage, "utf8").split("\n");
   expect(lines.filter((line) => line.includes(commit))).toEqual([expect.stringMatching(/^\| \d+\.\d+\.\d+/)]);
 });
 
