@@ -19,7 +19,8 @@ export const glossary: Readonly<Record<string, string>> = {
   step: "One execution of an action, a message handler or a fault.",
   "union type": "A type whose values are one of several cases: `Follower | Candidate | Leader`.",
   variant: "A model defined by changes to another: `model B from A`.",
-  component: "A model that another one includes: `include M as X`.",
+  component:
+    "A model that another one includes: `include M as X`. `lockstep explain components` shows how to check a system of several.",
   // Checking
   behaviour: 'An infinite sequence of states that the model allows. A "trace" is a finite sequence of steps.',
   candidate:

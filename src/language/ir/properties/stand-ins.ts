@@ -115,8 +115,12 @@ export function checkStandIns(
   model: Model,
   lowerAlone: LowerAlone,
 ): void {
-  for (const node of unit.declarations) {
-    if (node.kind !== "include") continue;
+  const includes = unit.declarations.filter((node) => node.kind === "include");
+  const isInStandIn = (kind: ProcessKind): boolean =>
+    includes.some(
+      (node) => kind.name.startsWith(`${node.name.text}.`) && implementationsOf(program, node.model.text).length > 0,
+    );
+  for (const node of includes) {
     const specification = program.models.get(node.model.text);
     const implementations = implementationsOf(program, node.model.text);
     const alone = specification && implementations[0] && loweredSpecification(specification, lowerAlone);
@@ -136,7 +140,7 @@ export function checkStandIns(
     const checks = [
       () => checkReplaced(standIn, program, specification, lowerAlone),
       () => checkUnedited(standIn, unit, model),
-      () => checkFaults(standIn, model),
+      () => checkFaults(standIn, model, isInStandIn),
       () => checkMessages(standIn, names),
       () => checkClocks(standIn, model),
       () => checkCommonParts(standIn, program, unit, model),
@@ -194,14 +198,18 @@ function checkUnedited({ node, alone, replaced, report }: StandIn, { declaration
     );
 }
 
-function checkFaults({ node, hasProcess, report }: StandIn, { faults, processes }: Model): void {
+function checkFaults(
+  { node, hasProcess, report }: StandIn,
+  { faults, processes }: Model,
+  isInStandIn: (kind: ProcessKind) => boolean,
+): void {
   for (const { kind, of, members, span } of faults) {
     const affected = processes.filter(
       (one) => of.includes(one.name) && (!members || one.members.some((member) => members.includes(member))),
     );
     const inside = affected.find(hasProcess);
     if (!inside) continue;
-    const others = affected.filter((one) => !hasProcess(one)).map(({ name }) => name);
+    const others = affected.filter((one) => !isInStandIn(one)).map(({ name }) => name);
     const remedy = others.length > 0 ? `write \`of: {${others.join(", ")}}\`` : "remove it";
     report(
       span,

@@ -548,3 +548,30 @@ describe("errors", () =>
       ] as const
     ).map(([text, ...parts]): Row => [parts[0], text, "", 150, ...parts]),
   ));
+
+describe("a message on a set without a handler", () => {
+  const service = `model Service
+    message Ask from Client to Server
+    message Answer from Server to Client
+    network set
+    process Client as client { action ask { send Ask to server } on Answer { } }
+    process Server as server { on Ask { reply Answer } }
+    terminal when True`;
+  const check = (text) => run(`${service}\n${text}\nterminal when True`, "--model M");
+
+  it("is refused between separate components, which would never communicate", async () => {
+    const { code, text } = await check(
+      "model M include Service as A with { Server = B.Server } include Service as B with { Client = A.Client }",
+    );
+    expect([code, text]).toEqual([150, expect.stringContaining("A.Ask is sent to B.Server, which has no handler")]);
+    expect(text).toContain("components do not share messages");
+  });
+
+  it("is allowed for the includer, also if that is a component itself", async () => {
+    const { code } = await check(`model Inner
+      include Service as S with { Client = App }
+      process App as app { action ask { send S.Ask to S.server } }
+      model M include Inner as I`);
+    expect(code).toBe(0);
+  });
+});

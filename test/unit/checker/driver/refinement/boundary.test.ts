@@ -178,6 +178,11 @@ describe("a system", () => {
     ],
   ])("is refused with %j", (parts, message) => expectRefusal(all(parts), message));
 
+  it("is told to limit a fault to the processes outside every stand-in", () => {
+    const errors = diagnose(all({ system: "include Spec as T with { Caller = App }\nfault crash" }));
+    expect(errors.map(({ hint }) => hint)).toEqual(Array(2).fill(expect.stringContaining("write `of: {App}`")));
+  });
+
   it("cannot replace two callers by one process", () => {
     const admin =
       "message Wipe from Admin to Server\nnetwork set\nprocess Admin as admin { action wipe { send Wipe to server } }";
