@@ -129,6 +129,18 @@ describe("a record without its beginning", () => {
     await expect(check([create], { noise: "body" as never })).rejects.toThrow("must be a regular expression");
   });
 
+  it.each([".", "Running tests... ", "10:00:02 INFO "])("hides no event behind the text %j", async (text) => {
+    const { verdict, report } = await check([create, pay, text + last]);
+    expect([verdict, report]).toEqual(["unknown", expect.stringContaining("text before a JSON record")]);
+    expect((await check([create, pay, `${text}{"port":3000}`])).verdict).toBe("accepted");
+  });
+
+  it("skips an event that noise quotes, and a record in a log of text", async () => {
+    expect((await check([create, pay, `sending ${pay}`], { noise: /^sending/ })).verdict).toBe("accepted");
+    const read = (line) => line.match(/^\w+$/) && { action: line };
+    expect((await check(["create", `sending ${pay}`, "pay"], { read })).verdict).toBe("accepted");
+  });
+
   it("is damaged after a line of text too", async () => {
     expect((await check([create, pay, "Listening on 3000", last.slice(9)])).verdict).toBe("unknown");
   });
