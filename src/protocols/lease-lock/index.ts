@@ -60,22 +60,23 @@ const leaseLock: Protocol = {
   set: { Lease: 2, Margin: 1, InFlight: 1, "drift.total": 0, "crash.total": 0 },
   // A client releases a lock that its application does not use.
   sequences: [["idle:", "release"]],
+  // A paused client may outlast its lease, and only fencing protects the storage then. `timing` checks the runs without pauses.
+  unchecked: ["Honoured", "OneHolder"],
   searches: {
-    small: {},
+    small: { unchecked: [] },
     // A crash of the service, the storage or a client.
-    crash: { set: { "crash.total": 1 } },
+    crash: { set: { "crash.total": 1 }, unchecked: [] },
     // Requests and grants that are duplicated and overtake each other.
-    reordering: { set: { InFlight: 2, "duplication.total": 1 } },
+    reordering: { set: { InFlight: 2, "duplication.total": 1 }, unchecked: [] },
     // A second renewal, and a renewal that arrives after the lock has passed to the other client.
-    "three-requests": { set: { MaxAsks: 3 } },
+    "three-requests": { set: { MaxAsks: 3 }, unchecked: [] },
     // A slow clock and a pause, with a term that differs from the margin.
     "slow-clock": {
       set: { Clients: 1, Lease: 4, Pauses: 1, "drift.total": 1 },
-      // A paused client may outlast its lease. Only fencing protects the storage then.
       unchecked: ["Honoured"],
     },
     // Two applications that share a client, and a write that is retried with a later token.
-    "two-applications": { set: { Clients: 1, MaxAsks: 3 } },
+    "two-applications": { set: { Clients: 1, MaxAsks: 3 }, unchecked: [] },
   },
   runs: {
     Clients: 3,
