@@ -81,6 +81,7 @@ const overlapHints = {
 export const optOutLines = {
   skipShows: "if `shows` must follow every call, write `skipShows: false`",
   overlap: "if calls never overlap, write `overlap: false`",
+  faultDuringCall: "if no fault can strike during a call, and calls never overlap, write `overlap: false`",
 };
 
 interface FailureContext {
@@ -154,9 +155,10 @@ function optOutsOf(
     system.skipShows === undefined &&
     (run.skipsFirstShows || hasSuccession || run.calls.some((one) => one.isUnshown));
   const names = [...new Set([...accepted, unknownOutcomeRule])].map((name) => JSON.stringify(name));
+  const strikesDuringCall = run.calls.some((step) => isOverlap(step.call) && hasFault(step));
   return [
     !isReplay && needsSkip && optOutLines.skipShows,
-    !isReplay && needsOverlap && optOutLines.overlap,
+    !isReplay && needsOverlap && (strikesDuringCall ? optOutLines.faultDuringCall : optOutLines.overlap),
     run.cause.kind === "unknown" &&
       `if that is expected, then beside \`system\` write \`accept: [${names.join(", ")}]\``,
   ].filter((text) => text !== false);

@@ -179,6 +179,21 @@ function wrapReadJobs({ prototype }: { readonly prototype: Job }): void {
   };
 }
 
+/** A plain copy empties its target before it writes, and a kill can fall between the two. */
+function splitCopies(copy: Native): void {
+  binding.copyFile = (...args) => {
+    const [from, to, mode] = args as [string, string, number | undefined];
+    try {
+      const source = !mode && pathOf(to) !== undefined ? fs.statSync(from) : undefined;
+      if (source?.isFile() && source.ino !== fs.statSync(to, { throwIfNoEntry: false })?.ino)
+        fs.closeSync(fs.openSync(to, "w", source.mode));
+    } catch {
+      // The copy reports its own error.
+    }
+    return copy(...args);
+  };
+}
+
 function install(): void {
   const { noDeprecation } = process;
   // With `--pending-deprecation`, it would warn or throw. With `--no-deprecation`, the property is read-only.
@@ -188,6 +203,7 @@ function install(): void {
   [orders, log] = [fs.openSync(join(home, ordersFile), "r"), fs.openSync(join(home, logFile), "a")];
   for (const [operation, names] of Object.entries({ ...writes, ...others }))
     for (const name of names) if (binding[name]) binding[name] = wrap(operation, binding[name]);
+  splitCopies(binding.copyFile!);
   if (binding.WriteFileJob) splitWriteJobs();
   if (binding.ReadFileJob) wrapReadJobs(binding.ReadFileJob);
   // This shortcut truncates and writes a file in one call, but a kill can fall between the two.

@@ -60,6 +60,26 @@ describe("a kill before a write", () => {
     expect(text).toMatch(/its server waits before write value.*the server was killed.*value: 1 → 0/);
   });
 
+  it.each(["fs.copyFileSync", "fs.promises.copyFile"])(
+    "falls inside %s, which empties its target first",
+    async (copy) => {
+      const write = `fs.writeFileSync(file + 2, text), ${copy}(file + 2, file)`;
+      const { text } = await rejectionOf(replayed(registerWith({ write }), put1, put2, `+write4 ${restart}`));
+      expect(text).toMatch(/its server waits before copy value2 to value.*the server was killed.*value: 1 → 0/);
+    },
+  );
+
+  it("passes a copy that is renamed into place, and leaves a file alone that is copied from none or itself", async () => {
+    const write = `fs.promises.copyFile(file + 4, file).catch(() => {}).then(() => {
+      fs.writeFileSync(file + 2, text);
+      fs.copyFileSync(file + 2, file + 2);
+      fs.copyFileSync(file + 2, file + 3);
+      fs.renameSync(file + 3, file);
+    })`;
+    const calls = [put1, put2, `+write2 ${restart}`, put2, `+write6 ${restart}`, put2];
+    expect((await replayed(registerWith({ write }), ...calls)).system).toMatchObject({ server: { faultsAtWrites: 2 } });
+  });
+
   it("is moved by a saved test, if a wrong fix has moved the write", { tags: "slow" }, async () => {
     const boot = 'if (!fs.existsSync(file)) fs.writeFileSync(file, "0")';
     const write =
