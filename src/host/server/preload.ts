@@ -24,7 +24,7 @@ const writes = {
   write: ["writeBuffer", "writeBuffers", "writeString"],
   truncate: ["ftruncate"],
   rename: ["rename"],
-  copy: ["copyFile"],
+  copy: ["copyFile", "cpSyncOverrideFile", "cpSyncCopyDir"],
   link: ["link", "symlink"],
   remove: ["unlink", "rmdir", "rmSync"],
   mkdir: ["mkdir", "mkdtemp"],
@@ -179,14 +179,15 @@ function wrapReadJobs({ prototype }: { readonly prototype: Job }): void {
   };
 }
 
-/** A plain copy empties its target before it writes, and a kill can fall between the two. */
-function splitCopies(copy: Native): void {
-  binding.copyFile = (...args) => {
-    const [from, to, mode] = args as [string, string, number | undefined];
+/** A copy empties its target before it writes, and a kill can fall between the two. */
+function splitCopy(copy: Native): Native {
+  return (...args) => {
+    const [from, to, mode = 0] = args as [string, string, number | undefined];
     try {
-      const source = !mode && pathOf(to) !== undefined ? fs.statSync(from) : undefined;
+      const source = mode & constants.COPYFILE_EXCL || pathOf(to) === undefined ? undefined : fs.statSync(from);
+      // The copy must be able to open the target again. It then sets the source's permissions.
       if (source?.isFile() && source.ino !== fs.statSync(to, { throwIfNoEntry: false })?.ino)
-        fs.closeSync(fs.openSync(to, "w", source.mode));
+        fs.closeSync(fs.openSync(to, "w", source.mode | constants.S_IWUSR));
     } catch {
       // The copy reports its own error.
     }
@@ -203,7 +204,7 @@ function install(): void {
   [orders, log] = [fs.openSync(join(home, ordersFile), "r"), fs.openSync(join(home, logFile), "a")];
   for (const [operation, names] of Object.entries({ ...writes, ...others }))
     for (const name of names) if (binding[name]) binding[name] = wrap(operation, binding[name]);
-  splitCopies(binding.copyFile!);
+  for (const name of ["copyFile", "cpSyncOverrideFile"]) if (binding[name]) binding[name] = splitCopy(binding[name]);
   if (binding.WriteFileJob) splitWriteJobs();
   if (binding.ReadFileJob) wrapReadJobs(binding.ReadFileJob);
   // This shortcut truncates and writes a file in one call, but a kill can fall between the two.

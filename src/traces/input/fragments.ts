@@ -32,6 +32,17 @@ export function appendedRecordAt(text: string, start: number): number | undefine
   return undefined;
 }
 
+/** Returns the last JSON record within a text, as in `..{"msg":"paid"}.` among the progress dots of a test. */
+export function embeddedRecord(text: string): string | undefined {
+  const upToEnd = text.slice(0, text.lastIndexOf("}") + 1);
+  let tried = 0;
+  for (const { index } of upToEnd.matchAll(/\{\s*"/g)) {
+    if (isJson(upToEnd.slice(index))) return upToEnd.slice(index);
+    if (++tried === maxStarts) break;
+  }
+  return undefined;
+}
+
 /**
  * Whether the text ends with the last fields of a JSON object that does not begin in it. `el":30,"msg":"paid"}` does, but
  * `unexpected } {"path":"/"}` does not.

@@ -6,7 +6,7 @@ export { withCheckpoints } from "./checkpoints.ts";
 export type { Line } from "./decode.ts";
 export { containerOf, decorationOf, stripColours, stripDecoration } from "./decoration.ts";
 export { dockerOutput } from "./envelopes.ts";
-export { appendedRecordAt, braceBalance, isEndOfObject, isTailOfRecord } from "./fragments.ts";
+export { braceBalance, embeddedRecord, isEndOfObject, isTailOfRecord } from "./fragments.ts";
 export { envelopeFields, type Interpretation, type JsonFormat, type JsonRecord } from "./json-format.ts";
 export { type JsonEntry, readJson } from "./json-records.ts";
 export { type InputSummary, Ledger, type SkipCount, skipReasons } from "./ledger.ts";

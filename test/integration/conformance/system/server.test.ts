@@ -60,14 +60,15 @@ describe("a kill before a write", () => {
     expect(text).toMatch(/its server waits before write value.*the server was killed.*value: 1 → 0/);
   });
 
-  it.each(["fs.copyFileSync", "fs.promises.copyFile"])(
-    "falls inside %s, which empties its target first",
-    async (copy) => {
-      const write = `fs.writeFileSync(file + 2, text), ${copy}(file + 2, file)`;
-      const { text } = await rejectionOf(replayed(registerWith({ write }), put1, put2, `+write4 ${restart}`));
-      expect(text).toMatch(/its server waits before copy value2 to value.*the server was killed.*value: 1 → 0/);
-    },
-  );
+  it.each([
+    "fs.copyFileSync(file + 2, file)",
+    "fs.promises.copyFile(file + 2, file, fs.constants.COPYFILE_FICLONE)",
+    "fs.cpSync(file + 2, file)",
+  ])("falls inside %s, which empties its target first", async (copy) => {
+    const write = `fs.writeFileSync(file + 2, text), ${copy}`;
+    const { text } = await rejectionOf(replayed(registerWith({ write }), put1, put2, `+write4 ${restart}`));
+    expect(text).toMatch(/its server waits before .* value.*the server was killed.*value: 1 → 0/);
+  });
 
   it("passes a copy that is renamed into place, and leaves a file alone that is copied from none or itself", async () => {
     const write = `fs.promises.copyFile(file + 4, file).catch(() => {}).then(() => {

@@ -564,7 +564,23 @@ describe("a message on a set without a handler", () => {
       "model M include Service as A with { Server = B.Server } include Service as B with { Client = A.Client }",
     );
     expect([code, text]).toEqual([150, expect.stringContaining("A.Ask is sent to B.Server, which has no handler")]);
-    expect(text).toContain("components do not share messages");
+    expect(text).toContain("a component receives only its own messages");
+  });
+
+  it("is refused from the includer to a component", async () => {
+    const { code, text } = await check(`model M include Service as S with { Client = App }
+      message Ask from App to S.Server
+      network set
+      process App as app { action ask { send Ask to S.server } }`);
+    expect([code, text]).toEqual([150, expect.stringContaining("Ask is sent to S.Server, which has no handler")]);
+  });
+
+  it("is allowed among the includer's own processes, also if it names no receiver", async () => {
+    const { code } = await check(`model M include Service as S
+      message Hello
+      network set
+      process App as app { action greet { send Hello to app } }`);
+    expect(code).toBe(0);
   });
 
   it("is allowed for the includer, also if that is a component itself", async () => {

@@ -135,6 +135,16 @@ describe("a record without its beginning", () => {
     expect((await check([create, pay, `${text}{"port":3000}`])).verdict).toBe("accepted");
   });
 
+  it.each([`.${last}.`, `.{ ${last.slice(1)}`, `.${JSON.stringify(JSON.parse(last), null, 2)}`])(
+    "hides no event in %j",
+    async (text) => expect((await check([create, pay, text])).report).toContain("text before a JSON record"),
+  );
+
+  it("skips text with a record for which `read` names no action", async () => {
+    const read = (line) => (typeof line === "string" ? undefined : { action: line.msg, time: line.time });
+    expect((await check([create, 'listening with {"port":3000}', pay], { read })).verdict).toBe("accepted");
+  });
+
   it("skips an event that noise quotes, and a record in a log of text", async () => {
     expect((await check([create, pay, `sending ${pay}`], { noise: /^sending/ })).verdict).toBe("accepted");
     const read = (line) => line.match(/^\w+$/) && { action: line };
