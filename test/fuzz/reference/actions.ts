@@ -166,6 +166,11 @@ export function action(
         places.flatMap((one) => (domains[at]!.of(one) as readonly Value[]).map((item) => named(one, parameter, item))),
       [env],
     );
+  /** The conjuncts before the first that mentions a parameter. They are evaluated even if a domain is empty. */
+  const leading = (): readonly Guarded[] => {
+    const end = guard.findIndex(({ on, text }) => on && text.split(/\W+/).some((word) => parameters.includes(word)));
+    return end < 0 ? guard : guard.slice(0, end);
+  };
   return piece<Act>(gen, {
     name,
     short,
@@ -180,7 +185,9 @@ export function action(
     steps: (state, notes) =>
       membersOf(owner)
         .filter((self) => self === undefined || isActive(state, self))
-        .flatMap((self) => bind(envIn(state, notes, self)))
+        .map((self) => envIn(state, notes, self))
+        .filter((env) => parameters.length === 0 || allow(leading(), env))
+        .flatMap(bind)
         .filter((env) => allow(guard, env))
         .flatMap((env): readonly Step[] => {
           const label: Label = { name, kind: "action", self: env.self, values: env.names };

@@ -70,7 +70,8 @@ function someFairness(gen: GenContext, acts: readonly Act[], strength: Condition
           const [one, other] = [dice.one(acts), dice.one(acts)];
           const fits = (label: Label) => isOwn(label) && (label.name === one.name || label.name === other.name);
           // `heal` belongs to no process, so its group is a single condition even if it never occurs.
-          const hasHeal = one === other && !hasFault(world, "partition");
+          const isHealFree = !hasFault(world, "partition") && !acts.some(({ short }) => short === "heal");
+          const hasHeal = one === other && isHealFree;
           const isOfEach = one.owner !== undefined && one.owner === other.owner && !hasHeal;
           const target = `(${one.name} | ${hasHeal ? "heal" : other.name}) as ${gen.fresh("Group")}`;
           return fair(target, isOfEach ? each(one.owner.sort.members, fits) : [fits]);

@@ -126,7 +126,7 @@ function pairOf(dice: Dice): { readonly inlined: string; readonly named: string;
       ["state x: 0..2 = 0", `action advance { x := ${counts} }`, "terminal when True"],
       ["process Node as n[1..2] {", "durable level: 0..2 = 0", "durable lit: Bool = False"],
       [`action rise { level := ${rises}; lit := ${lights} }`, ...namer.defines.process, "}"],
-      [...fairness, `${head} ${property})`],
+      [...fairness, `${head} (${property}))`],
     ]
       .flat()
       .join("\n");
