@@ -64,7 +64,7 @@ const mutations: readonly Mutation[] = [
     file: "dining-philosophers.spec",
     without: "holding both clean forks",
     from: "if ready { goto eat }",
-    to: "goto eat",
+    to: "if ready or not ready { goto eat }",
     gives: "violates ExclusiveAccess",
   },
   {
