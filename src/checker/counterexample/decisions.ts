@@ -240,6 +240,7 @@ class StepExplainer {
         this.#pass((code.kind === "call" ? code.procedure : code.define).parameters, code.arguments, site);
         return [];
       default:
+        // Other code takes no branch and binds no local. An omission only shortens an explanation.
         return [];
     }
   }

@@ -36,7 +36,8 @@ it.each([
   ["fastify", "missing", 404],
 ])("%s answers /%s with %i", { tags: "slow" }, async (framework, path, status) => {
   const nodes = { shop: shopOf(framework), a: buyer(`http://shop/${path}`) };
-  expect(await endsOf({ stores: { http }, nodes }, ({ a }) => a)).toEqual([`${status}`]);
+  const cause = status === 404 ? "allRejected" : undefined;
+  expect(await endsOf({ stores: { http }, nodes }, ({ a }) => a, cause)).toEqual([`${status}`]);
 });
 
 it("gives axios its own errors for faults", async () => {

@@ -202,11 +202,13 @@ describe("an entry that a race removes", () => {
     });
 
   it.each(["price:1", "block:1", "list?limit=10"])(
-    "may be absent from a cache, under an assumption: %s",
+    "gets a warning, unless it is declared to be in a cache: %s",
     { tags: "slow" },
     async (key) => {
-      const { verdict, assumptions } = await outcomeWith(key, () => "new");
-      expect([verdict, assumptions]).toEqual(["holds", [expect.stringContaining(`cache.${key} can be lost`)]]);
+      const { verdict, warnings } = await outcomeWith(key, () => "new");
+      expect([verdict, warnings]).toEqual(["holds", [expect.stringContaining(`cache.${key} can be lost`)]]);
+      const declared = await outcomeWith(key, () => "new", { caches: [`cache.${key}`] });
+      expect([declared.verdict, declared.warnings]).toEqual(["holds", []]);
     },
   );
 

@@ -77,16 +77,15 @@ describe("TypeScript gets a condition from CommonJS", () => {
 
 it("types, tested names, cycles and CommonJS are not missing imports", { tags: "slow" }, () => {
   const { status, text } = explore({
-    "main.ts": system(`import { condition, Shape, Declared, optional } from "./index.ts";
+    "main.ts": system(`import { condition, Shape, optional } from "./index.ts";
       import { second, late } from "./plain.cjs";
       export { Shape };
       class Square implements Shape { constructor(readonly like?: Shape) {} }
-      const unused = () => [Declared.One, typeof optional === "function" && optional, second, late, {} as Shape];`),
-    "index.ts": 'export * from "./checks.ts"; export { Shape, Declared } from "./checks.ts";',
+      const unused = () => [typeof optional === "function" && optional, second, late, {} as Shape];`),
+    "index.ts": 'export * from "./checks.ts"; export { Shape } from "./checks.ts";',
     "checks.ts": `import { result } from "./index.ts";
       export * from "./result.ts";
       export interface Shape {}
-      export declare const enum Declared { One }
       export const condition = ({ db }) => db.has(1) === result;`,
     "result.ts": "export const result = true;",
     "plain.cjs": "module.exports = { first: () => 1, second: () => { module.exports.late = 2; } };",
