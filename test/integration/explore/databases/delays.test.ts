@@ -91,7 +91,7 @@ it("lists a server that was never used, and assumes nothing about it", async () 
   expect(String(used.assumptions)).toMatch(/in db, .*states of db/);
 });
 
-it("is inconclusive if the only user of a database never listens, and `http` answers for it", async () => {
+it("is inconclusive if a user of a database never listens, and `http` answers for it", async () => {
   const system = systemOf(db, [["select 1"]], { delays: 1 });
   const stores = { db, http: { fetch: () => ({ status: 200 }) } };
   const nodes = { ...system.nodes, client: async () => (await fetch("http://a/")).status };
@@ -99,7 +99,9 @@ it("is inconclusive if the only user of a database never listens, and `http` ans
     verdict: "inconclusive",
     cause: "neverListened",
   });
-  expect(await outcomeOf({ ...system, stores, nodes: { ...nodes, b: nodes.a } })).toMatchObject({ verdict: "holds" });
+  const { a, client } = nodes;
+  expect(await outcomeOf({ ...system, stores, nodes: { a, b: a, client } })).toMatchObject({ cause: "neverListened" });
+  expect(await outcomeOf({ ...system, stores, nodes: { b: a, client } })).toMatchObject({ verdict: "holds" });
 });
 
 const tables = "select count(*) from pg_tables t, pg_namespace n";
