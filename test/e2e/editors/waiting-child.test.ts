@@ -180,7 +180,6 @@ it("leaves to the modules only what a child's script does not support", () => {
   const imported = [...withoutSubcommands.matchAll(/\bimport\("(.*?)"\)/g)].map(([, path]) => basename(path!, ".ts"));
   // These imports would fail. Before you add one, make sure that no option listed in `fast-start.ts` reaches it.
   expect([...new Set(imported)].sort()).toEqual([
-    "disk",
     "disk-folder",
     "dot",
     "implementation-repair",
