@@ -36,7 +36,8 @@ export const mutation = {
   rows: Object.entries(models).map(([name, pathOf]) => (build, folder) => {
     const args = [pathOf(build, folder), "--workers", "1", "--json"];
     const plain = lockstep(build, args);
-    const { cpu, wall, stdout, mebibytes } = lockstep(build, [...args, "--mutate"], { memory: true });
+    // Raft exits with 15, because `LogMatching` cannot be false in its default configuration.
+    const { cpu, wall, stdout, mebibytes } = lockstep(build, [...args, "--mutate"], { exits: [0, 15], memory: true });
     const [{ edits, retrySeconds }] = JSON.parse(stdout).mutations;
     const checks = (cpu * (1 - retrySeconds / wall)) / plain.cpu;
     return {
