@@ -47,7 +47,8 @@ function partOf(gen: GenContext, scope: Scope, target: Target): Target | undefin
   const { dice, world } = gen;
   const { shape, text } = target;
   if (target.test !== undefined || !dice.chance(60)) return target;
-  if (shape.kind === "record") {
+  // The record of a message may have no fields.
+  if (shape.kind === "record" && shape.fields.length > 0) {
     const field = dice.one(shape.fields);
     return partOf(gen, scope, { ...target, text: `${text}.${field.name}`, shape: field.shape });
   }
