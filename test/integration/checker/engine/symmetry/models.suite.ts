@@ -19,6 +19,7 @@ const tooLarge: Readonly<Record<string, readonly string[]>> = {
   "models/failure-detector-timed.spec": ["three"],
   "models/from-tla/two-phase.spec": ["eight"],
   "models/kafka-replication.spec": ["elections"],
+  "models/lease-lock.spec": ["longer"],
   "models/logless-reconfiguration.spec": ["default", "terms"],
   "models/multi-paxos-service.spec": ["majorities"],
   "models/multi-paxos.spec": ["again", "pipeline", "ballots", "five"],
