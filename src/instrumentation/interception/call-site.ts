@@ -37,9 +37,14 @@ export const hasFrame = (frames: readonly NodeJS.CallSite[], file: RegExp): bool
 export const packageOf = (file: string): string | undefined =>
   /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(`/${file.replaceAll("\\", "/")}`)?.[1];
 
-/** `console.log` and `require` use clocks and callbacks for their own purposes, and must keep working. */
+/**
+ * `console.log` and `require` use clocks and callbacks for their own purposes, and must keep working. In a TypeScript
+ * file, `require` is jiti's, which times each load.
+ */
 export const isRuntimeCall = (frames: readonly NodeJS.CallSite[], isTimer: boolean): boolean =>
-  (isTimer && fileOf(frames[0]).startsWith("node:")) || hasFrame(frames, /^node:internal\/(?:console|modules\/cjs)\//);
+  (isTimer && fileOf(frames[0]).startsWith("node:")) ||
+  /[\\/]dist[\\/]jiti\.cjs$/.test(fileOf(frames[0])) ||
+  hasFrame(frames, /^node:internal\/(?:console|modules\/cjs)\//);
 
 /** The innermost frame in the user's own files, or else in a package. */
 export function userFrame(frames: readonly NodeJS.CallSite[]): NodeJS.CallSite | undefined {

@@ -59,6 +59,20 @@ it("runs in node --test with CommonJS", { tags: "slow" }, async () => {
   expect(shown).toContain("lock.test.cjs:3:");
 });
 
+it.each([
+  ["does not warn about the loader's clock", "() => 0", /✓ .* conforms to Lock/],
+  ["warns about the module's clock", "() => performance.now()", /warning: now\.ts:1 calls `performance\.now\(\)`/],
+])("%s if a TypeScript step requires a module", { tags: "slow" }, async (_name, now, expected) => {
+  writeFileSync(path.join(folder, "now.ts"), `export const now: () => number = ${now};`);
+  writeFileSync(
+    path.join(folder, "lazy.ts"),
+    `import { server } from "./lock.ts";
+const step = (...given) => (require("./now.ts").now(), server.step(...given));
+export default { model: "lock.spec", processes: { Server: { ...server, step } } };`,
+  );
+  expect(await run("lazy.ts", "../node_modules/lockstep/dist/cli.js", "compare")).toMatch(expected);
+});
+
 it("leaves no child process running, even if the test is killed", { tags: "slow" }, async () => {
   const fifo = path.join(folder, "alive");
   execFileSync("mkfifo", [fifo]);
