@@ -154,8 +154,11 @@ it.each([
     const file = protocol(atLoad, `${same} require("./same.cjs"); readFileSync("same.json");`, extension);
     worker.output = "";
     const client = start(0, [command, file, option, "--queue", bed.url], "15");
-    expect(await client.exit, client.output + client.errors).toBe(0);
+    // The assumptions and the reads in a step are warnings, which nobody has accepted.
+    expect(await client.exit, client.output + client.errors).toBe(15);
+    expect(client.output).toMatch(/satisf(?:y|ies) Bounded/);
     expect(client.output).toMatch(/assumption: .*`process.platform`/);
+    expect(client.output).toContain("not passed: 3 warnings to fix or accept");
   },
 );
 
