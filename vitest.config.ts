@@ -14,7 +14,6 @@ const shared = defineConfig({
   },
   test: {
     tags,
-    hookTimeout: 300_000,
     // No test uses these certificates, and Node would load them at the start of every process.
     env: { NODE_EXTRA_CA_CERTS: "" },
     // Each worker imports the checker once for all its files, so tests must not leave state behind in modules.
@@ -38,6 +37,9 @@ const modes: Record<string, (file: TestFile) => boolean> = {
   node: (file) => file.tier === "integration" && file.tags.includes("node"),
 };
 
+/** Timeouts only catch hangs, so they leave room for a busy machine. */
+const timeoutOf = (tier: string): number => (tier === "extended" ? 1_800_000 : 300_000);
+
 /** Each tier has two projects, such as `unit` and `unit-clock`. */
 function projectsOf(mode: string) {
   const files = testFilesIn(import.meta.dirname).filter(modes[mode] ?? (() => true));
@@ -50,8 +52,8 @@ function projectsOf(mode: string) {
         include: files
           .filter((file) => file.tier === tier && file.tags.includes("clock") === runsAlone)
           .map(({ path }) => path),
-        // Timeouts only catch hangs, so they leave room for a busy machine.
-        testTimeout: tier === "extended" ? 1_800_000 : 300_000,
+        testTimeout: timeoutOf(tier),
+        hookTimeout: timeoutOf(tier),
         // Vitest runs the files of such a project one at a time, after all others.
         ...(runsAlone && { isolate: true, fileParallelism: false, maxConcurrency: 1 }),
       },
