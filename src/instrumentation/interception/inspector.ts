@@ -53,6 +53,9 @@ const locationIn = (properties: Properties["internalProperties"]): Debugger.Loca
 const boxName = "lockstep.inspector";
 const receiversName = "lockstep.receivers";
 
+/** This is evaluated in the user's scope, which may have its own `Symbol`, as lodash's does. */
+const globalExpression = (name: string): string => `globalThis[globalThis.Symbol.for("${name}")]`;
+
 /** A session in this thread, where every request is answered before `post` returns. */
 export class Inspector {
   readonly #session: Session;
@@ -195,7 +198,7 @@ export class Inspector {
   ): { readonly result: Result; readonly receivers: ReadonlySet<unknown> | undefined } {
     const receivers = new Set<unknown>();
     if (arrows.length === 0) return { result: run(), receivers };
-    const condition = `void globalThis[Symbol.for("${receiversName}")]?.add(this)`;
+    const condition = `void ${globalExpression(receiversName)}?.add(this)`;
     const isObserved = arrows.every((fn) =>
       cached(
         this.#reportsReceiver,
@@ -260,7 +263,7 @@ export class Inspector {
   /** An object's id is valid in one context only, and Jest runs each test file in a context of its own. */
   #boxIdIn(realm: typeof globalThis, method: string, request: object): string | undefined {
     const key = Symbol.for(boxName);
-    const expression = `globalThis[Symbol.for("${boxName}")]`;
+    const expression = globalExpression(boxName);
     Reflect.set(realm, key, this.#box);
     try {
       return this.#post<Runtime.EvaluateReturnType>(method, { ...request, expression }).result.objectId;

@@ -54,6 +54,13 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
       return serverThat((client) => !tables.visits[client] && Reflect.set(tables.visits, client, true));
     },
   ],
+  "a counter in a scope that has its own `Symbol`": [
+    "count",
+    () => {
+      const make = new Function("var Symbol = globalThis.Symbol, count = 0; Symbol(); return () => ++count > 1e5;");
+      return serverThat(make());
+    },
+  ],
   "a list that is replaced": [
     "met",
     () => {
