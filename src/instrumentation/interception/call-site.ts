@@ -37,14 +37,23 @@ export const hasFrame = (frames: readonly NodeJS.CallSite[], file: RegExp): bool
 export const packageOf = (file: string): string | undefined =>
   /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(`/${file.replaceAll("\\", "/")}`)?.[1];
 
-/**
- * `console.log` and `require` use clocks and callbacks for their own purposes, and must keep working. In a TypeScript
- * file, `require` is jiti's, which times each load.
- */
+const nodeConsole = /^node:internal\/console\//;
+const nodeLoader = /^node:internal\/modules\/cjs\//;
+/** In a TypeScript file, `require` is jiti's. */
+const jiti = /[\\/]dist[\\/]jiti\.cjs$/;
+
+/** `console.log` and `require` use clocks and callbacks for their own purposes, and must keep working. */
 export const isRuntimeCall = (frames: readonly NodeJS.CallSite[], isTimer: boolean): boolean =>
   (isTimer && fileOf(frames[0]).startsWith("node:")) ||
-  /[\\/]dist[\\/]jiti\.cjs$/.test(fileOf(frames[0])) ||
-  hasFrame(frames, /^node:internal\/(?:console|modules\/cjs)\//);
+  jiti.test(fileOf(frames[0])) ||
+  hasFrame(frames, nodeConsole) ||
+  hasFrame(frames, nodeLoader);
+
+/** The frames of the code that has called `require`. Undefined if no module is loading, or if `console.log` needs it. */
+export function requireCaller(frames: readonly NodeJS.CallSite[]): readonly NodeJS.CallSite[] | undefined {
+  const at = frames.findLastIndex((frame) => nodeLoader.test(fileOf(frame)) || jiti.test(fileOf(frame)));
+  return at < 0 || hasFrame(frames, nodeConsole) ? undefined : frames.slice(at + 1);
+}
 
 /** The innermost frame in the user's own files, or else in a package. */
 export function userFrame(frames: readonly NodeJS.CallSite[]): NodeJS.CallSite | undefined {

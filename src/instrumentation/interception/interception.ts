@@ -7,7 +7,7 @@
 
 import { cached } from "../../base/support/index.ts";
 import { builtin } from "./builtins.ts";
-import { framesAbove, isRuntimeCall, siteOf, userFrame } from "./call-site.ts";
+import { framesAbove, isRuntimeCall, requireCaller, siteOf, userFrame } from "./call-site.ts";
 import { type IoFunction, ioFunctions, isSourceRead, isStandardOutput } from "./io-functions.ts";
 import { PropertyPatches } from "./property-patches.ts";
 import { currentSources, type Readings, type Source } from "./sources.ts";
@@ -197,7 +197,9 @@ function ioTraps({ what }: IoFunction): ProxyHandler<AnyFunction> {
     const observer = running!;
     unobserved(() => {
       const frames = framesAbove(hook);
-      if (!isSourceRead(frames) && !isRuntimeCall(frames, false))
+      const caller = requireCaller(frames);
+      if (caller) warningAt(observer, caller, "require", `loads a module, ${advices.module}`);
+      else if (!isSourceRead(frames) && !isRuntimeCall(frames, false))
         warningAt(observer, frames, "I/O", `${what}, ${advices.io}`);
     });
   }
@@ -293,6 +295,7 @@ function warningAt(
 
 const advices = {
   io: "and this real I/O is repeated each time the step is tried: return `store` or `send` from the step instead",
+  module: "whose variables and side effects are not checked: import it at the top of the file",
   clock: "a clock, and only some of its values are tried: declare the time in `readings`, and take it from the input",
   "random source":
     "a random source, and only some of its values are tried: declare the value in `readings`, and take it from the input",

@@ -60,17 +60,28 @@ it("runs in node --test with CommonJS", { tags: "slow" }, async () => {
 });
 
 it.each([
-  ["does not warn about the loader's clock", "() => 0", /✓ .* conforms to Lock/],
-  ["warns about the module's clock", "() => performance.now()", /warning: now\.ts:1 calls `performance\.now\(\)`/],
-])("%s if a TypeScript step requires a module", { tags: "slow" }, async (_name, now, expected) => {
-  writeFileSync(path.join(folder, "now.ts"), `export const now: () => number = ${now};`);
+  ["lazy.ts", "./count.ts", true],
+  ["lazy.ts", "./count.cjs", true],
+  ["lazy.cjs", "./count.cjs", true],
+  ["lazy.ts", "node:util", false],
+  ["lazy.cjs", "node:util", false],
+])("warns if a step of %s loads %s: %s", { tags: "slow" }, async (file, module, warns) => {
   writeFileSync(
-    path.join(folder, "lazy.ts"),
-    `import { server } from "./lock.ts";
-const step = (...given) => (require("./now.ts").now(), server.step(...given));
-export default { model: "lock.spec", processes: { Server: { ...server, step } } };`,
+    path.join(folder, "counter.spec"),
+    "model Counter\nprocess Node as node {\n  volatile n: 0..2 = 0\n  action add when n < 2 { n += 1 }\n}\ninvariant Small: node.n < 3\nterminal when True\n",
   );
-  expect(await run("lazy.ts", "../node_modules/lockstep/dist/cli.js", "compare")).toMatch(expected);
+  writeFileSync(path.join(folder, "count.ts"), "let calls: number = 0; export const count = () => ++calls;");
+  writeFileSync(path.join(folder, "count.cjs"), "let calls = 0; exports.count = () => ++calls;");
+  writeFileSync(
+    path.join(folder, file),
+    `function step({ n }, { type }) {
+  if (type === "add" && n < 2) return { state: { n: require("${module}").count?.() > 1000 ? 0 : n + 1 } };
+}
+${file.endsWith(".ts") ? "export default" : "module.exports ="} { model: "counter.spec", processes: { Node: { recover: () => ({ n: 0 }), step } } };`,
+  );
+  const shown = await run(file, "../node_modules/lockstep/dist/cli.js", "compare");
+  expect(shown).toContain(warns ? `warning: ${file}:2 loads a module` : "✓ lazy conforms");
+  expect(shown).not.toContain("performance.now");
 });
 
 it("leaves no child process running, even if the test is killed", { tags: "slow" }, async () => {

@@ -158,7 +158,7 @@ it.each([
     expect(await client.exit, client.output + client.errors).toBe(15);
     expect(client.output).toMatch(/satisf(?:y|ies) Bounded/);
     expect(client.output).toMatch(/assumption: .*`process.platform`/);
-    expect(client.output).toContain("not passed: 3 warnings to fix or accept");
+    expect(client.output).toContain("not passed: 4 warnings to fix or accept");
   },
 );
 
@@ -168,7 +168,9 @@ it("does not count the files that `--coverage` reads", { tags: "slow" }, async (
     ["compare", protocol("", 'env.SAME; require("./same.cjs");', "ts"), "--coverage", "--queue", bed.url],
     "15",
   );
-  expect(await client.exit, client.errors).toBe(0);
+  expect(await client.exit, client.errors).toBe(15);
+  expect(client.output).toContain('accept: ["side-effect require"]');
+  expect(client.output).toMatch(/^coverage: /m);
 });
 
 it("leaves a rejected job to a worker that matches, and sends no value", async () => {
