@@ -266,7 +266,8 @@ export class Inspector {
     const expression = globalExpression(boxName);
     Reflect.set(realm, key, this.#box);
     try {
-      return this.#post<Runtime.EvaluateReturnType>(method, { ...request, expression }).result.objectId;
+      const answer = this.#post<Runtime.EvaluateReturnType>(method, { ...request, expression, silent: true });
+      return answer.exceptionDetails ? undefined : answer.result.objectId;
     } finally {
       Reflect.deleteProperty(realm, key);
     }
