@@ -82,6 +82,8 @@ export interface TraversalLimits {
   readonly internalsOf?: (fn: AnyFunction) => Internals;
   /** The maximum number of functions to visit (default 500). */
   readonly maxFunctions?: number;
+  /** How many more may be visited in the user's own files, since a library such as lodash can use up `maxFunctions`. */
+  readonly reservedFunctions?: number;
   /** Further functions whose captures are wanted. */
   readonly sources?: readonly Source[];
   /** Whether to include the global variables that no function appears to use. The global object is their holder. */
@@ -144,7 +146,7 @@ export class Reachable {
     this.#addRealm(globalThis);
     for (const source of limits.sources ?? []) this.#sources.set(Reflect.get(source.owner, source.key), source);
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);
-    this.isPartial = this.#visitQueue(limits.maxFunctions ?? 500, maxValues).length > 0;
+    this.isPartial = this.#visitQueue(limits.maxFunctions ?? 500, maxValues, limits.reservedFunctions).length > 0;
     this.mayImportSources ||= this.isPartial;
     this.#visitUnnamedGlobals();
     for (const [owner, keys] of this.#sharedProperties)
@@ -262,18 +264,23 @@ export class Reachable {
   }
 
   /** Empties the queue, and returns the values that were beyond the limits. */
-  #visitQueue(maxFunctions: number, maxSize: number): readonly object[] {
+  #visitQueue(maxFunctions: number, maxSize: number, reserved = 0): readonly object[] {
     const cut: object[] = [];
+    const hasRoomFor = (fn: AnyFunction): boolean =>
+      this.variables.size < maxFunctions || (this.variables.size < maxFunctions + reserved && !this.#isInLibrary(fn));
     for (const [value, name] of this.#queue) {
       this.#from = { holder: value };
-      if (this.#size >= maxSize || (typeof value === "function" && this.variables.size >= maxFunctions))
-        cut.push(value);
+      if (this.#size >= maxSize || (typeof value === "function" && !hasRoomFor(value as AnyFunction))) cut.push(value);
       else if (this.#limits.skips?.(value)) this.#add(mockImplementationOf(value), name);
       else if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
       else this.#visitObject(value, name);
     }
     this.#queue.length = 0;
     return cut;
+  }
+
+  #isInLibrary(fn: AnyFunction): boolean {
+    return packageOf(this.#inspector.fileOf(fn) ?? "") !== undefined;
   }
 
   #addRealm(realm: typeof globalThis): void {

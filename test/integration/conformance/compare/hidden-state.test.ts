@@ -3,7 +3,7 @@
  * allowed.
  */
 // @module-tag node
-import { runInNewContext } from "node:vm";
+import { runInNewContext, runInThisContext } from "node:vm";
 import { lockstep, type Process, program, rules } from "lockstep";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { failureOf } from "../../../unit/conformance/compare/failure.ts";
@@ -59,6 +59,20 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
     () => {
       const make = new Function("var Symbol = globalThis.Symbol, count = 0; Symbol(); return () => ++count > 1e5;");
       return serverThat(make());
+    },
+  ],
+  "a counter in a scope that has its own `globalThis`": [
+    "count",
+    () => serverThat(new Function("const globalThis = {}; let count = 0; return () => globalThis && ++count > 1e5;")()),
+  ],
+  "a counter behind a large library": [
+    "count",
+    () => {
+      const filename = "/project/node_modules/large/index.js";
+      const library = runInThisContext("Array.from({ length: 2000 }, (_, at) => () => at)", { filename });
+      let count = 0;
+      const ids = { of: { orders: { next: () => ++count } } };
+      return serverThat(() => library[0]() + ids.of.orders.next() > 1e5);
     },
   ],
   "a list that is replaced": [
