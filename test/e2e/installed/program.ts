@@ -30,6 +30,11 @@ const environment = { PATH: process.env.PATH, HOME: process.env.HOME };
 export function installedProgram(project: string, apart = false): InstalledProgram {
   const programOf = (command: string) => path.join(project, "node_modules/.bin", command);
   let child: ChildProcess | undefined;
+  let isBusy = false;
+  const end = (): void => {
+    child?.kill();
+    child = undefined;
+  };
   return {
     async run(folder, args, command = "check") {
       const program = programOf(command);
@@ -43,16 +48,17 @@ export function installedProgram(project: string, apart = false): InstalledProgr
         });
         return { code: status ?? -1, text: stdout + stderr, output: stdout };
       }
+      // A test that timed out has left its call running, whose answer this call would take for its own.
+      if (isBusy) end();
+      isBusy = true;
       child ??= fork(path.join(import.meta.dirname, "calls.mjs"), { env: environment, execArgv: [] });
       child.send({ folder, program, file: realpathSync(program), args });
       const [{ code, written, problem }] = (await once(child, "message")) as [Answer];
+      isBusy = false;
       if (problem !== undefined) throw new Error(problem);
       const textOf = (pieces: Answer["written"]) => pieces.map(([, text]) => text).join("");
       return { code, text: textOf(written), output: textOf(written.filter(([stream]) => stream === "stdout")) };
     },
-    end() {
-      child?.kill();
-      child = undefined;
-    },
+    end,
   };
 }
