@@ -9,8 +9,8 @@ import { copyOfFixture } from "./fixtures.ts";
 it.each([
   ["a2a68938", "locals", 261],
   ["a2a68938", "arms", 260],
-  ["next", "locals", 261],
-  ["next", "arms", 260],
+  ["e171ace1c", "locals", 261],
+  ["e171ace1c", "arms", 260],
 ])("continues the search that %s started of %s.spec", async (release, name, states) => {
   const folder = copyOfFixture(`${release}/checkpoint-large/${name}`);
   const model = `test/compat/fixtures/a2a68938/checkpoint-large/${name}.spec`;

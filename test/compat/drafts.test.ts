@@ -6,7 +6,7 @@ import { fixtures } from "./fixtures.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 
-it.each(["a2a68938", "next"])("opens the edits of %s, with those that were set aside", (release) => {
+it.each(["a2a68938", "e171ace1c"])("opens the edits of %s, with those that were set aside", (release) => {
   const items = { "lockstep / site": readFileSync(`${fixtures}/${release}/drafts/site.txt`, "utf8") };
   vi.stubGlobal("localStorage", { ...items, getItem: (key) => items[key] });
   vi.stubGlobal("location", { href: "http://localhost/" });

@@ -23,7 +23,7 @@ const savedBy = (release: string, name: string) =>
 
 it.each([
   ["a2a68938", "lockstep/explore/2"],
-  ["next", "lockstep/explore/5"],
+  ["e171ace1c", "lockstep/explore/5"],
 ])("replays a failure of %s in %s", async (release, format) => {
   const replay = savedBy(release, "nodes");
   const found = await counterexampleOf({ ...system, nodes, atEnd: ({ cache }) => cache.total === "50", replay });

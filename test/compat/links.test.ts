@@ -44,7 +44,7 @@ it.each(releasesWith("links/faults.txt"))("opens a link of %s", async (release) 
 });
 
 it("opens a link of version 2, with its settings and its trace", async () => {
-  const link = readLink(textOf("next/links/trace.txt").trim());
+  const link = readLink(textOf("e171ace1c/links/trace.txt").trim());
   expect(link).toMatchObject({ v: "2", file: "stock.spec", check: "saved trace", at: "4" });
   expect(validateVersion(link)).toBeUndefined();
   expect(await unpackContent(link)).toMatchObject({

@@ -87,8 +87,8 @@ it("advises to finish a search before editing a model that the language refuses"
 
 it("replays a trace of version 3, and computes the digest that it has", async () => {
   const [trace, path] = [
-    `${fixtures}/next/counterexamples/counter.itf.json`,
-    `${fixtures}/next/counterexamples/counter.spec`,
+    `${fixtures}/e171ace1c/counterexamples/counter.itf.json`,
+    `${fixtures}/e171ace1c/counterexamples/counter.spec`,
   ];
   expect(await run("--replay", trace)).toMatchObject({ code: 0 });
   const { digest } = JSON.parse(readFileSync(trace, "utf8"))["#meta"];

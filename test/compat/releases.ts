@@ -9,6 +9,7 @@ export const releases: readonly string[] = [
   "9312cc89",
   "a7a83108",
   "a2a68938",
+  "e171ace1c",
 ];
 
 export const newestRelease = releases.at(-1)!;

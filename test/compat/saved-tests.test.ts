@@ -10,10 +10,10 @@ import { useProject } from "./project.ts";
 const project = useProject();
 
 /** The first release with each version of a saved test: without `replayFormat`, 1 and 2. */
-const firstSavedTests = ["7ab3765", "e7064343", "next"];
+const firstSavedTests = ["7ab3765", "e7064343", "e171ace1c"];
 
 // All were saved for the code and the model in the folder of 7ab3765.
-for (const release of [...releasesWith("saved-tests/wrong.saved.mjs"), "next"])
+for (const release of releasesWith("saved-tests/wrong.saved.mjs"))
   it(`a test of ${release} fails until the code is repaired`, slowIf(!firstSavedTests.includes(release)), () => {
     const folder = project.folderOf("7ab3765/saved-tests");
     const file = join(folder, "wrong.saved.mjs");

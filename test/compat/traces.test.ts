@@ -32,7 +32,7 @@ describe.each(releasesWith("bundled-traces"))("the traces of bundled models and 
 
 it("a choice is saved like the same value in a state", async () => {
   const session = createSession();
-  await session.run([`${fixtures}/next/counterexamples/picks.spec`, "--trace-out", "t.json"]);
+  await session.run([`${fixtures}/e171ace1c/counterexamples/picks.spec`, "--trace-out", "t.json"]);
   const { states } = JSON.parse(String(session.files.get("t.json")));
   for (const { "mbt::nondetPicks": picks, last, pair, opt } of states.slice(1))
     expect([picks.op.value, picks.p.value, picks.o.value]).toEqual([last, pair, opt]);

@@ -43,25 +43,25 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
   "9312cc89/logs: conform listed-keys.spec listed-keys.jsonl --map map.mjs": { exit: 3 },
   // `logs.test.ts` checks this log with `loggedFaults: false`.
   "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 12 },
-  "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --strict": { exit: 12 },
-  "a2a68938/commands: conform session.spec session.jsonl --map session.map.mjs --json": {
+  "e171ace1c/commands: conform session.spec session.jsonl --map session.map.mjs --strict": { exit: 12 },
+  "e171ace1c/commands: conform session.spec session.jsonl --map session.map.mjs --json": {
     map: "export const mapping = { ...stored, loggedFaults: false };",
     absent: ".results[].warnings",
   },
   // The use of a declared `lag` is no warning. It is in `reordered`.
-  "a2a68938/commands: conform order.spec a.jsonl b.jsonl --map order.map.ts --json": {
+  "e171ace1c/commands: conform order.spec a.jsonl b.jsonl --map order.map.ts --json": {
     flags: grow("MaxCents"),
     absent: [".results[].warnings", ".results[].guessedGrow"],
   },
-  "a2a68938/commands: conform order.spec a.jsonl --map finish.map.ts --json": { flags: grow("MaxCents") },
+  "e171ace1c/commands: conform order.spec a.jsonl --map finish.map.ts --json": { flags: grow("MaxCents") },
   // The code exceeds the literal range `0..2`, which needs a parameter.
-  "a2a68938/definitions: compare warm.mjs --workers 1 --json": { exit: 3 },
-  "a2a68938/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": { exit: 3 },
+  "e171ace1c/definitions: compare warm.mjs --workers 1 --json": { exit: 3 },
+  "e171ace1c/definitions: simulate warm.mjs --seeds 2 --validate all --workers 1 --json": { exit: 3 },
   // The invariants are evaluated, so nothing is left to list.
-  "a2a68938/commands: simulate ./right --seeds 3 --workers 1 --json": { absent: ".notChecked" },
-  "a2a68938/definitions: simulate lock.mjs --seeds 1 --workers 1 --json": { absent: ".notChecked" },
+  "e171ace1c/commands: simulate ./right --seeds 3 --workers 1 --json": { absent: ".notChecked" },
+  "e171ace1c/definitions: simulate lock.mjs --seeds 1 --workers 1 --json": { absent: ".notChecked" },
   // A surviving edit is advice, which a strict check must follow.
-  "a2a68938/commands: parcel.spec --mutate --strict --workers 1 --json": { exit: 15 },
+  "e171ace1c/commands: parcel.spec --mutate --strict --workers 1 --json": { exit: 15 },
 };
 
 /** Writes a mapping with the `grow` and `sequences` of a bundled protocol, and returns the flag that names it. */

@@ -87,7 +87,7 @@ it("saves a test for Vitest in a subfolder of its project", async () => {
 });
 
 it("replays a test in the format `lockstep/calls/4`", async () => {
-  const cwd = copyOfFixture("next/calls-4");
+  const cwd = copyOfFixture("e171ace1c/calls-4");
   symlinkSync(join(await installedProject(), "node_modules"), join(cwd, "node_modules"));
   const { status, stdout } = nodeIn(cwd)("saved.mjs");
   expect([status, stdout]).toEqual([1, expect.stringContaining("a start is killed before write value")]);

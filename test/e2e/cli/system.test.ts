@@ -134,13 +134,13 @@ it("replays a test in the format `lockstep/calls/2`", async () => {
 });
 
 it("replays a test in the format `lockstep/calls/3`", async () => {
-  const { node } = await racyCounter("next/calls-3");
+  const { node } = await racyCounter("e171ace1c/calls-3");
   expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("repeatedly unknown") });
   expect(node("saved.mjs", "1").status).toBe(0);
 });
 
 it.each(["compare", "simulate"])("%s says in every format how to turn off a default", async (command) => {
-  const { node, read } = await racyCounter("next/calls-3");
+  const { node, read } = await racyCounter("e171ace1c/calls-3");
   const { stdout } = node(`${cli} ${command} counter.mjs --json --junit r.xml --sarif r.sarif --html r.html`);
   for (const text of [stdout, ...["r.xml", "r.sarif", "r.html"].map(read)])
     expect(text).toContain("write `skipShows: false`");

@@ -151,7 +151,7 @@ it.each([
   await dialog.accept();
 });
 
-it.each(["a2a68938", "next"])("opens the edits that %s has stored", async (release) => {
+it.each(["a2a68938", "e171ace1c"])("opens the edits that %s has stored", async (release) => {
   const stored = readFileSync(`${fixtures}/${release}/drafts/site.txt`, "utf8");
   const { page } = await open((fresh) => fresh.addInitScript((item) => localStorage.setItem(...item), [key, stored]));
   await page.getByLabel("Model", { exact: true }).selectOption("untitled.spec");
