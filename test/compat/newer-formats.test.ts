@@ -20,8 +20,8 @@ it.each([
   ["history", "log.jsonl"],
   ["history", "log.jsonl", "--object", "register"],
 ])("%s %s refuses a newer log", async (...args) => {
-  const { code, text } = await run("lockstep/3", args);
-  expect(text).toContain('this log has the format "lockstep/3"');
+  const { code, text } = await run("lockstep/4", args);
+  expect(text).toContain('this log has the format "lockstep/4"');
   expect(code).toBe(151);
 });
 

@@ -63,9 +63,12 @@ export interface EventLine extends LoggedEvent {
   readonly ts?: readonly [number, number];
 }
 
+/** Whether every fault is logged, or the kinds of faults that always are. */
+export type LoggedFaults = boolean | readonly FaultLine["fault"][];
+
 export interface HeaderLine {
-  /** Version 2 adds `grow`, which an earlier reader would ignore. */
-  readonly trace: "lockstep/1" | "lockstep/2";
+  /** Version 2 adds `grow`, which an earlier reader would ignore. Version 3 adds `logged.faults` per node. */
+  readonly trace: "lockstep/1" | "lockstep/2" | "lockstep/3";
   readonly model: string;
   readonly constants: { readonly [name: string]: Json };
   /** The parameters that may take larger values to fit the log. */
@@ -79,8 +82,8 @@ export interface HeaderLine {
     readonly args: boolean;
     readonly msg: boolean;
     readonly pre: boolean;
-    /** Whether every fault is logged, or the kinds of faults that always are. */
-    readonly faults: boolean | readonly FaultLine["fault"][];
+    /** The faults that are always logged, for all nodes or per node. */
+    readonly faults: LoggedFaults | { readonly [node: string]: LoggedFaults };
     /** Whether events are steps of code, so that an unnamed one may span several actions of the model. */
     readonly steps?: boolean;
   };
@@ -139,4 +142,17 @@ export type TraceLine = HeaderLine | EventLine | FaultLine | GapLine | Operation
 export function loggedVariablesOf({ logged: { variables } }: HeaderLine, node: string): readonly string[] {
   const isList = (value: typeof variables): value is readonly string[] => Array.isArray(value);
   return isList(variables) ? variables : (variables[node] ?? []);
+}
+
+/** The faults that at least one of these declarations claims to log. */
+export function unionOfFaults(all: readonly LoggedFaults[]): LoggedFaults {
+  const kinds = new Set(all.flatMap((faults) => (typeof faults === "boolean" ? [] : faults)));
+  return all.includes(true) || (kinds.size > 0 && [...kinds]);
+}
+
+/** The faults that a node claims to log. A node without a declaration of its own has the claims of all others. */
+export function loggedFaultsOfNode({ logged: { faults } }: HeaderLine, node: string): LoggedFaults {
+  const isCommon = (value: typeof faults): value is LoggedFaults => typeof value === "boolean" || Array.isArray(value);
+  if (isCommon(faults)) return faults;
+  return Object.hasOwn(faults, node) ? faults[node]! : unionOfFaults(Object.values(faults));
 }

@@ -19,6 +19,7 @@ import type { IgnoredVariables } from "./comparison.ts";
 import { type Explanation, isSameEnvelope } from "./implementation-steps.ts";
 import { TooManyInstances } from "./limited-machine.ts";
 import { eventCountOf, firstNumberOf, type Item, isWrittenBefore, type LogItems } from "./log/items.ts";
+import { type FaultCoverage, faultCoverageOf } from "./log/logged.ts";
 import type { Matcher, Matches } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import type { Guessing } from "./model/guesses.ts";
@@ -48,8 +49,8 @@ export interface SilentSteps {
   readonly atMost: number;
   /** The maximum number of unlogged faults of each kind; undefined means unlimited. */
   readonly faults: ReadonlyMap<string, number | undefined>;
-  /** The fault kinds that may affect a node only inside an open-ended gap, because they are logged everywhere else. */
-  readonly inGaps: ReadonlySet<string>;
+  /** The fault kinds that may affect a node only where its own `logged.faults` does not cover them. */
+  readonly perNode: ReadonlySet<string>;
   /** The kinds of logged message faults whose moment the search has to find. They need no budget. */
   readonly logged: ReadonlySet<string>;
 }
@@ -407,7 +408,7 @@ export class Moves {
    * of other nodes are omitted.
    */
   silent(searchNode: SearchNode, node?: number, allowed = this.context.silent): readonly SearchNode[] {
-    const { actions, atMost, faults, inGaps, logged } = allowed;
+    const { actions, atMost, faults, perNode, logged } = allowed;
     const self =
       node === undefined || this.#silentSends ? undefined : this.context.matcher.member(this.#nodes[node] ?? "");
     const found: SearchNode[] = [];
@@ -429,18 +430,24 @@ export class Moves {
         found.push(this.#after(searchNode, move, step.target, 0, false));
       }
       if (fault && !faults.has(action.kind)) continue;
-      const steps = all
-        .filter((step) => !withLine.includes(step))
-        .filter(
-          ({ target, label }) =>
-            target !== searchNode.state &&
-            (!fault || !inGaps.has(action.kind) || this.#isInOpenGap(searchNode, label.self)),
-        );
+      const coverageOf = ({ label }: Step): FaultCoverage =>
+        fault && perNode.has(action.kind)
+          ? faultCoverageOf(action.kind, this.context.header, this.#nodeOf.get(label.self ?? "") ?? "")
+          : "nowhere";
+      const mayBeUnlogged = (step: Step): boolean => {
+        const coverage = coverageOf(step);
+        return coverage === "outsideGaps" ? this.#isInOpenGap(searchNode, step.label.self) : coverage === "nowhere";
+      };
+      const steps = all.filter(
+        (step) => !withLine.includes(step) && step.target !== searchNode.state && mayBeUnlogged(step),
+      );
       if (steps.length === 0) continue;
       const budget = fault ? faults.get(action.kind) : undefined;
       if (budget !== undefined && searchNode.faults.get(action.kind, 0) >= budget) {
         this.hasSpentBudget = true;
-        const where = inGaps.has(action.kind) ? "inside gaps" : "without being logged";
+        const where = steps.every((step) => coverageOf(step) === "outsideGaps")
+          ? "inside gaps"
+          : "without being logged";
         this.limits.add(
           `${action.kind} may ${budget === 0 ? "not happen again" : `happen at most ${times(budget)}`} ${where}; --fault ${action.kind}.total=N allows more`,
         );

@@ -136,7 +136,11 @@ export function prepareSearch(
     isGuessing: assumptions.guessing !== undefined,
     hasVagueLosses: faults.hasVagueLosses,
   });
-  const silent = { ...defaultSilent, faults: new Map([...defaultSilent.faults, ...(assumptions.silent ?? [])]) };
+  const silent = {
+    ...defaultSilent,
+    faults: new Map([...defaultSilent.faults, ...(assumptions.silent ?? [])]),
+    perNode: new Set([...defaultSilent.perNode].filter((kind) => !assumptions.silent?.has(kind))),
+  };
   const actionsOf = (node: string, name: string | null) => matcher.actionsOf(node, name);
   const outlook = new SendLookahead(header, survey, machine.model.actions, actionsOf);
   const around = {

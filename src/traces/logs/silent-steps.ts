@@ -3,7 +3,7 @@
  * declares, and faults that the model declares but the log does not record.
  */
 import { type Action, faultActionKinds, type Model, maxTicks } from "../../language/ir/index.ts";
-import { isAlwaysLogged, isLoggedOutsideGaps, observesResets } from "./log/logged.ts";
+import { isAlwaysLogged, nodeFaults, observesResets } from "./log/logged.ts";
 import type { Survey } from "./log/survey.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { loggedFaultsOf, type Mapping } from "./model/mapping.ts";
@@ -55,12 +55,11 @@ export function silentSteps(
   }
   if (loggedFaults === true) faults.clear();
   else for (const kind of loggedFaults || []) faults.delete(kind);
-  const inGaps = new Set([...faults.keys()].filter((kind) => isLoggedOutsideGaps(kind, survey)));
   return {
     actions,
     atMost: mapping.silentAtMost ?? Math.max(defaultMaxSilentSteps, longestTimer(model)),
     faults,
-    inGaps,
+    perNode: new Set(nodeFaults),
     logged,
   };
 }

@@ -1,6 +1,7 @@
 /** Finds the names in a log that mean nothing in the model, or that have no effect where they stand. */
 
 import type { HeaderLine, MessageView } from "../../base/log/index.ts";
+import { isRecord } from "../../base/support/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { sequencesProblem, withoutLabels } from "../matching/index.ts";
 import { loggedFields } from "./log/line-kinds.ts";
@@ -58,6 +59,7 @@ function* headerProblems(
   mapping: Mapping,
 ): Generator<string> {
   yield* unknown("logged", Object.keys(logged), "part of the log format", loggedFields);
+  if (isRecord(logged.faults)) yield* unknown("logged.faults", Object.keys(logged.faults), "a node", nodes);
   yield* unknown("watched", watched, "a node", nodes);
   yield* unknown("requests", Object.keys(requests), "a node", nodes);
   const problem = sequencesProblem(withoutLabels(sequences), model);

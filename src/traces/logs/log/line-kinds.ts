@@ -38,11 +38,14 @@ export const isOperationType = oneOf("invoke", "ok", "fail", "info");
 const isNames = arrayOf(isString);
 /** The fields of the header's `logged`. */
 export const loggedFields: readonly string[] = ["variables", "args", "msg", "pre", "faults", "steps"];
+const isLoggedFaults: Shape = (value) => isBoolean(value) || arrayOf(isFault)(value);
+const orPerNode = (shape: Shape, value: Json | undefined): boolean =>
+  shape(value) || (isObject(value) && Object.values(value).every(shape));
 const isLogged: Shape = (value) =>
   isObject(value) &&
-  (isNames(value.variables) || (isObject(value.variables) && Object.values(value.variables).every(isNames))) &&
+  orPerNode(isNames, value.variables) &&
   ["args", "msg", "pre"].every((name) => isBoolean(value[name])) &&
-  (isBoolean(value.faults) || arrayOf(isFault)(value.faults)) &&
+  orPerNode(isLoggedFaults, value.faults) &&
   orAbsent(isBoolean, value.steps);
 
 export interface Field {
@@ -67,7 +70,7 @@ const interval = optional(isInterval, "[from, to], with numbers or ISO 8601 time
 /** Each kind is named after the field that only it has. */
 export const kinds: Readonly<Record<Kind, Fields>> = {
   trace: fields({
-    trace: required(oneOf("lockstep/1", "lockstep/2"), '"lockstep/1" or "lockstep/2"'),
+    trace: required(oneOf("lockstep/1", "lockstep/2", "lockstep/3"), '"lockstep/1", "lockstep/2" or "lockstep/3"'),
     model: name,
     constants: required(isObject, "an object"),
     grow: optional(isNames, "a list of parameters"),

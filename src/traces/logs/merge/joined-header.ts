@@ -1,9 +1,17 @@
 /**
  * Computes the header of a trace that is merged from several files. The merged trace guarantees an event order, or that
  * something is always logged, only if every file with events does. Guarantees that only some files make are dropped and
- * reported.
+ * reported. The logged variables and faults are declared per node, so none of them is dropped.
  */
-import { type HeaderLine, type Json, loggedVariablesOf } from "../../../base/log/index.ts";
+import {
+  type HeaderLine,
+  type Json,
+  type LoggedFaults,
+  loggedFaultsOfNode,
+  loggedVariablesOf,
+  unionOfFaults,
+} from "../../../base/log/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 import { canonical } from "../log/canonical-json.ts";
 import { notOneRun, Unmergeable } from "./unmergeable.ts";
 
@@ -11,11 +19,13 @@ import { notOneRun, Unmergeable } from "./unmergeable.ts";
 export interface Part {
   readonly path: string;
   readonly header: HeaderLine;
-  /**
-   * The node whose events it contains. Absent for a client history, which has no events and whose guarantees are
-   * ignored.
-   */
+  /** The node whose events it contains. Absent if it has none, and then only its `logged.faults` can matter. */
   readonly node?: string;
+  /**
+   * For a file without events: the nodes that its `end` names. A client history names none. Absent if the file was cut
+   * off before it showed whose it is.
+   */
+  readonly idleNodes?: readonly string[];
 }
 
 export interface Joined {
@@ -52,8 +62,15 @@ export function joinHeaders(all: readonly Part[]): Joined {
   const byzantineNodes = new Set(all.flatMap(({ header }) => header.byzantine ?? []));
   const byzantineField = all.some(({ header }) => header.byzantine) ? { byzantine: [...byzantineNodes] } : {};
   const [only] = withEvents;
-  if (withEvents.length < 2)
-    return { header: { ...(only ?? first).header, ...growFields, ...byzantineField, source }, dropped: [] };
+  const { header: base } = only ?? first;
+  const faults = joinFaults(all, base);
+  const common = {
+    ...growFields,
+    ...byzantineField,
+    ...(isRecord(faults) && { trace: "lockstep/3" as const }),
+    source,
+  };
+  if (withEvents.length < 2) return { header: { ...base, ...common, logged: { ...base.logged, faults } }, dropped: [] };
 
   const dropped: string[] = [];
   /** Whether every file with events makes this guarantee. */
@@ -78,13 +95,10 @@ export function joinHeaders(all: readonly Part[]): Joined {
     args: always("args"),
     msg: always("msg"),
     pre: always("pre"),
-    faults: commonFaults(withEvents),
+    faults,
     ...(withEvents.some(({ header }) => header.logged.steps) ? { steps: true } : {}),
   };
-  return {
-    header: { ...first.header, ...growFields, ...byzantineField, ...joinDeclarations(all), logged, order, source },
-    dropped,
-  };
+  return { header: { ...first.header, ...common, ...joinDeclarations(all), logged, order }, dropped };
 }
 
 /** Collects what any file declares about the nodes. A node's own file has the last word on its requests. */
@@ -107,13 +121,24 @@ function joinVariables(withEvents: readonly Part[]): Logged["variables"] {
   return lists.every(([, list]) => isEqual(list, first![1])) ? (first?.[1] ?? []) : Object.fromEntries(lists);
 }
 
-/** A weaker guarantee for all nodes would let the search assume a fault of a node that logs all of its own. */
-function commonFaults([first, ...others]: readonly Part[]): Logged["faults"] {
-  const kindsOf = ({ header: { logged } }: Part) =>
-    typeof logged.faults === "boolean" ? logged.faults : logged.faults.toSorted();
-  const differing = others.find((one) => !isEqual(kindsOf(one), kindsOf(first!)));
-  if (!differing) return first!.header.logged.faults;
-  throw new Unmergeable(`the headers of \`${differing.path}\` and \`${first!.path}\` differ in \`logged.faults\``, {
-    hint: "it holds for the whole run, so give every file the same value",
+/**
+ * Returns one declaration if all nodes log the same faults, and otherwise one per node. A node without a file gets the
+ * claims of all files, so that no fault is assumed that one of them would have shown.
+ */
+function joinFaults(all: readonly Part[], base: HeaderLine): Logged["faults"] {
+  const ofNodes = all.filter(({ idleNodes }) => idleNodes?.length !== 0);
+  if (ofNodes.length === 0) return base.logged.faults;
+  // The only file with events may contain several nodes, so it counts as the file of each node that has no other.
+  const hasOneLog = ofNodes.filter(({ node }) => node !== undefined).length === 1;
+  const forOthers = hasOneLog ? ofNodes.filter(({ idleNodes }) => !idleNodes) : ofNodes;
+  const declarations = base.nodes.map((node): readonly [string, LoggedFaults] => {
+    const own = all.filter((part) => part.node === node || part.idleNodes?.includes(node));
+    const headers = (own.length > 0 ? own : forOthers).map(({ header }) => header);
+    return [node, unionOfFaults(headers.map((header) => loggedFaultsOfNode(header, node)))];
   });
+  const sorted = (faults: LoggedFaults) => (typeof faults === "boolean" ? faults : faults.toSorted());
+  const [, first = false] = declarations[0] ?? [];
+  return declarations.every(([, one]) => isEqual(sorted(one), sorted(first)))
+    ? first
+    : Object.fromEntries(declarations);
 }

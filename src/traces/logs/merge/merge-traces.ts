@@ -136,8 +136,9 @@ function partOf(source: TraceFile): Part {
   const input = new TraceInput(source);
   do input.advance();
   while (input.text !== "" && input.node === undefined);
-  const { path, header, node } = input;
-  return { path, header, ...(node === undefined ? {} : { node }) };
+  const { path, header, node, end, operations } = input;
+  if (node !== undefined) return { path, header, node };
+  return { path, header, ...((end || operations > 0) && { idleNodes: Object.keys(end ?? {}) }) };
 }
 
 /** A cursor over one input file. */

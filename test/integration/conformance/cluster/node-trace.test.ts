@@ -221,24 +221,6 @@ describe("merged traces", () => {
     expect(dropped).toBe("all messages are not guaranteed by `pb`, so the merged trace does not guarantee them");
   });
 
-  it.each<HeaderLine["logged"]["faults"][]>([
-    [true, false],
-    [false, ["crash"]],
-    [true, ["crash"]],
-    [
-      ["crash", "restart"],
-      ["restart", "loss"],
-    ],
-    [["crash"], ["loss"]],
-  ])("must log the same faults, unlike %j and %j", async (one, other) => {
-    const order = ["vc"] as const;
-    const joined = async (first: typeof one, second: typeof one) =>
-      (await mergeWithGuarantees({ order, faults: first }, { order, faults: second })).logged.faults;
-    expect([await joined(one, one), await joined(other, other)]).toEqual([one, other]);
-    await expect(joined(one, other)).rejects.toThrow("differ in `logged.faults`");
-    await expect(joined(other, one)).rejects.toThrow("differ in `logged.faults`");
-  });
-
   it("keep the line order if one file has all events", async () => {
     const lines: HeaderLine = { ...header, order: ["lines"] };
     await join(

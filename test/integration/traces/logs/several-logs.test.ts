@@ -88,7 +88,8 @@ it("assumes no restart of a node because another file does not log faults", asyn
       fileOf("n1", first, acquire("n1", 1), acquire("n1", 2)),
       fileOf("n2", second, acquire("n2", 1)),
     ]);
-  await expect(check(true, false)).rejects.toThrow("differ in `logged.faults`");
+  expect((await check(true, false)).verdict).toBe("rejected");
+  expect((await check(false, true)).verdict).toBe("accepted");
   expect((await check(true, true)).verdict).toBe("rejected");
   expect((await check(false, false)).verdict).toBe("accepted");
 });

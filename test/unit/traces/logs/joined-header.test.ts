@@ -22,11 +22,11 @@ it("keeps the declarations of every file", () => {
     expect(joinHeaders(files).header).toMatchObject({ requests: { a: ["wake"], b: ["pay", "ship"] }, ...declared });
 });
 
-it("refuses files that disagree on which faults are logged", () => {
+it("keeps the faults that each node logs", () => {
   const join = (...all: HeaderLine["logged"]["faults"][]) =>
     joinHeaders(all.map((faults, at) => partOf("ab"[at]!, { logged: { ...logged, faults } }))).header.logged.faults;
-  expect(() => join(true, false)).toThrow("the headers of `b` and `a` differ in `logged.faults`");
-  expect(() => join(["crash"], ["crash", "restart"])).toThrow("differ in `logged.faults`");
+  expect(join(true, false)).toEqual({ a: true, b: false });
+  expect(join({ a: false, b: false }, ["crash"])).toEqual({ a: false, b: ["crash"] });
   expect(join(["crash", "restart"], ["restart", "crash"])).toEqual(["crash", "restart"]);
   expect(join(false, false)).toBe(false);
 });
