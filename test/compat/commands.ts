@@ -1,6 +1,6 @@
 /** Repeats the commands in a `commands.json`, which has what a release's own build gave for them. */
 import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { wordsOf } from "../e2e/docs/session.ts";
@@ -39,20 +39,14 @@ export function runNode(cwd: string, args: readonly string[], variables: Record<
 
 export async function expectAsRecorded(project: Project, fixture: string, command: Command): Promise<void> {
   const { line, fields, values } = command;
-  const { flags, map, absent = [], exit = command.exit } = upgrades[`${fixture}: ${line}`] ?? {};
+  const { flags, exit = command.exit } = upgrades[`${fixture}: ${line}`] ?? {};
   const cwd = join(project.folderOf(fixture), command.folder ?? "");
-  let { args } = wordsOf(flags ? `lockstep ${line} ${flags}` : `lockstep ${line}`);
-  if (map) {
-    const at = args.indexOf("--map") + 1;
-    writeFileSync(join(cwd, "upgraded.mjs"), `import { mapping as stored } from "./${args[at]}";\n${map}`);
-    args = args.with(at, "upgraded.mjs");
-  }
+  const { args } = wordsOf(flags ? `lockstep ${line} ${flags}` : `lockstep ${line}`);
   const { code, text, output } = args[0] === "node" ? runNode(cwd, args.slice(1)) : await project.run(cwd, args);
   expect(code, text).toBe(exit);
   if (!fields && !values) return;
   const report = JSON.parse(output);
   const today = new Set(fieldsOf(report));
-  const missing = (fields ?? []).filter((field) => !today.has(field));
-  expect(missing).toEqual((fields ?? []).filter((field) => [absent].flat().some((one) => field.startsWith(one))));
+  expect((fields ?? []).filter((field) => !today.has(field))).toEqual([]);
   expect(report).toMatchObject(exit === command.exit ? (values ?? {}) : {});
 }

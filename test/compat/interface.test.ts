@@ -12,7 +12,6 @@ import { runNode } from "./commands.ts";
 import { fixtures } from "./fixtures.ts";
 import { useProject } from "./project.ts";
 import { newestRelease } from "./releases.ts";
-import { removedRules } from "./upgrades.ts";
 
 interface Offered {
   /** By command; `""` is the main one. A flag that takes a value is followed by ` 1`. */
@@ -52,8 +51,7 @@ it.each(Object.entries(flags))("has every flag of `check %s`", async (command, k
 
 it("explains every rule id", async () => {
   expect(rules.length).toBeGreaterThan(50);
-  for (const rule of rules.filter((one) => !removedRules.includes(one)))
-    expect.soft(await main(["explain", rule], createFakeHost(new Map())), rule).toBe(0);
+  for (const rule of rules) expect.soft(await main(["explain", rule], createFakeHost(new Map())), rule).toBe(0);
 });
 
 it("has every MCP tool with its arguments, and requires no further ones", async () => {

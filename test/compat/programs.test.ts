@@ -5,9 +5,9 @@
  * commands     each command with its main options, and programs that use the library and its types
  * definitions  definitions with `processes` or `system`, including some that build on bundled protocols
  * starters     what `new first`, `new protocol second` and `new system third` wrote
- * tutorials    the files of each tutorial, with its bugs fixed. Only the log `before-fix.jsonl` must be rejected
+ * tutorials    the files of the tutorial and of the guides, with their bugs fixed, except where a command must find one
  */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
 import { describe, expect, it } from "vitest";
@@ -18,7 +18,7 @@ import { newestRelease } from "./releases.ts";
 
 /** The commands that need a server or the solver, the longer searches, and the test files, which repeat other commands. */
 const slow =
-  /^(?:databases|one-model): explore|^http-service: compare|: prove |^explore |two-shops|node --test|^(?:compare|simulate) (?:two-phase-commit|raft|.*--engine interpreter)/;
+  /^(?:databases|one-model): explore|^(?:http-service|server): (?:compare|simulate)|: prove |^explore |racy|queued|timeout|payout|decorated|node --test|^(?:compare|simulate) (?:two-phase-commit|raft|.*--engine interpreter)/;
 
 const project = useProject();
 
@@ -34,20 +34,6 @@ it("compiles and runs the TypeScript programs", { tags: "slow" }, () => {
   const folder = project.folderOf(`${newestRelease}/commands`);
   const files = readdirSync(folder).flatMap((name) => (name.endsWith(".mts") ? join(folder, name) : []));
   expect(files).not.toEqual([]);
-  // The upgrade step for a program that reads the result of a failing check.
-  const library = join(folder, "library.mts");
-  const upgraded = "const broken: CheckResult = await check(text).catch((error) => error.result);";
-  writeFileSync(library, readFileSync(library, "utf8").replace("const broken = await check(text);", upgraded));
-  // The same for `conform`, whose mapping must also declare that a restart may have no line, or else rejects the log.
-  const proofs = join(folder, "proofs.mts");
-  const declared = readFileSync(proofs, "utf8")
-    .replace("log, { mapping });", "log, { mapping: { ...mapping, loggedFaults: false } });")
-    .replace('strict: true })).verdict, "unknown"', 'strict: true })).verdict, "rejected"')
-    .replaceAll(")).verdict, ", ").catch((error) => error.result)).verdict, ");
-  writeFileSync(proofs, declared);
-  // A log that exceeds the model's sizes needs `grow`.
-  const logs = join(folder, "logs.mts");
-  writeFileSync(logs, readFileSync(logs, "utf8").replace("Mapping = { read:", 'Mapping = { grow: ["MaxCents"], read:'));
   const compiled = ts.createProgram(files, {
     strict: true,
     skipLibCheck: true,

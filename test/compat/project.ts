@@ -16,7 +16,7 @@ export interface Project {
 /** The packages that the fixtures import. */
 const dependencies = [
   ...["express", "ioredis", "pg"].map((name) => ["test/clients/node_modules", name] as const),
-  ...["ts-morph", "@types"].map((name) => ["node_modules", name] as const),
+  ...["ts-morph", "typescript", "@types"].map((name) => ["node_modules", name] as const),
 ];
 
 /** Creates the project before the tests of the calling file, and removes it after them. */
