@@ -43,6 +43,16 @@ it.each(releasesWith("links/faults.txt"))("opens a link of %s", async (release) 
   expect(await unpackContent(link)).toEqual({ files: new Map([["faults.spec", textOf("7ab3765/links/faults.spec")]]) });
 });
 
+it("opens a link of version 2, with a component and a watched expression", async () => {
+  const link = readLink(textOf("e171ace1c/links/mirror.txt").trim());
+  expect(link).toMatchObject({ v: "2", file: "mirror.spec", at: "1" });
+  expect(await unpackContent(link)).toEqual({
+    files: new Map(["mirror.spec", "cell.spec"].map((file) => [file, textOf(`e171ace1c/models/${file}`)])),
+    overrides: { set: ["Waits=False"], fault: [] },
+    watched: ["len(Right.values)"],
+  });
+});
+
 it("opens a link of version 2, with its settings and its trace", async () => {
   const link = readLink(textOf("e171ace1c/links/trace.txt").trim());
   expect(link).toMatchObject({ v: "2", file: "stock.spec", check: "saved trace", at: "4" });

@@ -8,11 +8,13 @@ import { slowIf } from "../tiers.ts";
 import { commandsIn, expectAsRecorded } from "./commands.ts";
 import { releasesWith } from "./fixtures.ts";
 import { useProject } from "./project.ts";
-import { newestRelease } from "./releases.ts";
 
 const project = useProject();
+const releases = releasesWith("proofs");
 
-describe.each(releasesWith("proofs"))("the proofs of %s", (release) => {
+describe.each(releases)("the proofs of %s", (release) => {
   for (const command of commandsIn(`${release}/proofs`))
-    it(command.line, slowIf(release !== newestRelease), () => expectAsRecorded(project, `${release}/proofs`, command));
+    it(command.line, slowIf(release !== releases.at(-1)), () =>
+      expectAsRecorded(project, `${release}/proofs`, command),
+    );
 });

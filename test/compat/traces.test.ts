@@ -30,6 +30,31 @@ describe.each(releasesWith("bundled-traces"))("the traces of bundled models and 
     });
 });
 
+describe("a trace of e171ace1c ends in the state that it was saved with", () => {
+  it.each([
+    ["queue.RunsOnce", "(producer.retries, worker.runs)", "(1, 2)"],
+    ["limit.Small", "(n, Max)", "(3, 3)"],
+    ["lease.OneHolder", "(server.lease, c1.term, c2.term)", "(Some(3), Some(1), Some(1))"],
+    ["mirror.Ordered", "(Left.values, Right.values)", "([], [False])"],
+  ])("%s", async (name, expression, value) => {
+    const model = `${fixtures}/e171ace1c/models/${name.split(".")[0]}.spec`;
+    const trace = `${fixtures}/e171ace1c/counterexamples/${name}.itf.json`;
+    const result = await createSession().run(["eval", model, expression, "--trace", trace]);
+    expect(result).toMatchObject({ code: 0, output: `${value}\n` });
+  });
+
+  const models = "../node_modules/lockstep/models";
+  it.each([
+    ["lease-lock.OneHolder", `${models}/lease-lock.spec`, "(c1.first, c2.first)", "(Some(0), Some(0))"],
+    ["sign-up.Welcomes", `${models}/components/sign-up.spec`, "(Name.chosen, s1.welcomed)", "(Some(1), Some(1))"],
+    ["tickets.Served", "tickets.spec", "(d1.ticket, d2.ticket, d2.patience)", "(Some(1), Some(2), None)"],
+  ])("%s", { tags: "slow" }, async (name, model, expression, value) => {
+    const folder = project.folderOf("e171ace1c/bundled-traces");
+    const result = await project.run(folder, ["eval", model, expression, "--trace", `${name}.itf.json`]);
+    expect(result).toMatchObject({ code: 0, output: `${value}\n` });
+  });
+});
+
 it("a choice is saved like the same value in a state", async () => {
   const session = createSession();
   await session.run([`${fixtures}/e171ace1c/counterexamples/picks.spec`, "--trace-out", "t.json"]);
