@@ -15,6 +15,7 @@ import type { ServerStore } from "./database-stores.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { concludeExploration, explorationResult, libraryWording } from "./exploration-report.ts";
 import { diagnosticsError, files, type ModelText } from "./model-file.ts";
+import { recordingCall } from "./recording.ts";
 import type { WithAcceptedWarnings } from "./warnings.ts";
 
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
@@ -474,14 +475,16 @@ export async function explore<
   signal?.throwIfAborted();
   const handler = exploreHandler();
   if (handler) return explorationResult(await handler(options, caller.file)) as ExploreResult;
-  const explored = await runExploration(options, {
-    ...libraryWording(caller, options?.name),
-    file: caller.file,
-    files: { ...disk, ...files },
-    environment: libraryEnvironment(undefined),
+  return recordingCall([options], async () => {
+    const explored = await runExploration(options, {
+      ...libraryWording(caller, options?.name),
+      file: caller.file,
+      files: { ...disk, ...files },
+      environment: libraryEnvironment(undefined),
+    });
+    if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
+    if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
+    if (explored.outcome.verdict === "inconclusive") signal?.throwIfAborted();
+    return concludeExploration(explored, caller) as ExploreResult;
   });
-  if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
-  if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
-  if (explored.outcome.verdict === "inconclusive") signal?.throwIfAborted();
-  return concludeExploration(explored, caller) as ExploreResult;
 }

@@ -1,25 +1,43 @@
 /** Keeps the secrets in the environment out of what Lockstep prints, writes and returns. The user's code still sees them. */
 import { inspect } from "node:util";
 import type { Diagnostic } from "../base/source/index.ts";
-import { SecretMask, secretsIn, type Variables } from "../base/support/index.ts";
+import { recordedVariables, SecretMask, secretsIn, type Variables } from "../base/support/index.ts";
 import type { Output } from "../output/report/index.ts";
+import { recordEnvironment } from "./environment-watch.ts";
 import type { Host } from "./host.ts";
 
 /** Shows more than a console or a test runner does. */
 const printed = (value: object): string =>
   inspect(value, { depth: 8, maxArrayLength: 1000, maxStringLength: null, breakLength: Infinity });
 
-let latest: { readonly key: string; readonly mask: SecretMask } | undefined;
+let latest: { readonly key: string; readonly recorded: object; readonly mask: SecretMask } | undefined;
 
 /**
- * The mask for the variables as they are now, which includes those that the user's file has loaded from `.env`.
+ * The mask for the variables as they are now, and for all that have been recorded (see `recordingVariables`).
  * `ownTexts` are the paths and names that the report shows anyway (see `secretsIn`).
  */
-export function secretMask(variables: Variables = process.env, ownTexts: readonly string[] = []): SecretMask {
+export function secretMask(
+  variables: Variables | readonly Variables[] = process.env,
+  ownTexts: readonly string[] = [],
+): SecretMask {
+  recordEnvironment();
   const own = [process.cwd(), ...ownTexts];
-  const key = JSON.stringify([variables, own]);
-  if (latest?.key !== key) latest = { key, mask: new SecretMask(secretsIn(variables, ...own), { inspect: printed }) };
+  const recorded = recordedVariables();
+  const key = JSON.stringify([variables, own, recorded.length]);
+  if (latest?.key !== key || latest.recorded !== recorded) {
+    const mask = new SecretMask(secretsIn([variables, recorded].flat(), ...own), { inspect: printed });
+    latest = { key, recorded, mask };
+  }
   return latest.mask;
+}
+
+/** A mask for the steps of a replay, which learns further secrets as its nodes load their environments. */
+export function replayMask(): (text: string) => string {
+  let [mask, count] = [secretMask(), recordedVariables().length];
+  return (text) => {
+    if (count !== recordedVariables().length) [mask, count] = [secretMask(), recordedVariables().length];
+    return mask.text(text);
+  };
 }
 
 /** The arguments of a command that name its inputs and outputs. */

@@ -6,6 +6,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";
+import type { Variables } from "../base/support/index.ts";
 import { stampOf } from "./file-watcher.ts";
 import type { Host } from "./host.ts";
 
@@ -21,6 +22,8 @@ export interface SubprocessOptions {
   /** An MCP tool call. The command then prints nothing and sends drafts of the response instead. */
   readonly toolCall?: object;
   onDraft?(draft: object): void;
+  /** Receives the environment variables that a tool call records, whose values its output may contain. */
+  onVariables?(variables: Variables): void;
 }
 
 export interface SubprocessResult {
@@ -44,7 +47,8 @@ export type ParentMessage = { readonly expected: readonly string[] } | ChildRequ
 export type ChildMessage =
   | { readonly progress: string }
   | { readonly input: string; readonly stamp: string }
-  | { readonly draft: object };
+  | { readonly draft: object }
+  | { readonly variables: Variables };
 
 /** The limit on each collected stream, since user code may print forever. */
 const maxCharacters = 64 * 1024 * 1024;
@@ -145,7 +149,7 @@ class Child {
   async serve(
     args: readonly string[],
     command: string,
-    { texts, signal, onProgress, onInput, toolCall, onDraft }: SubprocessOptions,
+    { texts, signal, onProgress, onInput, toolCall, onDraft, onVariables }: SubprocessOptions,
   ): Promise<SubprocessResult> {
     for (const handle of this.#handles()) handle?.ref();
     this.#process.on("message", (message) => {
@@ -154,6 +158,7 @@ class Child {
       if ("progress" in received) onProgress?.(received.progress);
       else if ("input" in received) onInput?.(received.input, received.stamp);
       else if ("draft" in received) onDraft?.(received.draft);
+      else if ("variables" in received) onVariables?.(Object(received.variables));
     });
     signal?.addEventListener("abort", this.kill);
     if (signal?.aborted) this.kill();

@@ -3,7 +3,7 @@
  * they cannot block the renewal of locks, can be killed at any time, and cannot crash the worker.
  */
 import { type ChildProcess, fork } from "node:child_process";
-import { SecretMask, secretsIn } from "../base/support/index.ts";
+import { SecretMask, secretsIn, type Variables } from "../base/support/index.ts";
 import { passwordVariables } from "./address.ts";
 import type { JobContext } from "./job-queue.ts";
 
@@ -24,7 +24,7 @@ export type RunnerAnswer = { readonly outcome: string } | { readonly refused: st
 
 /** A message from the runner. User code can send messages too, which lack the key. */
 export interface RunnerMessage {
-  readonly lockstep?: RunnerAnswer | { readonly progress: unknown };
+  readonly lockstep?: RunnerAnswer | { readonly progress: unknown } | { readonly variables: Variables };
 }
 
 export type JobEnding = RunnerAnswer | { readonly crash: string };
@@ -33,8 +33,10 @@ export type JobEnding = RunnerAnswer | { readonly crash: string };
 const hasGroups = process.platform !== "win32";
 
 export class Runner {
+  /** The environment variables that its jobs have recorded, whose values their results and errors may contain. */
+  readonly variables: Variables[] = [];
   readonly #child: ChildProcess;
-  readonly #mask: SecretMask;
+  readonly #environment: Variables;
   #setup: RunnerRequest["setup"];
   #job?: { end(ending: JobEnding): void; onProgress(value: unknown): void };
   #errors = "";
@@ -42,7 +44,7 @@ export class Runner {
 
   constructor({ script, environment, ...context }: RunnerSettings, shared: string) {
     this.#setup = { shared, context };
-    this.#mask = new SecretMask(secretsIn(environment, process.cwd()));
+    this.#environment = environment;
     this.#child = fork(script, [String(process.pid)], {
       env: { ...environment, ...Object.fromEntries(passwordVariables.map((name) => [name, undefined])) },
       execArgv: [],
@@ -56,6 +58,7 @@ export class Runner {
       const { lockstep: received }: RunnerMessage = Object(message);
       if (!received) return;
       if ("progress" in received) this.#job?.onProgress(received.progress);
+      else if ("variables" in received) this.variables.push(received.variables);
       else this.#job?.end(received);
     });
     this.#child.on("error", (error) => this.#onExit(`could not be started (${error.message})`));
@@ -95,7 +98,8 @@ export class Runner {
 
   #onExit(how: string): void {
     this.#isAlive = false;
-    const cause = /^(?:FATAL ERROR|\w*Error)\b.*/m.exec(this.#mask.text(this.#errors))?.[0].slice(0, 200);
+    const mask = new SecretMask(secretsIn([this.#environment, ...this.variables], process.cwd()));
+    const cause = /^(?:FATAL ERROR|\w*Error)\b.*/m.exec(mask.text(this.#errors))?.[0].slice(0, 200);
     this.#job?.end({ crash: cause ? `${how} (${cause})` : how });
   }
 }

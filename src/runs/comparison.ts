@@ -12,7 +12,7 @@ import {
 import { type SharedSettings, withSearch } from "../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../conformance/protocol/runtime/index.ts";
 import { configOf } from "../host/model-path.ts";
-import { secretMask } from "../host/secrets.ts";
+import { replayMask, secretMask } from "../host/secrets.ts";
 import { comparisonResult } from "../output/report/conformance/index.ts";
 import { growProblem } from "../traces/logs/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
@@ -121,7 +121,7 @@ async function compare(
       ...sourceOf(job, suitedGrow(protocol, path, request.files)),
       usesFlags: usesFlags(definition.file, request.syntax),
     },
-    replay: replay && { steps: replay, mask: secretMask().text },
+    replay: replay && { steps: replay, mask: replayMask() },
     runner,
     engine: request.engine,
     onCalls: request.onCalls,

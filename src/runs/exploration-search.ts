@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import type { OptionSyntax } from "../base/options/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
-import { isUrl } from "../base/support/index.ts";
+import { isUrl, recordVariables } from "../base/support/index.ts";
 import { type CheckerEnvironment, type CheckerSupervisor, memoryFor } from "../checker/driver/index.ts";
 import { releaseServers } from "../explore/databases/index.ts";
 import {
@@ -19,7 +19,7 @@ import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from ".
 import { type Files, readSource, withTexts } from "../host/files.ts";
 import { MemoryGuard } from "../host/memory-guard.ts";
 import { pathOfModel } from "../host/model-path.ts";
-import { secretMask } from "../host/secrets.ts";
+import { replayMask, secretMask } from "../host/secrets.ts";
 import type { Model } from "../language/ir/index.ts";
 import { quorumOmissions, roughDuration } from "../output/report/index.ts";
 import { FittedMachine, growProblem } from "../traces/logs/index.ts";
@@ -77,6 +77,7 @@ export async function searchSystem(options: unknown, host: SearchHost): Promise<
   const { scenario, started, realTime = Date.now(), cancellable = (work) => work() } = host;
   const settings = settingsOf(options, host.syntax ?? "options");
   if ("problem" in settings) return settings;
+  recordVariables(settings.env ?? {});
   const loaded = settings.replay === undefined ? undefined : loadSavedFailure(settings.replay, host);
   if (loaded && "problem" in loaded) return loaded;
   // A step names its method, which the code may have computed from a secret.
@@ -113,7 +114,7 @@ export async function searchSystem(options: unknown, host: SearchHost): Promise<
     return releaseServers(settings.stores.values());
   };
   const source = { file, scenario, loadTools };
-  const input = { settings, source, realTime, saved, mask: secretMask().text, machine, createRunner };
+  const input = { settings, source, realTime, saved, mask: replayMask(), machine, createRunner };
   const withModel = (explored: Searched): SearchedSystem => {
     const model = machine?.machine.model;
     if (!model || explored.outcome.verdict !== "holds") return { ...explored, model, modelWarnings };

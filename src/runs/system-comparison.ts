@@ -1,6 +1,7 @@
 /** Checks a definition with `system` against a loaded model, for `compare`, `simulate` and their library functions. */
 
 import type { Diagnostic } from "../base/source/index.ts";
+import { recordVariables } from "../base/support/index.ts";
 import type { Job } from "../checker/driver/index.ts";
 import { createMachine } from "../checker/interpreter/index.ts";
 import { Values } from "../conformance/compare/index.ts";
@@ -55,6 +56,8 @@ export function prepareSystemComparison(
   try {
     const program = isProgramSystem(given) ? new ProgramRunner(given, job.model, runner.cancellable) : undefined;
     const plan = serverPlanOf(given);
+    // Saved calls are restored before a server starts.
+    recordVariables(plan?.env ?? {});
     const server = plan && new ServerRunner(given as System, plan, job.model, files.packageFolder);
     const system = (program ?? server)?.system ?? (given as System);
     // A known failure that runs as a test must fail. Any other saved test has no use for the list.

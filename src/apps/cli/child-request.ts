@@ -1,5 +1,6 @@
 /** Serves the request of a child process (`child.ts`), and reports the files it reads and its progress to the parent. */
 import { resolve, sep } from "node:path";
+import { reportingVariables } from "../../host/environment-watch.ts";
 import { stampOf } from "../../host/file-watcher.ts";
 import { withTexts } from "../../host/files.ts";
 import { createHost, type Host } from "../../host/host.ts";
@@ -56,6 +57,9 @@ export async function serveRequest(request: ChildRequest, entry: string): Promis
   if (request.reportsProgress) host = withProgressReporting(host);
   if (request.toolCall) {
     const { answerCall } = await import("../mcp/run-call.ts");
-    await answerCall(request.toolCall as ToolCall, main, host, (draft) => sendToParent({ draft }));
+    await reportingVariables(
+      () => answerCall(request.toolCall as ToolCall, main, host, (draft) => sendToParent({ draft })),
+      (variables) => ({ variables }) satisfies ChildMessage,
+    );
   } else await mainOfProcess(request.args, host);
 }

@@ -8,6 +8,7 @@ import { unreachable } from "../../base/support/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
 import { exitAfterVerdict } from "../../host/deadline.ts";
 import { packagePathsNote } from "../../host/display-paths.ts";
+import { recordingVariables } from "../../host/environment-watch.ts";
 import type { Host } from "../../host/host.ts";
 import { pathsIn, secretMask, withoutSecrets } from "../../host/secrets.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
@@ -47,7 +48,7 @@ export async function main(
       case "error":
         return concludeWithErrors(parsed, context, [parsed.diagnostic], exitCodes.usage);
       case "work":
-        return await parsed.work(context);
+        return await (paths ? recordingVariables(async () => parsed.work(context)) : parsed.work(context));
       default:
         return unreachable(parsed);
     }

@@ -5,6 +5,7 @@
 
 import { resolve } from "node:path";
 import type { Diagnostic } from "../../base/source/index.ts";
+import type { Variables } from "../../base/support/index.ts";
 import { processBytes, workerCount } from "../../checker/driver/index.ts";
 import type { Host } from "../../host/host.ts";
 import { secretMask } from "../../host/secrets.ts";
@@ -91,11 +92,13 @@ async function answerInChildProcess(
   let timer = stopAfter(call.seconds);
   let answer: ToolAnswer | undefined;
   const { unsaved, ...question } = call;
+  const environments: Variables[] = [process.env];
   const { output, errors } = await children.run(call.args, {
     texts: unsaved && new Map([[resolve(unsaved.path), unsaved.text]]),
     signal: AbortSignal.any([cancelled, stop.signal]),
     onProgress,
     toolCall: question,
+    onVariables: (variables) => environments.push(variables),
     onDraft(message) {
       const draft = message as AnswerDraft;
       if (!answer) {
@@ -107,7 +110,8 @@ async function answerInChildProcess(
     },
   });
   clearTimeout(timer);
-  const printed = [output, errors].flatMap((text) => reportLines(secretMask().text(text).slice(-2000)).slice(-5));
+  const mask = secretMask(environments);
+  const printed = [output, errors].flatMap((text) => reportLines(mask.text(text).slice(-2000)).slice(-5));
   return { ...(answer ?? (stop.signal.aborted ? timedOutAnswer : crashedAnswer)), printed };
 }
 

@@ -68,13 +68,19 @@ function decoded(text: string): string {
 const withoutPunctuation = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, "");
 
 /**
- * The secrets among the variables, and those of their parts that code may use alone. `ownTexts` are what a report shows
+ * The secrets in one or more environments, and those of their parts that code may use alone. `ownTexts` are what a report shows
  * anyway, such as paths and the model. A value that occurs in them is a secret only if it is named as a password or token.
  */
-export function secretsIn(variables: Variables, ...ownTexts: readonly string[]): readonly Secret[] {
+export function secretsIn(
+  variables: Variables | readonly Variables[],
+  ...ownTexts: readonly string[]
+): readonly Secret[] {
   // The mask ignores punctuation too, so `cache-v2` would match `cache_v2`.
   const own = ownTexts.map(withoutPunctuation);
-  const entries = Object.entries(variables).map(([name, value = ""]) => [name, value.trim()] as const);
+  const entries = [variables]
+    .flat()
+    .flatMap((one) => Object.entries(one))
+    .map(([name, value = ""]) => [name, String(value).trim()] as const);
   // A test database often has the same word as its name, its user and its password.
   const names = entries.flatMap(([name, value]) =>
     /(?:USER|USERNAME|DB|DATABASE)$/.test(name) && word.test(value) ? value : (userInUrl.exec(value)?.[1] ?? []),

@@ -2,9 +2,11 @@
  * Records the modules, files and environment variables that user code reads. Hooks see every read in the process, and
  * the stack tells those of user code from Lockstep's and Node's own.
  */
+
 import Module, { isBuiltin } from "node:module";
 import os from "node:os";
 import { basename, isAbsolute } from "node:path";
+import { recordVariables } from "../../base/support/index.ts";
 import {
   bindingOf,
   fileOf,
@@ -17,6 +19,7 @@ import {
   usesFiles,
 } from "../../instrumentation/interception/index.ts";
 import { isOwn } from "../own-modules.ts";
+import { secretMask } from "../secrets.ts";
 import { compilerInputs } from "../typescript/index.ts";
 import { createLoader } from "../user-module.ts";
 import { digestOf, type FileInput, keyOfInput, type RecordedFile, streamDigest } from "./file-inputs.ts";
@@ -114,9 +117,10 @@ export class InputRecorder {
   withoutValues(message: string): string {
     const names = new Map([...this.variables].map((name) => [this.environment.get(name) ?? "", name]));
     const values = [...names.keys()].filter(Boolean).sort((a, b) => b.length - a.length);
-    if (values.length === 0) return message;
+    const masked = secretMask({}).text(message);
+    if (values.length === 0) return masked;
     const escaped = values.map((value) => value.replace(/\W/g, "\\$&")).join("|");
-    return message.replace(
+    return masked.replace(
       new RegExp(`(?<![a-zA-Z\\d])(?:${escaped})(?![a-zA-Z\\d])`, "g"),
       (value) => `$${names.get(value)}`,
     );
@@ -221,6 +225,7 @@ export class InputRecorder {
       },
       set(real, name, value) {
         written.add(name);
+        recordVariables({ [name]: String(value) });
         return Reflect.set(real, name, value);
       },
       getOwnPropertyDescriptor(real, name) {

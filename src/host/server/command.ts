@@ -1,4 +1,5 @@
 /** The program, the arguments and the environment with which a server is started. */
+import { recordVariables } from "../../base/support/index.ts";
 import type { NodeContext, RunningServer, ServerPlan } from "../../conformance/protocol/definition/index.ts";
 import { splitCommand } from "../program.ts";
 
@@ -29,8 +30,9 @@ export function commandOf(
   if (!Array.isArray(words) || words.length === 0)
     throw new ServerError("the command of `server` must return a list with the program and its arguments");
   const [program, ...args] = words.map(String) as [string, ...string[]];
-  const changes = Object.entries(given).map(([name, value]) => [name, value && expand(value)]);
-  const env = { ...process.env, ...own, ...Object.fromEntries(changes) };
+  const changes = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, value && expand(value)]));
+  recordVariables(changes);
+  const env: NodeJS.ProcessEnv = { ...process.env, ...own, ...changes };
   if (!("NODE_OPTIONS" in given) || given.NODE_OPTIONS !== undefined)
     env.NODE_OPTIONS = `${preload} ${env.NODE_OPTIONS ?? ""}`;
   return { program, args, env };

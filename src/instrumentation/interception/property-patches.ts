@@ -22,15 +22,30 @@ export class PropertyPatches {
 
   /** Routes each read of a property through `read`, which receives the real value. Writes go to the real property. */
   interceptReads(owner: object, key: string | symbol, read: (real: unknown, self: object) => unknown): void {
+    this.intercept(
+      owner,
+      key,
+      (readReal, self) => read(readReal(), self),
+      (_, writeReal) => writeReal(),
+    );
+  }
+
+  /** Routes each read and write of a property through a function, which may pass it on to the real property. */
+  intercept(
+    owner: object,
+    key: string | symbol,
+    read: (readReal: () => unknown, self: object) => unknown,
+    write: (value: unknown, writeReal: () => void) => void,
+  ): void {
     const real: object = Object.create(Object.getPrototypeOf(owner));
     const before = Reflect.getOwnPropertyDescriptor(owner, key);
     if (before) Reflect.defineProperty(real, key, before);
     const isDefined = Reflect.defineProperty(owner, key, {
       get(this: object) {
-        return read(Reflect.get(real, key, this), this);
+        return read(() => Reflect.get(real, key, this), this);
       },
       set(this: object, value: unknown) {
-        Reflect.set(real, key, value, this === owner ? real : this);
+        write(value, () => Reflect.set(real, key, value, this === owner ? real : this));
       },
       enumerable: before?.enumerable ?? false,
       configurable: true,

@@ -180,7 +180,10 @@ it("leaves a rejected job to a worker that matches, and sends no value", async (
   monitor.on("monitor", (_, words) => (traffic += words.join(" ")));
   const client = await refused(
     "compare",
-    protocol("", 'if (env.SAME && env.FLAG[0] === "c") throw new Error(env.API_TOKEN);'),
+    protocol(
+      'env.LOADED_TOKEN = "loaded-" + "secret";',
+      'if (env.SAME && env.FLAG[0] === "c") throw new Error(env.API_TOKEN + " " + env.LOADED_TOKEN);',
+    ),
   );
   const matching = startWorker(0);
   const exit = await client.exit;
@@ -188,6 +191,6 @@ it("leaves a rejected job to a worker that matches, and sends no value", async (
   for (const connection of [monitor, redis]) connection.disconnect();
   expect(exit).toBe(12);
   expect(traffic).toContain("FLAG");
-  expect(client.output).toContain("$API_TOKEN");
+  expect(client.output).toContain("$API_TOKEN $LOADED_TOKEN");
   expect(traffic + client.output).not.toContain("-secret");
 });

@@ -3,7 +3,7 @@
  * whatever they have not done, so a worker that fails costs only time. A short command starts none and loads no more code.
  */
 
-import type { Supervisor } from "../../../base/support/index.ts";
+import { recordVariables, type Supervisor } from "../../../base/support/index.ts";
 import { processBytes, workerCount } from "../../../checker/driver/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { Runner } from "../../../queue/runner.ts";
@@ -91,6 +91,7 @@ export async function withWorkerProcesses<T>(
       const kill = () => runner.kill();
       const run: LocalWorker["run"] = async (job, root) => {
         const ending = runner.isAlive ? await runner.run(job, () => {}) : undefined;
+        for (const variables of runner.variables.splice(0)) recordVariables(variables);
         const graph = ending && "outcome" in ending ? JSON.parse(ending.outcome).result?.graph : undefined;
         return graph && decodeGraph(graph, root);
       };

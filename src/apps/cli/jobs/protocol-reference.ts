@@ -191,7 +191,7 @@ export async function resolveProtocol(
     const changed = read.find((input) => digestOf(input) !== input.digest);
     if (changed) return { refused: `its \`${portablePath(changed.path, definition)}\` changed during the run` };
     const spellings = read.filter(({ kind }) => kind === "module").map(({ path }) => [path, shortPath(path)]);
-    // The client has the same values for these variables, and the server must not get them.
+    // The client has the same values for these variables and for those that the code sets, and the server must not get them.
     const variables = Object.fromEntries([...recorder.variables].map((name) => [name, recorder.environment.get(name)]));
     return { result: { ...secretMask(variables).data(result), spellings, inputs: exchange.reportTo(code.publicKey) } };
   };

@@ -56,7 +56,17 @@ export function hookProcess(
       const events = activity.node?.process.events;
       return events?.listenerCount(event) ? Reflect.apply(events[key], events, [event, ...rest]) : original();
     });
-  patches.interceptReads(process, "env", (real) => currentActivity()?.node?.process.envOver(real as object) ?? real);
+  const { env } = process;
+  patches.intercept(
+    process,
+    "env",
+    (readReal) => currentActivity()?.node?.process.envOver(env) ?? readReal(),
+    (value, writeReal) => {
+      const node = currentActivity()?.node;
+      if (node) node.process.replaceEnv(Object(value));
+      else writeReal();
+    },
+  );
   patches.hook(AsyncLocalStorage.prototype, "_enable", ({ activity, self, original }) => {
     activity.node?.process.adoptStorage(self as AsyncLocalStorage<unknown>);
     return original();

@@ -1,6 +1,7 @@
 /** What one instance of a node has as a process of its own: modules, environment variables and async contexts. */
 import type { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter } from "node:events";
+import { recordVariables, type Variables } from "../../../base/support/index.ts";
 import { heldValues } from "../values/held-values.ts";
 import { NodeFiles } from "./node-files.ts";
 import { type OuterListener, OuterListeners } from "./outer-listeners.ts";
@@ -57,6 +58,8 @@ export class NodeProcess {
   #files: NodeFiles | undefined;
   readonly #options: ProcessOptions;
   #env: object | undefined;
+  /** The object that the node has assigned to `process.env`, if any. */
+  #replacedEnv: Variables | undefined;
   /** The environment variables that the node has set or deleted. */
   #envChanges: Map<string | symbol, string | undefined> | undefined;
   #storages: Set<Storage> | undefined;
@@ -105,6 +108,7 @@ export class NodeProcess {
   roots(): readonly unknown[] {
     return [
       this.#envChanges,
+      this.#replacedEnv,
       this.events,
       ...this.#listeners.state,
       ...(this.#files?.state ?? []),
@@ -114,6 +118,11 @@ export class NodeProcess {
 
   /** Returns the node's `process.env`. Copying the real one for each instance would be slow. */
   envOver(real: object): object {
+    if (this.#replacedEnv) {
+      this.ownStateUses++;
+      recordVariables(this.#replacedEnv);
+      return this.#replacedEnv;
+    }
     if (this.#env) return this.#env;
     const given = this.#options.env ?? {};
     const read = (key: string | symbol): unknown => {
@@ -124,6 +133,7 @@ export class NodeProcess {
     const isSet = (key: string | symbol) => typeof read(key) === "string";
     const change = (key: string | symbol, value: string | undefined) => {
       this.ownStateUses++;
+      recordVariables({ [key]: value });
       this.#envChanges = (this.#envChanges ?? new Map()).set(key, value);
       return true;
     };
@@ -147,6 +157,13 @@ export class NodeProcess {
     return this.#env;
   }
 
+  /** Handles `process.env = …`. No proxy sees the changes of that object, so each use of it and each step records it. */
+  replaceEnv(env: Variables): void {
+    this.ownStateUses++;
+    recordVariables(this.#replacedEnv ?? {});
+    this.#replacedEnv = env === this.#env ? undefined : env;
+  }
+
   /** Called before the node enables a storage. That storage is then enabled only during this instance's steps. */
   adoptStorage(storage: Storage): void {
     if (!storage.enabled) this.#storages = (this.#storages ?? new Set()).add(storage);
@@ -164,6 +181,7 @@ export class NodeProcess {
   }
 
   leave(): void {
+    if (this.#replacedEnv) recordVariables(this.#replacedEnv);
     this.#isHeld = this.staysEntered;
     if (this.#isHeld) return;
     this.modules?.leave();

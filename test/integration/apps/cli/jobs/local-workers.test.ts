@@ -122,3 +122,10 @@ it("reports the same mutation of a variant with settings", async () => {
   expect(await mutationWith(2)).toEqual(alone);
   expect(readFileSync(marks).length).toBeGreaterThan(2);
 });
+
+it("masks a variable that only a worker's search has set", async () => {
+  const step = 'if (globalThis.isWorker) throw new Error(process.env.PAYMENT_KEY = "made-" + "up-4242")';
+  const { exit, output } = await run(["compare", protocol("secret", step)], 2);
+  expect([exit, output]).toEqual([12, expect.stringContaining("$PAYMENT_KEY")]);
+  expect(output).not.toContain("made-up");
+});
