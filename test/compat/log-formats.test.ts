@@ -15,10 +15,12 @@ it("reads a log in the format lockstep/2", async () => {
 });
 
 it.each([
-  ["3.jsonl", 0],
-  ["3-wrong.jsonl", 12],
-])("reads the faults of each node in %s, in the format lockstep/3", async (log, exit) => {
-  const files = ["lock.spec", log].map((name) => `test/compat/fixtures/next/log-format/${name}`);
-  const { code, text } = await createSession(200).run(["conform", ...files]);
+  ['"n2":false', 0],
+  ['"n2":true', 12],
+])("reads the faults of each node in the format lockstep/3: %s", async (declaration, exit) => {
+  const session = createSession(200);
+  const folder = "test/compat/fixtures/next/log-format";
+  session.files.set("3.jsonl", readFileSync(`${folder}/3.jsonl`, "utf8").replace('"n2":false', declaration));
+  const { code, text } = await session.run(["conform", `${folder}/lock.spec`, "3.jsonl"]);
   expect(code, text).toBe(exit);
 });

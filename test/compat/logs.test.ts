@@ -68,6 +68,7 @@ const written: readonly Log[] = [
   { path: "a2a68938/clusters/raft-traces/trace.jsonl", model: "raft" },
   { path: "a2a68938/logs/raft.jsonl", model: "raft" },
   { path: "a2a68938/logs/tickets.jsonl", model: "tickets.spec" },
+  { path: "next/log-format/3.jsonl", model: "lock.spec" },
 ];
 
 /** The small logs, and one that needs each kind of declaration. */
