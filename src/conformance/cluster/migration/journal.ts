@@ -5,10 +5,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { Json } from "../../../base/log/index.ts";
 import { replaceFile } from "../../../files/index.ts";
+import { keepCopy } from "../disk/keep-copy.ts";
 import { type Identity, identityIn, readNodeLog } from "../disk/node-log.ts";
 import { encodeRecords } from "../disk/record-format.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
-import { keepOriginal } from "./original.ts";
 import type { ProtocolMigration } from "./protocol.ts";
 
 export interface MigratedJournal {
@@ -38,7 +38,7 @@ export function migrateJournal(
   // These events restore the missing lines of a trace that was cut off by a kill.
   const events = log.entries.flatMap((entry) => entry.events.map(migration.convertLine));
   const starts = log.starts.map((start) => ({ start }));
-  const original = keepOriginal(path);
+  const original = keepCopy(path, "legacy");
   // The starts come last, because corruption can be distinguished from a torn write only if a later record follows it.
   const records = [identity, { record: { disk }, events }, ...starts];
   replaceFile(path, encodeRecords(records));

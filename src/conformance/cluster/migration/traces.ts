@@ -7,8 +7,8 @@ import { join } from "node:path";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import { replaceFile } from "../../../files/index.ts";
 import { isRecord } from "../../protocol/runtime/index.ts";
+import { keepCopy } from "../disk/keep-copy.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
-import { keepOriginal } from "./original.ts";
 import type { ProtocolMigration } from "./protocol.ts";
 
 /** Does nothing unless the file is an old trace with the same owner and nodes as `header`. Returns whether it was. */
@@ -23,7 +23,7 @@ export function migrateTrace(path: string, header: HeaderLine, migration: Protoc
     // A torn or damaged line stays as it is, for the reader of the file to cut off or report.
     return line ? JSON.stringify(migration.convertLine(line)) : text;
   });
-  keepOriginal(path);
+  keepCopy(path, "legacy");
   replaceFile(path, Buffer.from([JSON.stringify(header), ...converted].join("\n")), "output");
   return true;
 }
@@ -32,7 +32,7 @@ export function migrateTrace(path: string, header: HeaderLine, migration: Protoc
 export function migrateHistory(folder: string, header: HeaderLine, migration: ProtocolMigration): Failure | undefined {
   const [path, merged] = [join(folder, "clients.jsonl"), join(folder, "trace.jsonl")];
   return attempt("trace", `cannot migrate \`${path}\``, () => {
-    if (migrateTrace(path, header, migration) && existsSync(merged)) keepOriginal(merged);
+    if (migrateTrace(path, header, migration) && existsSync(merged)) keepCopy(merged, "legacy");
     return undefined;
   });
 }

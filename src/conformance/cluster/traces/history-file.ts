@@ -5,6 +5,7 @@
  */
 import type { HeaderLine, OperationLine } from "../../../base/log/index.ts";
 import { parseJson } from "../../../traces/input/index.ts";
+import { keepCopy } from "../disk/keep-copy.ts";
 import { openFile } from "../disk/storage.ts";
 import type { Failure } from "../outside/failure.ts";
 import { addConstants, isSameSystem } from "./extended-header.ts";
@@ -14,7 +15,7 @@ export interface HistoryWriter {
   close(): void;
 }
 
-/** Opens the file. With `continues`, its contents are kept; otherwise the system is new, and the file is truncated. */
+/** Opens the file. With `continues`, its contents are kept; otherwise the system is new, and they move to a copy. */
 export function openHistoryFile(path: string, header: HeaderLine, continues: boolean): HistoryWriter | Failure {
   const storage = openFile(path);
   const put = (line: object) => storage.append(Buffer.from(`${JSON.stringify(line)}\n`, "utf8"));
@@ -32,6 +33,7 @@ export function openHistoryFile(path: string, header: HeaderLine, continues: boo
     storage.truncate(ended ? whole - ending.length : whole);
     addConstants(storage, first.value, header);
   } else {
+    if (known.length > 0) keepCopy(path, "earlier", known);
     storage.truncate(0);
     put(header);
   }

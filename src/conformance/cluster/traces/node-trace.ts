@@ -18,6 +18,7 @@ import {
   type TraceLine,
   type VectorClock,
 } from "../../../base/log/index.ts";
+import { keepCopy } from "../disk/keep-copy.ts";
 import type { DurableLine, RestartLine } from "../disk/node-log.ts";
 import type { Storage } from "../disk/storage.ts";
 import type { Failure } from "../outside/failure.ts";
@@ -55,10 +56,11 @@ export class NodeTrace {
     this.#storage = storage;
   }
 
-  /** Continues an existing trace, or starts a new one. */
+  /** Continues an existing trace, or starts a new one and keeps a copy of the old one. */
   static open(storage: Storage, path: string, node: string, header: HeaderLine, past: Past): NodeTrace | Failure {
     const trace = new NodeTrace(node, storage, header.watched !== undefined);
-    const lines = trace.#readLines(header);
+    const bytes = storage.read();
+    const lines = trace.#readLines(bytes, header);
     const [first, ...rest] = lines ?? [];
     if (!lines) {
       const hint = "choose another file, or delete it";
@@ -67,6 +69,7 @@ export class NodeTrace {
     // If the node has never run, any existing content belongs to an earlier node with different data.
     const begins = !first || !past.restarted;
     if (begins) {
+      if (rest.length > 0) keepCopy(path, "earlier", bytes);
       storage.truncate(0);
       trace.#put(header);
     } else for (const line of rest) trace.#count(line);
@@ -162,8 +165,7 @@ export class NodeTrace {
    * Reads the existing lines, and truncates a torn last line and the `end` line so that the trace can continue.
    * Returns undefined, and changes nothing, if the file is not a trace with this header.
    */
-  #readLines(header: HeaderLine): readonly TraceLine[] | undefined {
-    const bytes = this.#storage.read();
+  #readLines(bytes: Buffer, header: HeaderLine): readonly TraceLine[] | undefined {
     if (!startsLikeTrace(bytes)) return undefined;
     let whole = bytes.lastIndexOf(0x0a) + 1;
     const lines: TraceLine[] = [];

@@ -303,3 +303,14 @@ describe("a closed trace after a reboot", () => {
     expect(readFileSync(file, "utf8").includes('"gap"')).toBe(hasGap);
   });
 });
+
+it("a node with new data keeps each earlier log, byte for byte", () => {
+  const name = path.join(folder, "kept.jsonl");
+  const logs = ["one", "two", "three"].map((action) => {
+    const trace = open(first, name);
+    step(trace, action);
+    trace.close();
+    return readFileSync(name, "utf8");
+  });
+  expect([".earlier", ".earlier.2", ""].map((suffix) => readFileSync(name + suffix, "utf8"))).toEqual(logs);
+});
