@@ -91,12 +91,12 @@ export interface CheckOptions extends ModelOptions {
   /**
    * A folder to which the search spills when memory is short, and in which it saves checkpoints. A relative path is
    * resolved against the working directory. The promise rejects if another search is using the folder, or if it holds an
-   * unfinished search and `resume` is not set.
+   * unfinished search and `resume` is not set. A finished one is kept.
    */
   readonly disk?: string | URL;
   /**
    * Whether to continue the search in `disk` from its last checkpoint. The promise rejects if there is no such search,
-   * or if the model or the options have changed, apart from limits and `workers`.
+   * or if the model or the options have changed, apart from comments, layout, limits and `workers`.
    */
   readonly resume?: boolean;
   /** Seconds between checkpoints (default: so that they take at most a tenth of the time). */
@@ -129,6 +129,8 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
     readonly savedStates?: number;
     /** True if it started again, because another version of Lockstep wrote the checkpoint. */
     readonly restarted?: boolean;
+    /** The folder of the stored search beside which it started, if any. That search is unchanged. */
+    readonly keptFolder?: string;
     /** The I/O error that stopped it, such as a full disk. */
     readonly error?: string;
   };

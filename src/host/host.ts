@@ -189,7 +189,7 @@ export const createComputer = (worker: URL): NonNullable<CheckerEnvironment["com
   startWorker: createWorkerStarter(worker),
 });
 
-function packageVersion(folder: string): string {
+export function packageVersion(folder: string): string {
   const path = join(folder, "package.json");
   if (!existsSync(path)) return "unknown";
   const described = JSON.parse(readFileSync(path, "utf8")) as { version?: string };

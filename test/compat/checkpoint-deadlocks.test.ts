@@ -10,8 +10,20 @@ const root = "a2a68938/checkpoint-deadlocks";
 const resume = (name: string) =>
   createSession(200).run([`${fixtures}/${root}/${name}.spec`, "--disk", copyOfFixture(`${root}/${name}`), "--resume"]);
 
-it.each(["bound", "redelivery"])("starts %s again, says so, and finds the deadlock", async (name) => {
-  expect(await resume(name)).toMatchObject({ code: 11, output: expect.stringMatching(/may be wrong.*started again/) });
+it.each(["bound", "redelivery"])(
+  "starts %s again beside the old search, says so, and finds the deadlock",
+  async (name) => {
+    expect(await resume(name)).toMatchObject({
+      code: 11,
+      output: expect.stringMatching(/may be wrong.*started again/),
+    });
+  },
+);
+
+// This one was stopped with `--max-states 10`.
+it("continues a search whose model has, in every state, an action that cannot block", async () => {
+  const { code, output } = await resume("covered");
+  expect([code, output]).toEqual([0, expect.stringMatching(/visited {2}49 states.*resumed at \d+ states/s)]);
 });
 
 it.each([

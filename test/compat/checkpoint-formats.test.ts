@@ -2,7 +2,7 @@
  * Resumes a `--disk` folder in each version of the format `lockstep/checkpoint`. Each `RELEASE/checkpoint-format` was
  * written by the build that introduced the version, before that release.
  */
-import { cpSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -110,6 +110,19 @@ it("version 5: continues a search with a refined model", async () => {
   ];
   const [result] = JSON.parse((await createSession().run(args)).output).results;
   expect(result).toMatchObject({ verdict: "holds", states: 20, disk: { resumedFrom: 7 } });
+});
+
+// Written by `check mine.spec --disk data --max-states 10`.
+it("version 6: continues with the stored text of a bundled model, and after an edit of the user's layout", async () => {
+  const root = "next/checkpoint-format";
+  const session = createSession();
+  const mine = readFileSync(`test/compat/fixtures/${root}/mine.spec`, "utf8");
+  session.files.set("mine.spec", mine.replace("{1, 2}", "{\n  1,  // the first\n  2\n}"));
+  session.files.set("models/transaction-commit.spec", "model Renamed\n");
+  const { output } = await session.run(["mine.spec", "--disk", copyOfFixture(`${root}/data`), "--resume", "--json"]);
+  expect(JSON.parse(output).results).toMatchObject([
+    { verdict: "holds", states: 34, disk: { resumedFrom: 19 }, warnings: [{ rule: "earlier-text" }] },
+  ]);
 });
 
 // Written by release e7064343 itself, with `check relay.spec -s Most=5 --disk data --max-states 1000`.

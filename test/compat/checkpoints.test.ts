@@ -74,8 +74,6 @@ const withMarkedDuplicates: Readonly<Record<string, object>> = {
 const withIdleRedeliveries: Readonly<Record<string, object>> = {
   "39a60717/reduced": { verdict: "deadlock", exit: 11 },
   "fca27e01/lemmas": { verdict: "deadlock", exit: 11 },
-  "9312cc89/paxos": { verdict: "holds", states: 223, transitions: 833, depth: 18, exit: 0 },
-  "a7a83108/marks": { verdict: "holds", states: 255, transitions: 1126, depth: 21, exit: 0 },
 };
 
 describe.each(releasesWith("bundled-checkpoints"))("the searches of bundled models by %s", (release) => {

@@ -9,6 +9,8 @@ export interface Source {
   readonly text: string;
   /** The number of lines that precede `text`, if it is an excerpt from a file that is not held in memory. */
   readonly linesBefore?: number;
+  /** Set if `text` comes from a stored search, because the bundled file at `path` has changed since. */
+  readonly isStored?: true;
   /** Returns the real text of a log's line, which may hold secrets. `text` is then blank, so that no report can quote it. */
   readonly reveal?: () => string;
 }

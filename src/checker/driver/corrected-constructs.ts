@@ -24,6 +24,7 @@ import {
   partsOf,
   type Type,
 } from "../../language/ir/index.ts";
+import { isDeadlockFree } from "./deadlock-freedom.ts";
 
 export function hasUnhashedCorrection(model: Model): boolean {
   const abstractions = model.properties.flatMap(({ abstraction }) => abstraction?.model ?? []);
@@ -55,11 +56,13 @@ export function triesOnlySearchedSteps(model: Model): boolean {
 
 /**
  * Whether a checkpoint is right even if code without `strictDeadlocks` wrote it. That code has the same states, unless a
- * step that it took for cut is asked for by `enabled` or `urgent`. Only its count of cut steps may be too high.
+ * step that it took for cut is asked for by `enabled` or `urgent`. Only its count of cut steps may be too high, and it
+ * may have missed a deadlock. A checkpoint does not keep the states that were expanded, and computing them again is as
+ * much work as a new search, so the text of the model must rule that out.
  */
 export const trustsLenientDeadlocks = (model: Model, checksDeadlock: boolean): boolean =>
-  !(checksDeadlock && canDeadlock(model)) &&
-  !(allCodeOf(model).some(triesActions) && model.actions.some((action) => hasTrial(cutTrialOf(model, action))));
+  !(allCodeOf(model).some(triesActions) && model.actions.some((action) => hasTrial(cutTrialOf(model, action)))) &&
+  (!checksDeadlock || !canDeadlock(model) || isDeadlockFree(model));
 
 const hasTrial = ({ afterBound, afterBranch }: CutTrial): boolean => afterBound || afterBranch;
 

@@ -24,15 +24,18 @@ export const continuesAfterViolation = (job: Job, request: JobRequest): boolean 
 export function identityOf(job: Job, request: JobRequest): SearchIdentity {
   const { model, configuration, sources, settings } = job;
   const declared = [...model.properties, ...model.behaviours.properties].map(({ name }) => name);
+  const written = Object.fromEntries(settings.map((setting) => [settingName(setting), spanText(setting.value.span)]));
   return {
     model: model.name,
     config: configuration.name,
     sources,
     parameters: Object.fromEntries([
-      ...settings.map((setting) => [settingName(setting), spanText(setting.value.span)]),
+      ...Object.entries(written),
       // The sources and the settings determine imported parameters, and stored identities do not list them.
       ...model.parameters.filter(({ isImported }) => !isImported).map(({ name, shown }) => [name, shown]),
     ]),
+    settings: written,
+    imported: model.parameters.filter(({ isImported }) => isImported).map(({ name }) => name),
     properties: checksProperty("deadlock", job) ? [...declared, "deadlock"] : declared,
     symmetry: planSymmetry(job, request).sorts.map(({ name }) => name),
     ...(request.reduce && { reduce: request.reduce }),
@@ -41,10 +44,13 @@ export function identityOf(job: Job, request: JobRequest): SearchIdentity {
   };
 }
 
+/** The parameter that only the identity of a family has. */
+export const familySize = "the size of the family";
+
 /** Identifies a family by its first member and its size. Each member's search has an identity of its own. */
 export function identityOfFamily({ members, jobOf }: Family, request: JobRequest): SearchIdentity {
   const job = members[0] && jobOf(members[0]).value;
   assert(job !== undefined, "a family is selected only if its first member is valid");
   const first = identityOf(job, request);
-  return { ...first, parameters: { ...first.parameters, "the size of the family": String(members.length) } };
+  return { ...first, parameters: { ...first.parameters, [familySize]: String(members.length) } };
 }

@@ -66,7 +66,7 @@ export async function runSearch({ job, machine, search, watch }: PreparedCheck, 
 
 /**
  * A stored search that started without extra room for duplicates has the right states for as long as nothing overflows.
- * That is not so if a network needs marks, but then the code differs, which makes the search start again.
+ * That is not so if a network needs marks, but then the code differs, which makes a new search start beside it.
  */
 async function startOrResume(machine: Machine, request: SearchRequest, watch: CheckerSupervisor): Promise<Verdict> {
   const { model } = machine;
@@ -77,7 +77,7 @@ async function startOrResume(machine: Machine, request: SearchRequest, watch: Ch
     const networks = model.networks.map((one): Network => ({ ...one, extraCapacities: undefined }));
     const verdict = await checkModel(createMachine({ ...model, networks }), request, watch);
     if (!verdict.findings.some((one) => one.kind === "error" && one.failure.overflow)) return verdict;
-    storage.clear("incompatible");
+    storage.startBeside();
   }
   return checkModel(machine, request, watch);
 }

@@ -7,13 +7,14 @@ import { crc32 } from "node:zlib";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { codeOf, replaceFile } from "../../files/index.ts";
 
-const format = "lockstep/checkpoint/5";
+const formatOf = (version: number): string => `lockstep/checkpoint/${version}`;
 /**
  * Each earlier version only lacks something, so it needs no migration. A search of version 1 never removes dead data,
  * one of version 2 never begins to after it is resumed, and one of version 3 does not count the cut steps for each
- * bound. Version 4 has no version of the engine, and no hash of the code of refined models.
+ * bound. Version 4 has no version of the engine, and no hash of the code of refined models. Version 5 has no texts in
+ * its manifest.
  */
-const readableFormats = [...[1, 2, 3, 4].map((version) => `lockstep/checkpoint/${version}`), format];
+const readableFormats = [1, 2, 3, 4, 5, 6].map(formatOf);
 
 /** A folder that cannot be used. The diagnostic says why. */
 export class FolderError extends Error {
@@ -32,8 +33,9 @@ export class DamagedFile extends FolderError {
   }
 }
 
-export function writeCheckedJson(path: string, content: unknown): void {
-  const text = JSON.stringify({ format, crc32: crc32(JSON.stringify(content)), content });
+/** A file has the oldest version that can hold it, because a release refuses a folder with any file of a later one. */
+export function writeCheckedJson(path: string, content: unknown, version = 5): void {
+  const text = JSON.stringify({ format: formatOf(version), crc32: crc32(JSON.stringify(content)), content });
   replaceFile(path, Buffer.from(`${text}\n`));
 }
 
@@ -49,7 +51,7 @@ export function readCheckedJson<Content>(path: string): Content | undefined {
   if (typeof document?.format !== "string") throw new DamagedFile(path, "has no format");
   if (!readableFormats.includes(document.format))
     throw new FolderError(
-      `\`${path}\` has the format ${JSON.stringify(document.format)}, but this version of Lockstep reads "${format}"`,
+      `\`${path}\` has the format ${JSON.stringify(document.format)}, but this version of Lockstep reads "${readableFormats.at(-1)}"`,
       "use the version that wrote it, or choose another folder",
     );
   if (document.content === undefined || document.crc32 !== crc32(JSON.stringify(document.content)))

@@ -24,8 +24,8 @@ import { StorageError } from "../../checker/search/index.ts";
 import { codeOf, makePrivateFolder, privateFileMode, reasonOf, syncFolder } from "../../files/index.ts";
 import { BlockChecksums } from "./block-checksums.ts";
 import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
+import { checkpointName, folderAfter, hasCheckpoint } from "./search-folders.ts";
 
-const checkpointName = "checkpoint.json";
 const dataSuffix = ".data";
 const dataName = /^[a-z0-9-]+\.data$/;
 
@@ -44,6 +44,8 @@ interface StorageOptions {
   readonly checkpointSeconds?: number;
   /** The folder that the user named, for messages. */
   readonly path?: string;
+  /** The folder of the stored search beside which this one starts, for messages. */
+  readonly keptFolder?: string | undefined;
 }
 
 interface DataFile {
@@ -55,12 +57,10 @@ interface DataFile {
 const dataPath = (folder: string, name: string): string => join(folder, name + dataSuffix);
 const readCheckpoint = (folder: string) => readCheckedJson<Checkpoint>(join(folder, checkpointName));
 
-export const hasCheckpoint = (folder: string): boolean =>
-  statSync(join(folder, checkpointName), { throwIfNoEntry: false }) !== undefined;
-
 export class FileStorage implements JobStorage {
   readonly checkpointSeconds: number | undefined;
-  readonly #folder: string;
+  #folder: string;
+  #keptFolder: string | undefined;
   readonly #shownPath: string;
   readonly #files = new Map<string, DataFile>();
   /** The sizes of removed files that the last commit still needs. */
@@ -79,10 +79,11 @@ export class FileStorage implements JobStorage {
   /** Continues from the checkpoint in `folder`, if there is one. If it cannot be read, every operation fails. */
   constructor(
     folder: string,
-    { checkpointSeconds, path = folder, resume = false }: StorageOptions = {},
+    { checkpointSeconds, path = folder, resume = false, keptFolder }: StorageOptions = {},
     verified: VerifiedFiles = new Map(),
   ) {
     this.#folder = folder;
+    this.#keptFolder = keptFolder;
     this.#shownPath = path;
     this.checkpointSeconds = checkpointSeconds;
     try {
@@ -177,18 +178,20 @@ export class FileStorage implements JobStorage {
     });
   }
 
-  clear(reason?: "incompatible"): void {
+  clear(): void {
     this.#attempt("write to", () => {
-      this.#isRestarted ||= reason === "incompatible";
-      this.#resumedFrom = undefined;
-      this.#checkpoint = undefined;
-      for (const file of this.#files.values()) closeFile(file);
-      this.#files.clear();
-      this.#obsolete.clear();
-      this.#bytes = 0;
+      this.#forget();
       deleteSearch(this.#folder);
-      this.#isPrepared = false;
     });
+  }
+
+  startBeside(): void {
+    let folder = this.#folder;
+    while (hasCheckpoint(folder)) folder = folderAfter(folder);
+    // The folder changes first, so that nothing is discarded from the old one if this call is cancelled.
+    [this.#keptFolder, this.#folder] = [this.#folder, folder];
+    this.#isRestarted = true;
+    this.#forget();
   }
 
   close(): DiskUse {
@@ -206,6 +209,7 @@ export class FileStorage implements JobStorage {
       resumedFrom: this.#resumedFrom,
       savedStates: saved?.search.statistics?.states,
       ...(this.#isRestarted && { isRestarted: true }),
+      ...(this.#keptFolder && { keptFolder: this.#keptFolder }),
       ...(this.#isCheckpointMissing && { isCheckpointMissing: true }),
       ...(this.#isDamaged && { isDamaged: true }),
       failure: this.#failure,
@@ -233,6 +237,16 @@ export class FileStorage implements JobStorage {
     } else if (isError(error) && "syscall" in error)
       this.#failure ??= `cannot ${verb} \`${this.#shownPath}\`: ${reasonOf(error)}`;
     else throw error;
+  }
+
+  #forget(): void {
+    this.#resumedFrom = undefined;
+    this.#checkpoint = undefined;
+    for (const file of this.#files.values()) closeFile(file);
+    this.#files.clear();
+    this.#obsolete.clear();
+    this.#bytes = 0;
+    this.#isPrepared = false;
   }
 
   #prepare(): void {

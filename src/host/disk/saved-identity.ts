@@ -1,26 +1,38 @@
 /** The stored form of a search's identity, in which hashes replace source texts, and the differences between two of them. */
-import { createHash } from "node:crypto";
-import { basename } from "node:path";
+import { basename, relative } from "node:path";
 import type { SearchIdentity } from "../../checker/driver/index.ts";
+import { isSameCode, parseExpression } from "../../language/syntax/index.ts";
+import { type ModelTexts, sha256 } from "./model-texts.ts";
 
-export interface SavedIdentity extends Omit<SearchIdentity, "sources"> {
-  /** Only the hashes are compared, so files may be moved or renamed. */
-  readonly sources: readonly { readonly name: string; readonly sha256: string }[];
+/** Only the texts are compared, so files may be moved or renamed. */
+interface SavedSource {
+  readonly name: string;
+  readonly sha256: string;
+  /** Set for a bundled file: `models/raft.spec`. */
+  readonly pathInPackage?: string;
 }
 
-const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
+/** Up to version 5 of the format, it has no `settings` and no `imported`. */
+export interface SavedIdentity
+  extends Omit<SearchIdentity, "sources" | "settings" | "imported">,
+    Partial<Pick<SearchIdentity, "settings" | "imported">> {
+  readonly sources: readonly SavedSource[];
+}
 
-/** Line endings are ignored, because Git converts them on Windows. */
-export const savedSourcesOf = (sources: SearchIdentity["sources"]): SavedIdentity["sources"] =>
-  sources.map(({ path, text }) => ({ name: basename(path), sha256: sha256(text.replaceAll("\r\n", "\n")) }));
-
-export const savedIdentityOf = (identity: SearchIdentity): SavedIdentity => ({
+/** Adds the texts of the sources to `texts`. */
+export const savedIdentityOf = (identity: SearchIdentity, texts: ModelTexts, packageFolder: string): SavedIdentity => ({
   ...identity,
-  sources: savedSourcesOf(identity.sources),
+  sources: identity.sources.map(({ path, text }) => {
+    const pathInPackage = relative(packageFolder, path).replaceAll("\\", "/");
+    const isBundled = /^(?:models|spec|examples)\//.test(pathInPackage);
+    return { name: basename(path), sha256: texts.add(text), ...(isBundled && { pathInPackage }) };
+  }),
 });
 
-/** Matches the results of `folderNameOf`. */
-export const searchFolderName = /^[\w-]+\.[\w-]+\.[0-9a-f]{16}$/;
+const portable = (name: string): string => name.replace(/\W/g, "-").slice(0, 40);
+
+/** The start of the names of the folders of a configuration's searches, which includes the members of a family. */
+export const folderPrefixOf = ({ model, config }: SavedIdentity): string => `${portable(model)}.${portable(config)}.`;
 
 /** The name of a search's own folder. It is part of the stored format, and differs whenever `differences` finds any. */
 export function folderNameOf(identity: SavedIdentity): string {
@@ -30,15 +42,14 @@ export function folderNameOf(identity: SavedIdentity): string {
   const hash = sha256(
     JSON.stringify([model, config, ...lists.map((list) => list.toSorted()), seed, identity.continue]),
   );
-  const portable = (name: string) => name.replace(/\W/g, "-").slice(0, 40);
-  return `${portable(model)}.${portable(config)}.${hash.slice(0, 16)}`;
+  return folderPrefixOf(identity) + hash.slice(0, 16);
 }
 
 export const titleOf = ({ model, config }: SavedIdentity): string =>
   config === "default" ? model : `${model} (${config})`;
 
 /** Describes each difference between a saved search and a requested one of the same model and configuration. */
-export function differences(saved: SavedIdentity, now: SavedIdentity): readonly string[] {
+export function differences(saved: SavedIdentity, now: SavedIdentity, texts: ModelTexts): readonly string[] {
   const changed = (what: string, before = "not set", after = "not set") =>
     before === after ? [] : [`${what} was ${before} and is now ${after}`];
   const listed = (names: readonly string[], none: string) => (names.length === 0 ? none : names.toSorted().join(", "));
@@ -46,11 +57,18 @@ export function differences(saved: SavedIdentity, now: SavedIdentity): readonly 
     symmetry.length === 0 ? "off" : `on for ${listed(symmetry, "")}`;
   const valuesOf = ({ parameters }: SavedIdentity) => new Map(Object.entries(parameters));
   const [before, after] = [valuesOf(saved), valuesOf(now)];
+  const edited = editedSources(saved, now.sources, texts);
+  const isReformatted = edited.length === 0 && changedSources(saved.sources, now.sources).length > 0;
+  // A structured value is listed as it is written, so its text changes with the layout.
+  const isRespelled = (name: string) => isReformatted && isSameValue(saved.settings?.[name], now.settings?.[name]);
+  const importsOf = ({ imported = [] }: SavedIdentity) => listed(imported, "empty");
   return [
-    ...changedSources(saved.sources, now.sources).map((name) => `\`${name}\` has changed`),
+    ...edited.map((name) => `\`${name}\` has changed`),
     ...[...new Set([...before.keys(), ...after.keys()])].flatMap((name) =>
-      changed(name, before.get(name), after.get(name)),
+      isRespelled(name) ? [] : changed(name, before.get(name), after.get(name)),
     ),
+    // A parameter stands for a theory's if their defaults have the same text, even in their comments.
+    ...(isReformatted ? changed("the list of the theories' own parameters", importsOf(saved), importsOf(now)) : []),
     ...changed("the list of properties", listed(saved.properties, "empty"), listed(now.properties, "empty")),
     ...changed("symmetry reduction", symmetryOf(saved), symmetryOf(now)),
     ...changed("`--reduce`", saved.reduce, now.reduce),
@@ -59,9 +77,44 @@ export function differences(saved: SavedIdentity, now: SavedIdentity): readonly 
   ];
 }
 
-/** The names of the files whose text is in only one of the two lists. */
-export function changedSources(saved: SavedIdentity["sources"], now: SavedIdentity["sources"]): readonly string[] {
-  const onlyIn = (one: SavedIdentity["sources"], other: SavedIdentity["sources"]) =>
-    one.filter(({ sha256: hash }) => other.every((source) => source.sha256 !== hash));
+/** Whether a parameter has no setting in either search, or the same one apart from layout. */
+function isSameValue(before: string | undefined, after: string | undefined): boolean {
+  if (before === after || before === undefined || after === undefined) return before === after;
+  const [one, other] = [before, after].map((text) => parseExpression(text).value);
+  return one !== undefined && other !== undefined && isSameCode(one, other);
+}
+
+/** The names of the files that are in only one of the two lists. With `texts`, comments and layout are ignored. */
+export function changedSources(
+  saved: readonly SavedSource[],
+  now: readonly SavedSource[],
+  texts?: ModelTexts,
+): readonly string[] {
+  const onlyIn = (one: readonly SavedSource[], other: readonly SavedSource[]) =>
+    one
+      .filter((source) => other.every(({ sha256: hash }) => hash !== source.sha256))
+      .filter((source) => other.every(({ sha256: hash }) => !texts?.haveSameCode(hash, source.sha256)));
   return [...new Set([...onlyIn(now, saved), ...onlyIn(saved, now)].map(({ name }) => name))];
+}
+
+/** The names of the files whose code has changed. Any edit counts for a search that was stored without its texts. */
+export const editedSources = (
+  saved: SavedIdentity,
+  now: readonly SavedSource[],
+  texts: ModelTexts,
+): readonly string[] => changedSources(saved.sources, now, saved.settings && texts);
+
+/** A requested check, and the identity under which it is stored. They differ at most in comments and layout. */
+export interface MatchedCheck {
+  readonly requested: SavedIdentity;
+  readonly saved: SavedIdentity;
+}
+
+/** Returns the identity that `search`, which belongs to the check or to its family, had with the saved texts. */
+export function withSavedTexts(search: SavedIdentity, { requested, saved }: MatchedCheck): SavedIdentity {
+  const parameters = Object.entries(search.parameters).map(([name, value]) => [
+    name,
+    value === requested.parameters[name] ? saved.parameters[name] : value,
+  ]);
+  return { ...search, sources: saved.sources, parameters: Object.fromEntries(parameters) };
 }

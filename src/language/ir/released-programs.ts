@@ -3,6 +3,7 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import { link, sourcesOf } from "./link.ts";
 import type { Library, Program } from "./program/program.ts";
 import {
+  isEarlierText,
   libraryOfRelease,
   parseBundledPath,
   releasedPath,
@@ -43,12 +44,17 @@ function filesFrom(path: string, library: Library): readonly string[] {
 }
 
 /** Returns the program with a first warning that names its earlier texts, if it has any. `reason` ends that message. */
-export function withEarlierTextWarning({ release, program }: ReleasedProgram, reason: string, hint: string): Program {
+export function withEarlierTextWarning(
+  { release, program }: { readonly release?: string; readonly program: Program },
+  reason: string,
+  hint: string,
+): Program {
   const files = sourcesOf(program)
-    .filter(({ path }) => releaseOfPath(path))
+    .filter(isEarlierText)
     .map(({ path }) => `\`${parseBundledPath(path)!.file.replace(/^models[\\/]/, "")}\``);
   if (files.length === 0) return program;
-  const message = `using the text of ${files.join(" and ")} from release ${releaseName(release)}${reason}`;
+  const origin = release ? ` from release ${releaseName(release)}` : "";
+  const message = `using the text of ${files.join(" and ")}${origin}${reason}`;
   const warning: Diagnostic = { rule: "earlier-text", message, hint };
   return { ...program, warnings: [warning, ...program.warnings] };
 }

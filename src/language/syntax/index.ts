@@ -9,5 +9,6 @@ export { blameUnfinishedLine, parse } from "./parse.ts";
 export { parseExpression } from "./parse-expression.ts";
 export { print } from "./print.ts";
 export { readSettings } from "./read-settings.ts";
+export { isSameCode } from "./tree/equality.ts";
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";

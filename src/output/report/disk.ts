@@ -11,6 +11,7 @@ export const diskJson = ({
   resumedFrom,
   savedStates,
   isRestarted,
+  keptFolder,
   isCheckpointMissing,
   isDamaged,
   failure,
@@ -19,6 +20,7 @@ export const diskJson = ({
   ...(resumedFrom === undefined ? {} : { resumedFrom }),
   ...(savedStates === undefined ? {} : { savedStates }),
   ...(isRestarted ? { restarted: true } : {}),
+  ...(keptFolder === undefined ? {} : { keptFolder }),
   ...(isCheckpointMissing ? { checkpointMissing: true } : {}),
   ...(isDamaged ? { damaged: true } : {}),
   ...(failure === undefined ? {} : { error: failure }),
@@ -42,8 +44,9 @@ export function diskText(
 export const restartReason =
   "may be wrong, because the version of Lockstep that wrote it evaluates this model or stores states differently";
 
-export const diskWarnings = ({ isRestarted, isCheckpointMissing, failure }: DiskUse): readonly string[] => [
+export const diskWarnings = ({ isRestarted, keptFolder, isCheckpointMissing, failure }: DiskUse): readonly string[] => [
   ...(isRestarted ? [`the checkpoint ${restartReason}, so the search started again`] : []),
+  ...(keptFolder === undefined ? [] : [`the earlier search is kept in \`${keptFolder}\``]),
   ...(isCheckpointMissing ? ["there was no checkpoint to resume, so the search started from the beginning"] : []),
   ...(failure === undefined ? [] : [failure]),
 ];

@@ -100,6 +100,8 @@ export class FamilySummary {
     if (verdict.partialOrder) this.#notes.add("large family members were checked with partial-order reduction");
     if (result.disk?.isRestarted)
       this.#notes.add(`some family members started again: the checkpoint of each ${restartReason}`);
+    const keptIn = result.disk?.keptFolder?.replace(/[\\/][^\\/]*$/, "");
+    if (keptIn) this.#notes.add(`the earlier searches of family members are kept in \`${keptIn}\``);
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;

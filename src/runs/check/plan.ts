@@ -26,7 +26,7 @@ import {
   walksAreWorthCompiling,
 } from "../../checker/driver/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
-import { releaseOfPath } from "../../language/ir/index.ts";
+import { isEarlierText } from "../../language/ir/index.ts";
 import {
   allHold,
   type Checked,
@@ -364,7 +364,7 @@ class CheckPlan {
 
 /** A stored search may need the text of a bundled model from an earlier release, which the user cannot edit. */
 const asNoteIfReleased = (one: Diagnostic): Diagnostic =>
-  one.span && releaseOfPath(one.span.source.path) ? asNote(one) : one;
+  one.span && isEarlierText(one.span.source) ? asNote(one) : one;
 
 const unchecked = (
   { name, path, configuration }: Check,

@@ -2,8 +2,8 @@
  * The JSON value that a disk-backed search commits. With the files that it names, it is enough to continue.
  *
  * It has a hash of the generated code, which changes with the packing, the hash function and any correction that
- * affects the model. A search with other code starts again and says so, since fingerprints cannot be converted. The
- * model's texts are compared too, and not their meaning, because the generated code leaves out the initial states.
+ * affects the model. A search with other code starts again beside the old one, since fingerprints cannot be converted. The
+ * model's syntax trees are compared too, and not their meaning, because the generated code leaves out the initial states.
  */
 import { hashBytes } from "../../../base/support/index.ts";
 import { type Assembly, randomKeys } from "../../engine/index.ts";
@@ -91,8 +91,9 @@ export function savedAttempt(storage: SearchStorage): Attempt | undefined {
 const attempted = new WeakSet<SearchStorage>();
 
 /**
- * Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage. Up to
- * release 0.4.0, a signature had only its first hash. `trustsShortSignature` says whether that is enough for this model.
+ * Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage, or starts
+ * beside a checkpoint that is not of an earlier attempt of this run. Up to release 0.4.0, a signature had only its
+ * first hash. `trustsShortSignature` says whether that is enough for this model.
  * `earlier` has the signatures of other code that has the same results.
  */
 export function checkpointFor(
@@ -104,12 +105,13 @@ export function checkpointFor(
   const saved = lastCheckpoint(storage);
   const isSameStage = saved?.attempt.stage === attempt.stage;
   const hasSameSlots = JSON.stringify(saved?.attempt.slots) === JSON.stringify(attempt.slots);
-  // The first attempt of a run takes its capacities from the checkpoint, unless another version wrote that.
-  const isEarlier = saved && (!isSameStage || (!hasSameSlots && attempted.has(storage)));
+  // The first attempt of a run takes its stage and capacities from the checkpoint, unless another version wrote that.
+  const isEarlier = attempted.has(storage) && !(isSameStage && hasSameSlots);
   attempted.add(storage);
   const signatures = [signature, ...earlier].flatMap((one) => (trustsShortSignature ? [one, one.split(" ")[0]] : one));
   if (isSameStage && hasSameSlots && signatures.includes(saved.signature)) return saved;
-  storage.clear(isEarlier || storage.committed === undefined ? undefined : "incompatible");
+  if (isEarlier || storage.committed === undefined) storage.clear();
+  else storage.startBeside();
   return undefined;
 }
 

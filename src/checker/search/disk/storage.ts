@@ -26,11 +26,10 @@ export interface SearchStorage {
    * exactly these files and lengths.
    */
   commit(value: unknown): void;
-  /**
-   * Removes all files and the last commit, because the search starts again. Names may then be reused. `incompatible`
-   * means that the last commit was written by an engine that packs or hashes states differently.
-   */
-  clear(reason?: "incompatible"): void;
+  /** Removes all files and the last commit, because the search moves on to another attempt. Names may then be reused. */
+  clear(): void;
+  /** Like `clear`, but for a commit that this engine cannot continue. Its files stay where they are, and are not used. */
+  startBeside(): void;
 }
 
 /** Thrown by a storage that cannot read or write, such as a full disk. The last commit stays valid. */

@@ -101,6 +101,9 @@ function blockingSlices(model: Model, action: Action, receivers: readonly Action
   return isPart ? [sliceOf((statement) => independent.includes(statement)), whole] : [whole];
 }
 
+/** Whether each instance that passes the guard takes a step, fails or is cut. */
+export const neverBlocks = (model: Model, { body }: Action): boolean => !stopFinder(model)(body).blocks;
+
 /** How code may end early. */
 interface Stops {
   readonly blocks: boolean;

@@ -22,6 +22,7 @@ import { bool, integer, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { bindHidden, codeScope, declareLocal, type Scope } from "../names/scope.ts";
+import type { Program } from "../program/program.ts";
 import { setProgramCounter, wholeBody } from "./statements.ts";
 
 interface CodeActions {
@@ -32,7 +33,7 @@ interface CodeActions {
   readonly sent: ReadonlySet<Message>;
 }
 
-export function codeActions(context: Context, declared: Declared): CodeActions {
+export function codeActions(context: Context, declared: Declared, { storedOffsetOf }: Program): CodeActions {
   const { names } = declared;
   const actions: ActionDraft[] = [];
   const rounds: RoundHandler[] = [];
@@ -42,7 +43,7 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
   // Handlers that run in the same step keep their declaration order, which in a variant differs from their source
   // order.
   const sortKey = ({ node }: Declared["code"][number]) =>
-    node.kind === "handler" && node.event.kind !== "message" ? 0 : node.span.start;
+    node.kind === "handler" && node.event.kind !== "message" ? 0 : (storedOffsetOf?.(node.span) ?? node.span.start);
   const inOrder = declared.code.toSorted((a, b) => sortKey(a) - sortKey(b));
   for (const { node, kind } of inOrder) {
     if (node.kind === "action") actions.push(lowerAction(context, names, node, kind, sends));

@@ -1,7 +1,7 @@
 /** Tests `--disk` and `--resume` in-process, with models in memory and a real folder. `test/e2e/cli/kills.test.ts` kills processes. */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
 import { checkResult as check } from "../../../check-result.ts";
@@ -76,21 +76,22 @@ describe("resuming", { tags: "slow" }, () => {
       if (verdict === "holds") expect(disk.resumedFrom).toBe(states);
   });
 
-  test("a finished search keeps no data, and a new search replaces it but no other files", async () => {
+  test("a finished search keeps no data, and new searches start beside it and leave all other files", async () => {
     const { folder, run } = setUp();
     mkdirSync(folder);
     writeFileSync(join(folder, "manifest.json"), "mine");
     expect((await run()).code).toBe(0);
     writeFileSync(join(folder, "lockstep-search/notes.txt"), "mine");
-    const second = await run("--set", "N=2", "--json");
-    expect(resultsOf(second)[0]).toMatchObject({ states: 25, disk: expect.not.objectContaining({ resumedFrom: 25 }) });
-    expect(filesIn(folder).map((path) => path.slice(folder.length + 1).replace(/\.[0-9a-f]{16}/, ""))).toEqual([
-      join("lockstep-search", "Dials.default", "checkpoint.json"),
-      join("lockstep-search", "manifest.json"),
-      join("lockstep-search", "notes.txt"),
-      "manifest.json",
-    ]);
-    expect(readFileSync(join(folder, "manifest.json"), "utf8")).toBe("mine");
+    const before = contentsOf(folder).filter(([path]) => !path!.endsWith(join("lockstep-search", "manifest.json")));
+    const resultOf = async (...args: readonly string[]) => resultsOf(await run(...args, "--json"))[0];
+    expect(await resultOf("--set", "N=2")).toMatchObject({ states: 25 });
+    expect((await resultOf("--resume")).disk).toMatchObject({ resumedFrom: 125 });
+    const { disk } = await resultOf("--max-states", "40");
+    expect(disk).toEqual({ keptFolder: dirname(before[0]![0]!), savedStates: 53, peakBytes: expect.any(Number) });
+    expect(await resultOf("--resume")).toMatchObject({ states: 125, disk: { resumedFrom: 53 } });
+    expect((await run()).output).toContain(`the earlier search is kept in \`${disk.keptFolder}.2\``);
+    expect(contentsOf(folder)).toEqual(expect.arrayContaining(before));
+    expect(filesIn(folder).filter((path) => path.endsWith(".data"))).toEqual([]);
   });
 
   test("the model may move, and a parameter may be given its own value", async () => {

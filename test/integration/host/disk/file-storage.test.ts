@@ -84,7 +84,7 @@ test.each([
   ["checkpoint.json", "is not valid JSON", (path: string) => truncateSync(path, 30)],
   ["checkpoint.json", "has no format", (path: string) => writeFileSync(path, "null")],
   ["checkpoint.json", "has the wrong checksum", edit('"states":7', '"states":8')],
-  ["checkpoint.json", 'has the format "lockstep/checkpoint/6"', edit("checkpoint/5", "checkpoint/6")],
+  ["checkpoint.json", 'has the format "lockstep/checkpoint/7"', edit("checkpoint/5", "checkpoint/7")],
 ])("%s %s", (name, problem, damage) => {
   const folder = committed();
   expect(verify(folder)).toEqual([4]);

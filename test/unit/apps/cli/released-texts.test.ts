@@ -178,6 +178,8 @@ describe("a stored search", { tags: "slow" }, () => {
         stored: {
           engineVersion: 6,
           hasText: () => true,
+          storedTextOf: () => undefined,
+          bundled: [],
           hasSources: (sources, check) => !check || sources.some(({ path }) => path === startedWith[check.config]),
         },
       },

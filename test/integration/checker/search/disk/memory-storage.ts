@@ -12,7 +12,7 @@ export class MemoryStorage implements SearchStorage {
   /** The number of appends and commits that still succeed. */
   writesLeft = Number.POSITIVE_INFINITY;
   readonly counts = { commits: 0, appends: 0, bytesRead: 0, bytesWritten: 0 };
-  readonly clearings: (string | undefined)[] = [];
+  readonly clearings: ("cleared" | "beside")[] = [];
   #files = new Map<string, File>();
   #committedFiles = new Map<string, File>();
   readonly #removed = new Set<string>();
@@ -70,8 +70,16 @@ export class MemoryStorage implements SearchStorage {
     this.counts.commits++;
   }
 
-  clear(reason?: "incompatible"): void {
-    this.clearings.push(reason);
+  clear(): void {
+    this.#empty("cleared");
+  }
+
+  startBeside(): void {
+    this.#empty("beside");
+  }
+
+  #empty(how: "cleared" | "beside"): void {
+    this.clearings.push(how);
     this.committed = undefined;
     this.#files = new Map();
     this.#committedFiles = new Map();

@@ -165,11 +165,11 @@ describe("a resumed search", () => {
     expect((await onDisk(grid, { storage: storage.reopen() })).outcome).toEqual(await reference(grid));
   });
 
-  it("starts again if the checkpoint was written by other code", async () => {
+  it("starts beside a checkpoint that was written by other code", async () => {
     const storage = new MemoryStorage();
     await onDisk({ ...grid, shift: 8 }, { storage, maxStates: 1000 });
     const resumed = storage.reopen();
     expect((await onDisk(grid, { storage: resumed })).outcome).toEqual(await reference(grid));
-    expect(resumed.clearings).toEqual(["incompatible"]);
+    expect(resumed.clearings).toEqual(["beside"]);
   });
 });
