@@ -3,20 +3,16 @@
  * identifies it, and only then looks for others. Of two concurrent processes at least one sees the other, so they never
  * both proceed. The name includes the start time of the process, which exposes a reused process id.
  *
- * Nodes up to release e7064343 know only PID files: `lock.PID` while they look for others, and then `lock`. These are
- * honoured.
- *
  * Node has no `flock`. With one shared file, two processes could both remove a stale lock, the second removing the
  * first one's new lock. A lease would expire while a search is suspended.
  */
 
 import { randomBytes, randomInt } from "node:crypto";
-import { readdirSync, readFileSync, rmSync, statfsSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, rmSync, statfsSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { privateFileMode } from "./make-folder.ts";
-import { bootTime, couldBeNode, isRunning, machineIds, startOf } from "./process-identity.ts";
-import { codeOf } from "./system-errors.ts";
+import { bootTime, isRunning, machineIds, startOf } from "./process-identity.ts";
 
 /** `lock.PID.START.MACHINE.RANDOM`. MACHINE is `SCOPE_INSTALLATION_BOOT`, or `SCOPE` in release e7064343. */
 const lockName = /^lock\.([1-9]\d{0,8})\.(\w+)\.(\w+)\.\w+$/;
@@ -63,25 +59,13 @@ export function tryLock(folder: string): (() => void) | LockHolder {
 
 /** Returns a live holder other than `own`, and removes the locks of dead processes. */
 function otherHolder(folder: string, own: string): LockHolder | undefined {
-  const names = readdirSync(folder);
-  const deadPids = new Set<number>();
-  for (const name of names) {
+  for (const name of readdirSync(folder)) {
     const [, pid, start, machine] = lockName.exec(name) ?? [];
     if (name === own || machine === undefined) continue;
     const path = join(folder, name);
     const holder = { pid: Number(pid), path, isRemote: !isFromThisMachine(machine, folder, path) };
-    if (holder.isRemote || isRunning(holder.pid, start)) return holder;
-    deadPids.add(holder.pid);
+    if (holder.isRemote || isRunning(holder.pid, start!)) return holder;
     rmSync(path, { force: true });
-  }
-  // `lock` comes last, so that a file that is being renamed is seen under one of its names.
-  for (const name of [...names.filter((one) => /^lock\.\d+$/.test(one)), "lock"]) {
-    const path = join(folder, name);
-    const pid = pidIn(path);
-    if (pid === undefined || pid === process.pid) continue;
-    if (!deadPids.has(pid) && isRunning(pid) && couldBeNode(pid, writeTimeOf(path)))
-      return { pid, path, isRemote: false };
-    if (name !== "lock") rmSync(path, { force: true });
   }
   return undefined;
 }
@@ -100,13 +84,3 @@ function isFromThisMachine(machine: string, folder: string, path: string): boole
 }
 
 const writeTimeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-
-function pidIn(path: string): number | undefined {
-  try {
-    const pid = Number(readFileSync(path, "utf8"));
-    return Number.isSafeInteger(pid) && pid > 0 ? pid : undefined;
-  } catch (error) {
-    if (codeOf(error) === "ENOENT") return undefined;
-    throw error;
-  }
-}

@@ -3,15 +3,13 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync, readlinkSync } from "node:fs";
 import { hostname, uptime } from "node:os";
-import { basename } from "node:path";
 import { codeOf } from "./system-errors.ts";
 
 const unknownStart = "unknown";
 const bootIdFile = "/proc/sys/kernel/random/boot_id";
-const millisecondsPerTick = 10;
 
-/** Whether the process exists and, if `start` is given, is the one that started then. */
-export function isRunning(pid: number, start = unknownStart): boolean {
+/** Whether the process exists, and is the one that started then. */
+export function isRunning(pid: number, start: string): boolean {
   try {
     process.kill(pid, 0);
   } catch (error) {
@@ -48,20 +46,6 @@ function statusFromPs(pid: number): readonly [state: string, start: string] {
 
 /** In milliseconds since 1970. */
 export const bootTime = (): number => Date.now() - uptime() * 1000;
-
-/** Whether a running process could be a node that wrote a file at `time`. True if the system does not tell. */
-export function couldBeNode(pid: number, time: number): boolean {
-  try {
-    const [program = "", ...args] = readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0");
-    if (args.some((arg) => /^--data(=|$)/.test(arg))) return true;
-    // A protocol that sets `process.title` hides its arguments.
-    const executable = orEmpty(() => readlinkSync(`/proc/${pid}/exe`)) || program;
-    const started = bootTime() + Number(statusFromProc(pid)[1].split(" ").at(-1)) * millisecondsPerTick;
-    return basename(executable).startsWith("node") && started <= time + 1000;
-  } catch {
-    return true;
-  }
-}
 
 /**
  * Hashes of where this process runs. `scope` covers the host name and the PID namespace, which two machines can have in

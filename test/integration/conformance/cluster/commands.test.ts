@@ -19,6 +19,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { lockFolder } from "../../../../src/conformance/cluster/disk/node-lock.ts";
 import { encodeRecord } from "../../../../src/conformance/cluster/disk/record-format.ts";
 import { findFreeAddresses } from "../../../../src/conformance/cluster/network/addresses.ts";
 import { disk } from "../../../../src/host/host.ts";
@@ -93,7 +94,7 @@ describe("an error is reported before anything runs:", () => {
     const file = path.join(folder, "file");
     writeFileSync(file, "");
     const inUse = dataOf("in-use", one);
-    writeFileSync(path.join(inUse, "lock"), `${process.ppid}\n`);
+    lockFolder(inUse);
     expect([
       await refused(nodeWith(peers, file)),
       await refused(nodeWith(peers, inUse)),
@@ -104,7 +105,7 @@ describe("an error is reported before anything runs:", () => {
       await refused(nodeWith(peers, dataOf("strange", one, encodeRecord({ record: 1, events: [] }, 0)))),
     ]).toEqual([
       "error[unusable-data] cannot use `file`: a component of the path is a file",
-      `error[unusable-data] \`in-use\` is in use by process ${process.ppid}`,
+      `error[unusable-data] \`in-use\` is in use by process ${process.pid}`,
       "error[unusable-data] `notes/log` is not the log of a node, or its beginning is damaged",
       "error[unusable-data] `other/log` is the log of node s2 of Raft (nodes s1, s2, s3)",
       "error[unusable-data] `larger/log` is the log of node s1 of Raft (nodes s1, s2, s3)",
@@ -252,7 +253,7 @@ describe("a cluster", () => {
     const first = run(args, "c1: Request\n");
     expect(await first.ended, first.said.errors).toBe(0);
     expect(first.said.output).toContain("server: Grant c1\n");
-    expect(existsSync(path.join(folder, "kept/server/lock"))).toBe(false);
+    expect(readdirSync(path.join(folder, "kept/server")).join()).not.toContain("lock");
     const second = run(args, "c2: Request\nquit\n");
     expect(await second.ended, second.said.errors).toBe(0);
     expect(second.said.output).toContain("server: Refuse c2\n");

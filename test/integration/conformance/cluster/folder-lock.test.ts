@@ -1,9 +1,9 @@
 /** Tests the lock of a `--disk` or data folder against locks that other processes hold or have left behind. */
-import { spawn, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { lockFolder } from "../../../../src/conformance/cluster/disk/node-lock.ts";
 import { lockSearchFolder } from "../../../../src/files/folder-lock.ts";
 import { machineIds } from "../../../../src/files/process-identity.ts";
@@ -68,19 +68,8 @@ test("a search's lock of release e7064343 holds while its process runs", async (
   expect(lockFolder(await lockedBy({ machine: scope, pid: deadPid() }))).toBeTypeOf("function");
 });
 
-test("a node's PID file is taken over if the id has been reused", async () => {
-  const unrelated = spawn("cat");
-  onTestFinished(() => void unrelated.kill());
-  const withPid = (pid: number | undefined, folder = mkdtempSync(join(root, "node-"))) => {
-    writeFileSync(join(folder, "lock"), `${pid}\n`);
-    return folder;
-  };
-  expect(lockFolder(withPid(process.ppid, await lockedBy({ pid: process.ppid, start: "earlier" })))).toBeTypeOf(
-    "function",
-  );
-  const outcome = process.platform === "linux" ? "function" : "object";
-  expect(lockFolder(withPid(unrelated.pid))).toBeTypeOf(outcome);
-  const older = withPid(process.ppid);
-  backdate(older);
-  expect(lockFolder(older)).toBeTypeOf(outcome);
+test("a data folder opens with the PID files that a killed node has left", () => {
+  const folder = mkdtempSync(join(root, "node-"));
+  for (const name of ["lock", `lock.${process.ppid}`]) writeFileSync(join(folder, name), `${process.ppid}\n`);
+  expect(lockFolder(folder)).toBeTypeOf("function");
 });

@@ -137,10 +137,15 @@ for (const name of ["openSync", "writeSync", "fsyncSync", "renameSync"]) {
       if (name === "writeSync") real(args[0], args[1].subarray(0, args[1].length >> 1));
       process.kill(process.pid, "SIGKILL");
     }
-    if (name === "renameSync" && args[1].endsWith("lock")) left = Number(process.env.KILL_AT);
     return real(...args);
   };
 }
+// The count starts once the node has written its lock.
+const { writeFileSync } = fs;
+fs.writeFileSync = (...args) => {
+  writeFileSync(...args);
+  if (/lock\\.\\d/.test(args[0])) left = Number(process.env.KILL_AT);
+};
 require("node:module").syncBuiltinESMExports();
 `,
     );
@@ -158,12 +163,7 @@ require("node:module").syncBuiltinESMExports();
       isKilled = exit !== 0;
       states.push(readFileSync(file).equals(oldJournal) ? "old" : "new");
       expect(reopen(file)).toEqual({ disk: wholeDisk, hasRun: true });
-      expect(readdirSync(path.dirname(file)).sort()).toEqual([
-        "lock",
-        expect.stringMatching(/^lock\./),
-        "log",
-        "log.legacy",
-      ]);
+      expect(readdirSync(path.dirname(file)).sort()).toEqual([expect.stringMatching(/^lock\./), "log", "log.legacy"]);
       expect(readFileSync(`${file}.legacy`)).toEqual(oldJournal);
     }
     // Create, write twice, sync, rename and sync the folder: for the original, and then for the journal. The last run is not killed.

@@ -1,5 +1,5 @@
 /** Tests what the durable log recovers after a crash, disk corruption or operator error. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import fc from "fast-check";
@@ -176,32 +176,10 @@ describe("a folder", () => {
     reopened.close();
   });
 
-  it("is used by at most one live process", () => {
-    const lock = path.join(folder, "lock");
-    writeFileSync(lock, `${process.ppid}\n`);
-    expect(lockFolder(folder)).toMatchObject({ failure: `\`${folder}\` is in use by process ${process.ppid}` });
-    // Real process ids are far smaller than this one.
-    for (const left of ["999999999\n", "", "not a number"]) {
-      writeFileSync(lock, left);
-      const unlock = lockFolder(folder);
-      expect(readFileSync(lock, "utf8")).toBe(`${process.pid}\n`);
-      if (typeof unlock === "function") unlock();
-      expect(() => readFileSync(lock)).toThrow("ENOENT");
-    }
-  });
-
-  it("with a stale lock is taken over by only one process", () => {
-    const [lock, left, other] = ["lock", "lock.999999998", `lock.${process.ppid}`].map((name) =>
-      path.join(folder, name),
-    );
-    if (!lock || !left || !other) throw new Error("three names");
-    writeFileSync(lock, "999999999\n");
-    writeFileSync(left, "999999998\n");
-    writeFileSync(other, `${process.ppid}\n`);
-    expect(lockFolder(folder)).toMatchObject({ failure: `\`${folder}\` is in use by process ${process.ppid}` });
-    rmSync(other);
+  it("is used by at most one node at a time", () => {
     const unlock = lockFolder(folder);
     if (typeof unlock !== "function") throw new Error(unlock.failure);
+    expect(lockFolder(folder)).toMatchObject({ failure: `\`${folder}\` is in use by process ${process.pid}` });
     unlock();
     expect(readdirSync(folder).filter((name) => name.startsWith("lock"))).toEqual([]);
   });
