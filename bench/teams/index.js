@@ -25,6 +25,6 @@ export default {
       return { members: new Map(members), credits: new Map(credits), closed };
     },
     answers: ["done"],
-    overlap: !process.env.ALONE,
+    overlap: process.env.ALONE ? false : undefined,
   },
 };

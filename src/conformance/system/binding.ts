@@ -87,8 +87,8 @@ export function bindSystem(model: Model, system: System, declaredFaults: readonl
     "action",
   );
 
-  const { overlap = true } = system;
-  const overlapping = overlap === true ? model.actions : listedOverlaps(overlap || [], model, isOfFault);
+  const { overlap } = system;
+  const overlapping = overlap === undefined ? model.actions : listedOverlaps(overlap || [], model, isOfFault);
 
   const handled = model.actions.flatMap((action): readonly HandledAction[] => {
     const handler = [qualifiedName(action), action.name].find((name) => keys.includes(name));

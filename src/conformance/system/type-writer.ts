@@ -52,7 +52,7 @@ class SystemWriter {
       property("events", literals(spellings(events)), true),
       property("answers", `readonly (${this.#answers} | ${answers})[]`, true),
       property("assumeValid", `readonly (${literals(spellings(model.actions))})[]`, true),
-      property("overlap", `boolean | readonly (${literals(overlapping)})[]`, true),
+      property("overlap", `false | readonly (${literals(overlapping)})[]`, true),
     ];
     const generics = [
       this.#instance,

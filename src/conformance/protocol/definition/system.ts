@@ -68,9 +68,9 @@ export interface System<Instance = any> {
   /**
    * The actions and faults whose calls may overlap, or `false` for none. Some order of their model steps that respects real
    * time must explain the answers and the state. By default all may, once a handler has returned a pending promise. With
-   * a list or `true`, the check is undecided if no calls overlapped.
+   * a list, the check is undecided if no calls overlapped.
    */
-  readonly overlap?: boolean | readonly string[];
+  readonly overlap?: false | readonly string[];
   /**
    * Whether an error of an action's handler, such as a timeout, means that the call may take effect later, or never. If it
    * repeats without any fault, or lasts after all faults are over, the check fails, unless the definition has
@@ -163,7 +163,7 @@ export interface SystemCoverage {
     /** Why there is no such guarantee. */
     readonly obstacle?: "choices" | "unshown" | "bounds" | "sampled";
   };
-  /** Set if a handler that may overlap has waited, or if `overlap` is a list or `true`. */
+  /** Set if a handler that may overlap has waited, or if `overlap` is a list. */
   readonly overlaps?: {
     /** How often calls really ran at the same time, and how often one of them was a fault. */
     readonly total: number;

@@ -85,11 +85,9 @@ describe("events", () => {
 
   it("must fit an order of calls that overlap", async () => {
     const prompt = (events, emit) => setImmediate(events.forEach(emit));
-    expect(
-      (await toured(alarm(), alarmWith(prompt, { overlap: true, randomCalls: 100 }))).system.overlaps.total,
-    ).toBeGreaterThan(0);
+    expect((await toured(alarm(), alarmWith(prompt, { randomCalls: 100 }))).system.overlaps.total).toBeGreaterThan(0);
     const torn = ([first, ...rest], emit) => setImmediate(emit(first)).then(() => rest.forEach(emit));
-    const { text } = await failureOf(alarm(), alarmWith(torn, { overlap: true, randomCalls: 100 }));
+    const { text } = await failureOf(alarm(), alarmWith(torn, { randomCalls: 100 }));
     expect(text).toContain(
       "the events would be [Stopped, Armed, Stopped, Armed], not [Stopped, Stopped, Armed, Armed]",
     );

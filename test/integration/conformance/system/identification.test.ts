@@ -334,7 +334,7 @@ action clear { n := 0; full := False }`;
 
 it("works with `settle` and `overlap`", async () => {
   const { table, text } = randomMachine(1, 4);
-  const base = systemOf(table, { complete: true, settle: 1, overlap: true, randomCalls: 20 });
+  const base = systemOf(table, { complete: true, settle: 1, randomCalls: 20 });
   const actions = Object.fromEntries(
     Object.entries(base.actions).map(([name, work]) => [name, async (s) => work(await s)]),
   );

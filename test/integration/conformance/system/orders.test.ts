@@ -88,7 +88,7 @@ function sloppySystem(model: ReturnType<typeof automaton>, random: Random, histo
       history.push({ start: clock++, end: clock++, result: isLow(n) });
       return { low: isLow(n) };
     },
-    ...{ uncompared: ["n"], answers: ["said"], overlap: true, unknown: () => true },
+    ...{ uncompared: ["n"], answers: ["said"], unknown: () => true },
   };
 }
 

@@ -17,7 +17,7 @@ const counter = (actions = {}, others = {}) => ({
   start: () => ({ n: 0 }),
   actions: { incr: later((s) => ++s.n), read: later((s) => s.n), clear: later((s) => (s.n = 0)), ...actions },
   shows: ({ n }) => ({ n }),
-  ...{ answers: ["seen"], overlap: true, randomCalls: 300, ...others },
+  ...{ answers: ["seen"], randomCalls: 300, ...others },
 });
 const timedOut = () => Promise.reject(new Error("timed out"));
 const unknown = ({ message }) => message === "timed out";
@@ -110,9 +110,9 @@ describe("a pass", () => {
   it.each([
     ["return no promise", (work) => work],
     ["are async, but never wait", (work) => async (s) => work(s)],
-  ])("is inconclusive with `overlap: true` if the handlers %s", async (_, wrap) => {
+  ])("is inconclusive with a list in `overlap` if the handlers %s", async (_, wrap) => {
     const actions = { incr: wrap((s) => ++s.n), read: wrap((s) => s.n), clear: wrap((s) => (s.n = 0)) };
-    const { checks } = await failureOf(model, counter(actions));
+    const { checks } = await failureOf(model, counter(actions, { overlap: Object.keys(actions) }));
     expect(checks[0]).toMatchObject({
       verdict: "undecided",
       reason: expect.stringContaining("no two calls overlapped"),
@@ -136,7 +136,7 @@ describe("a pass", () => {
       await toured(model, counter(Object.fromEntries(logged), { overlap }));
       return calls;
     };
-    const [alone, both] = [await callsWith(false), await callsWith(true)];
+    const [alone, both] = [await callsWith(false), await callsWith(undefined)];
     expect(both.length).toBeGreaterThanOrEqual(alone.length + 300);
     expect(both.slice(-300)).toEqual(alone.slice(-300));
   });
@@ -265,7 +265,7 @@ it("lets a fault strike during a write, and finds half of it", async () => {
       restart: (s) => s.epoch++,
     },
     shows: ({ a, b }) => ({ a, b }),
-    ...{ overlap: true, unknown, randomCalls: 400 },
+    ...{ unknown, randomCalls: 400 },
   });
   expect((await failureOf(text, system(false))).message).toMatch(/a ├─+\? write .*unknown outcome.*b +├─┤ +restart/s);
   expect((await toured(text, system(true))).system.overlaps.withFault).toBeGreaterThan(0);
@@ -302,7 +302,7 @@ it("does not let a call take its step on variables that a crash has erased", asy
       restart: (s) => (s.cache = s.disk),
     },
     shows: ({ disk }) => ({ disk }),
-    ...{ uncompared: ["cache"], overlap: true },
+    uncompared: ["cache"],
   });
   const calls = ["server.incr {}", "server.incr {}", "+0ms server.crash {}", "server.restart {}", "20 times"];
   expect((await replayed(text, system(false), ...calls)).system.overlaps.withFault).toBeGreaterThan(0);
@@ -319,7 +319,7 @@ it("lets a call that starts during a restart take effect only after it", async (
   const system = (restart) => ({
     start: () => ({ held: false }),
     actions: { take: (s) => Object.assign(s, { held: true }), crash: Object, restart },
-    ...{ shows: ({ held }) => ({ held }), overlap: true },
+    shows: ({ held }) => ({ held }),
   });
   const recover = (s) => Object.assign(s, { held: false });
   const calls = ["server.crash {}", "server.restart {}", "+0ms server.take {}", "20 times"];
@@ -333,7 +333,13 @@ it("lets an answer that is live data show an overlapping call", async () => {
   const text =
     "state s: Set<1..1> = {1}\nghost all: Set<1..1> = {}\naction list { all := s }\naction clear { s := {} }";
   const actions = { list: async (s) => s, clear: async (s) => s.clear() };
-  const system = { start: () => new Set([1]), actions, shows: (s) => ({ s }), answers: ["all"], overlap: true };
+  const system = {
+    start: () => new Set([1]),
+    actions,
+    shows: (s) => ({ s }),
+    answers: ["all"],
+    overlap: ["list", "clear"],
+  };
   expect((await replayed(text, system, "list {}", "+0ms clear {}", "20 times")).system.overlaps.total).toBe(0);
 });
 
@@ -354,7 +360,8 @@ it("names a `stop` that fails while a failure is shrunk", async () => {
 
 it.each([
   [{ overlap: ["inc"] }, "did you mean `incr`?"],
-  [{ overlap: "incr" }, "`true`, or a list of actions and faults"],
+  [{ overlap: "incr" }, "`false`, or a list of actions and faults"],
+  [{ overlap: true }, "`false`, or a list of actions and faults"],
   [{ unknown: async () => true }, "`unknown` returned a promise"],
   [{ unknown: (error) => error.cause.code }, "`unknown` threw TypeError"],
 ])("refuses %o", async (others, words) => {

@@ -206,7 +206,7 @@ it.each([
 
 it.each([
   ...Object.entries({
-    overlap: true,
+    overlap: ["fill"],
     unknown: Boolean,
     settle: 5,
     skipShows: true,
