@@ -38,6 +38,8 @@ export interface ConformanceRequest {
   /** Needed only for a merged log. */
   readonly origins?: LineOrigins;
   readonly mapping: Mapping;
+  /** The values at which growing parameters start, if similar logs have needed them. A setting takes precedence. */
+  readonly startSizes?: ReadonlyMap<string, number> | undefined;
   /** See `ModelSource`. */
   readonly usesFlags?: boolean | undefined;
   /** Removes assertions or updates of ghosts from the model, at every size. */

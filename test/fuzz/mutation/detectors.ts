@@ -79,7 +79,7 @@ export function* validateTraces(
   for (const seed of seeds) {
     const lines: string[] = [];
     simulator.run(seed, (line) => lines.push(`${line}\n`));
-    yield checkLog(modelPathOf(protocol), lines.join(""), { limits, mapping: { bounds: bounds[seed] } });
+    yield checkLog(modelPathOf(protocol), lines.join(""), { limits, startSizes: bounds[seed] });
   }
 }
 

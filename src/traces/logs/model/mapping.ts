@@ -111,8 +111,6 @@ export interface Mapping {
    * default, the log's header says which they are, and otherwise a log that exceeds a size is undecided.
    */
   readonly grow?: readonly string[];
-  /** The values at which growing parameters start (default: those of the model). The log's header and `--set` take precedence. */
-  readonly bounds?: Readonly<Record<string, number>>;
 }
 
 /** The parts that apply only together with `read`. */
@@ -142,7 +140,6 @@ const parts = [
   "maxMatchStates",
   "sequences",
   "grow",
-  "bounds",
 ];
 
 /** Validates the export of a loaded module as a mapping for this model. `grow` replaces the mapping's own. */
@@ -188,9 +185,6 @@ export function readMapping(
   check("variable", new Set(model.variables.map(({ name }) => name)), targetsOf(mapping.variables));
   check("message", new Set(model.messages.map(({ name }) => name)), targetsOf(mapping.messages));
   check("process", new Set(model.processes.flatMap(({ members }) => members)), targetsOf(mapping.nodes));
-  check("parameter", new Set(model.parameters.map(({ name }) => name)), Object.keys(mapping.bounds ?? {}));
-  for (const [name, bound] of Object.entries(mapping.bounds ?? {}))
-    if (!Number.isSafeInteger(bound)) report(`the bound \`${name}\` must be an integer`);
   if (mapping.silentAtMost !== undefined && !(Number.isSafeInteger(mapping.silentAtMost) && mapping.silentAtMost >= 0))
     report("`silentAtMost` must be a non-negative integer");
   if (
@@ -200,19 +194,9 @@ export function readMapping(
     report("`maxMatchStates` must be a positive integer");
   checkReadingParts(mapping, model, report);
   checkSequences(mapping, model, report);
-  checkGrow(mapping, model, report);
-  return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
-}
-
-function checkGrow({ grow, bounds }: Mapping, model: Model, report: (message: string, hint?: string) => void): void {
-  const problem = growProblem(grow, model);
+  const problem = growProblem(mapping.grow, model);
   if (problem !== undefined) report(problem);
-  else
-    for (const name of Object.keys(bounds ?? {}).filter((one) => grow && !grow.includes(one)))
-      report(
-        `\`bounds\` has \`${name}\`, which \`grow\` does not list`,
-        "add it to `grow`, or give its real value with `--set`",
-      );
+  return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
 }
 
 function checkSequences({ sequences, read }: Mapping, model: Model, report: (message: string) => void): void {

@@ -97,8 +97,6 @@ export interface Mapping {
   readonly sequences?: readonly (readonly string[])[];
   /** The parameters that may take larger values to fit the log. Every other number is then a rule. */
   readonly grow?: readonly Parameter[];
-  /** Initial values for parameters that only bound exploration. */
-  readonly bounds?: Readonly<Partial<Record<Parameter, number>>>;
 }
 `;
 }

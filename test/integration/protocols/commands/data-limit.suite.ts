@@ -78,7 +78,7 @@ async function expectConformingLog(name: string, cwd: string): Promise<void> {
   const { default: protocol }: { default: Protocol } = await import(`../../../../src/protocols/${name}/index.ts`);
   const trace = readFileSync(path.join(cwd, "run/trace.jsonl"), "utf8");
   const bounds = { ...subjects[name]!.cluster.bounds, ...cases[name]?.bounds };
-  expect(verdictOf(checkLog(modelPathOf(protocol), trace, { mapping: { bounds } }))).toBe("accepted");
+  expect(verdictOf(checkLog(modelPathOf(protocol), trace, { startSizes: bounds }))).toBe("accepted");
   // Commands are not part of the client history.
   if (!protocol.object || protocol.commands?.put) return;
   expect(readFileSync(path.join(cwd, "run/clients.jsonl"), "utf8")).toContain('"operation":"fail"');

@@ -30,7 +30,7 @@ export function protocolProcessTests(sample: Sample): void {
     );
     expect([code, stdout]).toEqual([exit, expect.stringMatching(answers)]);
     const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
-    expect(verdictOf(checkLog(modelPathOf(protocol), trace, { mapping: { bounds: cluster.bounds } }))).toBe("accepted");
+    expect(verdictOf(checkLog(modelPathOf(protocol), trace, { startSizes: cluster.bounds }))).toBe("accepted");
     const history = ["history", path.join(folder, "run/clients.jsonl"), "--object", String(protocol.object)];
     if (protocol.object)
       expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);

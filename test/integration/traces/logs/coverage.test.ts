@@ -99,16 +99,16 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
     },
   );
 
-  it("never raises a parameter of the system that `bounds` names", async () => {
+  it("never raises a parameter of the system that is set", async () => {
     const more = `param Limit = 1
       type Cents = 0..Limit
       state spent: Cents = 0
       action pay(cents in Cents) when cents <= Limit { spent := cents }`;
-    const pay = async (cents: number, set = {}) => {
+    const pay = async (cents: number, set = { Limit: 500 }) => {
       const event = { action: "pay", args: { cents } };
       const isOwn = format === "Lockstep's format";
       const lines = isOwn ? [header, { node: "app", i: 1, ...event }, { end: { app: 1 } }] : [event];
-      const mapping = { ...(!isOwn && { read }), bounds: { Limit: 500 } };
+      const mapping = isOwn ? {} : { read };
       return (await conformResult(modelOf(more), { lines }, { mapping, set })).verdict;
     };
     expect(await pay(500)).toBe("accepted");

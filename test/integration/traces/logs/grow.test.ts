@@ -89,11 +89,6 @@ describe("with `grow`", () => {
     expect(/key type `1..N`.*`symmetric`/s.test(report)).toBe(isSuggested);
   });
 
-  it("does not start below the written value", async () => {
-    const options = { grow: ["N"], mapping: { bounds: { N: 1 } } };
-    expect((await check(tasks, "go 1, end", options)).verdict).toBe("rejected");
-  });
-
   it("raises a parameter of an initial value, and names a value that did not help", async () => {
     const stock = "param N = 2 | state n: 0..N = N | action go when n > 0 { n -= 1 } | action end when n = 0 { }";
     expect((await check(stock, "go, go, go, go, go", { grow: ["N"] })).report).toBe("");
@@ -112,10 +107,9 @@ describe("with `grow`", () => {
     expect((await check(tasks, "go 9", options)).verdict).toBe("accepted");
   });
 
-  it("refuses an unknown name, a number of processes and a conflict with `bounds`", async () => {
+  it("refuses an unknown name, and a number of processes", async () => {
     await expect(check(counter, "go", { grow: ["Max"] })).rejects.toThrow("no such integer parameter");
     await expect(check(`${counter} | process P as p[1..N] { }`, "go", { grow: ["N"] })).rejects.toThrow("cannot grow");
-    await expect(check(counter, "go", { mapping: { grow: [], bounds: { N: 9 } } })).rejects.toThrow("does not list");
   });
 
   it.each([

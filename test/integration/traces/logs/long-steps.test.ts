@@ -82,7 +82,7 @@ it("is inconclusive if the search for the actions of an event reaches its limit"
 
 it("limits the actions without a logged effect, and names that limit", () => {
   const events = [{ msg: { sent: [append("p1", 0, 5)] } }];
-  const { verdict, conformance } = check(events, { mapping: { bounds: { MaxLog: 8 } } }, ["dial"]);
+  const { verdict, conformance } = check(events, { settings: "MaxLog = 8" }, ["dial"]);
   expect(verdict).toMatch(/^unknown/);
   expect(JSON.stringify(conformance?.result.limits)).toContain("raise `silentAtMost`");
   expect(check(events, { mapping: { silentAtMost: 5 } }, ["dial"]).verdict).toBe("accepted");

@@ -17,7 +17,7 @@ const validMapping = `{
   messages: { Vote: "RequestVoteResponse" },
   nodes: { "10.0.0.1": "s1" },
   silent: { apply: "the log does not tell of it" },
-  bounds: { MaxTerm: 9 },
+  grow: ["MaxTerm"],
 }`;
 const invalidMappings: readonly (readonly [what: string, mapping: string, complaint: string])[] = [
   ["an action", `{ events: { electionTimeout: "tiemout" } }`, '"tiemout"'],
@@ -27,7 +27,7 @@ const invalidMappings: readonly (readonly [what: string, mapping: string, compla
   ["a message", `{ messages: { Vote: "Vote" } }`, '"Vote"'],
   ["a process", `{ nodes: { a: "server" } }`, '"server"'],
   ["a silent action", `{ silent: { aply: "…" } }`, "aply"],
-  ["a parameter", `{ bounds: { MaxTrem: 3 } }`, "MaxTrem"],
+  ["a parameter", `{ grow: ["MaxTrem"] }`, "MaxTrem"],
   ["a key of the mapping", `{ event: {} }`, "event"],
   ["an ignored event without a reason", `{ events: { heartbeat: { ignore: true } } }`, "boolean"],
 ];

@@ -109,6 +109,7 @@ const settingsOf = (text: string): readonly Setting[] => {
 export interface CheckOptions {
   readonly movesToKeep?: number;
   readonly mapping?: Mapping;
+  readonly startSizes?: Readonly<Record<string, number>> | undefined;
   /** Model settings, such as `restart.total = 2`. */
   readonly settings?: string;
   readonly limits?: Partial<ConformanceRequest["limits"]>;
@@ -142,6 +143,7 @@ export function requestOf(model: string, log: string | Uint8Array, options: Chec
     path: "run.jsonl",
     open: () => [bytes],
     mapping: options.mapping ?? {},
+    startSizes: new Map(Object.entries(options.startSizes ?? {})),
     limits: { ...defaultLimits, ...options.limits },
     advise: options.advise ?? false,
     seekRemedies: options.seekRemedies ?? false,
