@@ -25,7 +25,7 @@ const [build, name] = process.argv.slice(2);
 const library = await import(pathToFileURL(join(build, "dist/index.js")));
 const { verdict, statistics, operations } = await library
   .explore(await cases[name](library))
-  .catch((error) => (error.verdict === "violated" ? error.outcome : Promise.reject(error)));
+  .catch((error) => (error.verdict === "violated" ? error.result : Promise.reject(error)));
 const [size, unit] = operations
   ? [operations.cases.length, "pair"]
   : statistics.schedules

@@ -47,7 +47,7 @@ export function concludeExploration(explored: ExploredSystem, caller: Caller): S
   const error = failureOf(caller, checks, result, report.join("\n"));
   const verdict = outcome.verdict !== "holds" ? outcome.verdict : failing.length > 0 ? "inconclusive" : "error";
   const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
-  for (const [key, value] of Object.entries({ verdict, outcome, replay, cause: withoutOwnFrames(thrown) }))
+  for (const [key, value] of Object.entries({ verdict, replay, cause: withoutOwnFrames(thrown) }))
     if (value !== undefined) Object.defineProperty(error, key, { value, configurable: true, writable: true });
   throw error;
 }

@@ -436,10 +436,8 @@ export type ExploreResult = Extract<ExploreOutcome, { readonly verdict: "holds" 
 export interface ExploreError extends Error, WithChecks {
   /** A search that fails only because of a warning is `inconclusive`. */
   readonly verdict: "violated" | "inconclusive" | "error";
-  /** The outcome, under the name that it has on the errors of the other functions. */
-  readonly result: ExploreError["outcome"];
   /** With `operations`, it has the first failure, and all cases in its field `operations`. */
-  readonly outcome: ExploreOutcome & { readonly operations?: OperationsOutcome };
+  readonly result: ExploreOutcome & { readonly operations?: OperationsOutcome };
   /** Set for a violation. It can be passed back as an option. */
   readonly replay?: SavedFailure;
 }

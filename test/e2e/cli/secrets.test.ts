@@ -64,9 +64,9 @@ it("masks the error of the function `explore`, but gives the code the real value
     nodes: { app: ({ db }) => db.set("key", process.env.PAYMENT_KEY) },
     atEnd: ({ db }) => expect(db.get("key")).not.toBe(secret),
   }).catch((thrown) => thrown);
-  const { message, stack, outcome, checks, cause } = error;
+  const { message, stack, result, checks, cause } = error;
   expect(message).toContain("$PAYMENT_KEY");
-  expect(JSON.stringify([stack, outcome, checks, cause.stack, { ...cause }])).not.toMatch(leak);
+  expect(JSON.stringify([stack, result, checks, cause.stack, { ...cause }])).not.toMatch(leak);
 });
 
 it.each([

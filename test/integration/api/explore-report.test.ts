@@ -31,7 +31,7 @@ it("omits the deepest parts of a long value, and keeps them in the outcome", asy
   const cache = { lists: [[1], [2]], note: "}]".repeat(60) };
   const error = await errorOf({ nodes: { a: () => ({ cache, size: 2 }) }, always: ({ a }) => a === undefined });
   expect(error.message).toContain("end    a = { cache: {…}, size: 2 }\n");
-  expect(error.outcome.counterexample.finalState.a).toContain(cache.note);
+  expect(error.result.counterexample.finalState.a).toContain(cache.note);
 });
 
 it("saves a failure, and says how to replay it", async () => {

@@ -119,7 +119,7 @@ describe("the outcome", () => {
   it("is inconclusive at a limit, and names the bound that is covered", async () => {
     const { states, schedules } = (await explore({ ...writers("abc", 2), delays: 1 })).statistics;
     const error = await explore({ ...writers("abc", 2), delays: 3, maxStates: states }).catch((error) => error);
-    expect(error.outcome).toMatchObject({ cause: "maxStates", covered: { delays: 1, schedules } });
+    expect(error.result).toMatchObject({ cause: "maxStates", covered: { delays: 1, schedules } });
     expect(error.message).toContain("`delays: 1` stops at the covered bound");
     expect((await outcomeOf({ ...writers("abc", 2), delays: 3, maxStates: states - 1 })).covered.delays).toBe(0);
   });

@@ -170,7 +170,7 @@ class Log {
 }
 
 const outcomes = {};
-const outcomeOf = (options) => explore(options).catch((error) => error.outcome ?? Promise.reject(error));
+const outcomeOf = (options) => explore(options).catch((error) => error.result ?? Promise.reject(error));
 const warnings = [];
 process.on("warning", ({ message }) => warnings.push(message));
 

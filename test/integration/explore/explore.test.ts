@@ -23,7 +23,7 @@ describe("the checkout", () => {
   it("pays twice after a crash, in a shortest trace with source lines", async () => {
     const given = options();
     const error = await explore(given).catch((error) => error);
-    const { violation, steps, isShortest, finalState } = error.outcome.counterexample;
+    const { violation, steps, isShortest, finalState } = error.result.counterexample;
     expect(error.verdict).toBe("violated");
     expect(error.cause.name).toBe("AssertionError");
     expect(violation).toMatchObject({ kind: "always", message: "expected 2 to be less than 2" });
@@ -232,7 +232,7 @@ describe("limits", () => {
     ["maxMemory", 2 ** 20],
   ])("%s ends an endless search as inconclusive", { tags: "slow" }, async (limit, value) => {
     const error = await explore({ ...endless, [limit]: value }).catch((error) => error);
-    expect([error.verdict, error.outcome.cause]).toEqual(["inconclusive", limit]);
+    expect([error.verdict, error.result.cause]).toEqual(["inconclusive", limit]);
     expect(error.message).toContain(limit);
   });
 

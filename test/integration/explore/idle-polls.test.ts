@@ -21,7 +21,7 @@ const system = (handler: string, lease: number) => ({
 describe("recovery after four hours", { tags: "slow" }, () => {
   it("fails at its exact time, in a short trace that can be replayed", async () => {
     const options = system("checksFirst", 4 * hour + 17_000);
-    const { outcome, message, replay } = await explore(options).catch((error) => error);
+    const { result: outcome, message, replay } = await explore(options).catch((error) => error);
     const { steps, violation } = outcome.counterexample;
     expect([violation.kind, steps.at(-1).time]).toEqual(["always", 4 * hour + 17_000]);
     expect(message.match(/^ {2}\d+ /gm).length).toBeLessThan(30);

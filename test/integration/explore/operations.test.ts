@@ -29,12 +29,12 @@ class Table {
 describe("pairs", () => {
   it("are all explored, also after a race", async () => {
     const error = await errorOf(counter);
-    expect(verdictsOf(error.outcome)).toEqual({
+    expect(verdictsOf(error.result)).toEqual({
       "increment + increment": "violated",
       "read + read": "holds",
       "increment + read": "holds",
     });
-    expect(error.outcome.operations.cases[0].race).toEqual({
+    expect(error.result.operations.cases[0].race).toEqual({
       nearest: ["increment", "increment2"],
       differences: [{ path: "db.n", actual: "1", serial: "2", ignore: "db.n" }],
     });
@@ -132,7 +132,7 @@ describe("pairs", () => {
 
   it("are undecided after the time limit", async () => {
     const error = await errorOf({ ...counter, maxTime: 0 });
-    expect(error.outcome).toMatchObject({ verdict: "inconclusive", cause: "maxTime" });
+    expect(error.result).toMatchObject({ verdict: "inconclusive", cause: "maxTime" });
     expect(error.checks.slice(0, 3).map(({ verdict }) => verdict)).toEqual(["undecided", "undecided", "undecided"]);
   });
 });
@@ -302,7 +302,7 @@ describe("prepare", () => {
     ["has not returned by the time `until`", poll, { until: 50 }],
     ["never returns: a run has more", poll, { case: ["read", "read"] }],
   ])("is an input error, reported once, if it %s", { tags: "slow" }, async (problem, prepare, options = {}) => {
-    const { message, outcome, checks, cause } = await errorOf({ ...counter, prepare, ...options });
+    const { message, result: outcome, checks, cause } = await errorOf({ ...counter, prepare, ...options });
     expect(outcome).toMatchObject({ verdict: "error", message: expect.stringContaining("No operation has run.") });
     for (const check of checks) expect(check.reason).toContain(`\`prepare\` ${problem}`);
     expect(message.match(/^ +why /gm), message).toHaveLength(1);
@@ -330,7 +330,7 @@ describe("the start-up", () => {
     [7, {}],
     [10, { prepare: ({ db }) => db.has("a") }],
   ])("is one line for its %i steps", async (count, options) => {
-    const { message, outcome } = await errorOf({ ...system, ...options });
+    const { message, result: outcome } = await errorOf({ ...system, ...options });
     expect(message).toMatch(
       new RegExp(`\\n +0 +… +start-up, ${count} steps +– +writes to db.*\\n(?: {9}.*\\n)* +1 +increment +starts`),
     );
@@ -379,7 +379,7 @@ describe("an operation that never succeeds", () => {
   it("leaves the verdict undecided, unlike one that needs another", async () => {
     const error = await errorOf(system);
     expect(error.verdict).toBe("inconclusive");
-    expect(error.outcome.operations.neverSucceed).toEqual([{ operation: "typo", failure: "returns 404" }]);
+    expect(error.result.operations.neverSucceed).toEqual([{ operation: "typo", failure: "returns 404" }]);
   });
 
   it("can be accepted", async () => {

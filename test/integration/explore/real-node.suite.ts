@@ -127,7 +127,7 @@ async function explored(
   const stalls = faults.late ? [longDelay] : [];
   const options = { stores: { db: new Store() }, nodes, faults, stalls, until: 1000, maxStates };
   const found = await endsOf(options, ({ db }) => db).catch((error) => {
-    throw error.outcome?.cause === "maxStates" ? new NothingCompared("the search is too large") : error;
+    throw error.result?.cause === "maxStates" ? new NothingCompared("the search is too large") : error;
   });
   return { ...program, file, found };
 }

@@ -141,7 +141,7 @@ it("a run that does not end shows its repeating steps", async () => {
     await db.orders.add(1);
     while (!(await db.cache.has("k"))) await sleep(10);
   }
-  const { outcome, message } = await explore({ stores, nodes: { app }, maxDepth: 100 }).catch((error) => error);
+  const { result: outcome, message } = await explore({ stores, nodes: { app }, maxDepth: 100 }).catch((error) => error);
   expect(outcome.repeating.steps.map(({ event }) => event.kind)).toEqual(["arrive", "answer", "time", "timer"]);
   expect(message).toMatch(/4 +db +runs cache\.has\("k"\)/);
 });

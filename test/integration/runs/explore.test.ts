@@ -107,7 +107,7 @@ for (const [name, exit, options] of table)
   it(`agrees about ${name}`, slowIf(/operation|cache/.test(name)), async () => {
     const { passes, found } = await runLibrary(moduleWith(options));
     expect(passes, found.message).toBe(exit === 0);
-    if (!passes) expect(found.result).toEqual(found.outcome);
+    if (!passes) expect(found.result.checks).toEqual(found.checks);
     for (const isScript of [false, true]) {
       const command = await runCommand(moduleWith(options, isScript), "--json");
       expect(command.exit, command.text).toBe(exit);
@@ -122,7 +122,7 @@ it.each(["seeds: 2, delays: 1", "maxStates: -1", `accept: ["a"]`, `accept: [["a"
   "refuses the options %s",
   async (options) => {
     const { passes, found } = await runLibrary(moduleWith(options));
-    expect([passes, found.outcome]).toEqual([false, undefined]);
+    expect([passes, found.result]).toEqual([false, undefined]);
     expect((await runCommand(moduleWith(options))).exit).toBeGreaterThanOrEqual(150);
     expect((await runTool(moduleWith(options))).verdict).toBe("rejected");
   },

@@ -6,8 +6,8 @@ export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve
 
 export const outcomeOf = (options: object) =>
   explore(options as never).catch((error) => {
-    if (!error.outcome) throw error;
-    return error.outcome;
+    if (!error.result) throw error;
+    return error.result;
   });
 
 export async function counterexampleOf(options: object) {
@@ -21,7 +21,7 @@ export async function endsOf(options: object, project: (world: never) => unknown
   const ends = new Set<string>();
   await explore({ ...options, atEnd: (world) => void ends.add(JSON.stringify(project(world))) } as never).catch(
     (error) => {
-      if (!cause || error.outcome?.cause !== cause) throw error;
+      if (!cause || error.result?.cause !== cause) throw error;
     },
   );
   return [...ends].sort();

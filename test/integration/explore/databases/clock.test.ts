@@ -102,7 +102,7 @@ describe("now()", () => {
     it(`of a request is before or after a later Date, with ${JSON.stringify(mode)}`, slowIf(!mode.seeds), async () => {
       for (const isDue of [false, true]) {
         const options = systemOf(db, [postAndCompare((date) => date)], { atEnd: ({ a }) => a.at(-1) !== isDue });
-        const { outcome, replay } = await explore({ ...options, ...mode }).catch((error) => error);
+        const { result: outcome, replay } = await explore({ ...options, ...mode }).catch((error) => error);
         expect(outcome.warnings.join().includes("without microseconds")).toBe(!isDue);
         expect((await counterexampleOf({ ...options, replay })).steps).toEqual(outcome.counterexample.steps);
       }

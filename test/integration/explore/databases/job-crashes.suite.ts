@@ -14,15 +14,15 @@ export function jobCrashTests(sample: Sample): void {
   describe.each(sample.isExtended ? ["pgBoss", "graphileWorker"] : ["bullmq"])("%s", (queue) => {
     it("charges twice after a crash, in a short trace that can be replayed", async () => {
       const system = await systemOf(queue, "double charge");
-      const { outcome, message, replay } = await failureOf(system);
+      const { result: outcome, message, replay } = await failureOf(system);
       expect(outcome.counterexample.violation.kind).toBe("always");
       expect(message).toContain("idle steps");
       expect(rowsIn(message)).toBeLessThanOrEqual(35);
-      expect((await failureOf({ ...system, replay })).outcome.counterexample.violation.kind).toBe("always");
+      expect((await failureOf({ ...system, replay })).result.counterexample.violation.kind).toBe("always");
     });
 
     it("loses a job between a commit and its enqueueing", async () => {
-      const { violation, finalState } = (await failureOf(await systemOf(queue, "lost job"))).outcome.counterexample;
+      const { violation, finalState } = (await failureOf(await systemOf(queue, "lost job"))).result.counterexample;
       expect(violation.kind).toBe("atUntil");
       expect(finalState.bank).toContain("charges: 0");
     });
