@@ -84,7 +84,7 @@ const listText = (items: readonly string[]): string =>
   `[${[...new Set(items)].map((item) => JSON.stringify(item)).join(", ")}]`;
 
 /** The entry of `accept` for a warning, such as `side-effect Date.now`. */
-const nameOf = ({ rule, call = rule }: Message): string => (call === rule ? rule : `${rule} ${call}`);
+const nameOf = ({ rule, call }: Message): string => (call === undefined ? rule : `${rule} ${call}`);
 
 /** The properties with which a user runs a bundled protocol at other sizes, or against another model. */
 const adaptable: readonly string[] = [

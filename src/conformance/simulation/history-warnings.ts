@@ -11,7 +11,7 @@ export function historyWarnings(
 ): readonly ProtocolWarning[] {
   const warnings: ProtocolWarning[] = [];
   const warn = (message: string, hint: string) =>
-    warnings.push({ rule: "history-unchecked", call: "history-unchecked", message, hint });
+    warnings.push({ rule: "history-unchecked", message, hint });
   if (events < lines)
     warn(
       "a history is checked only up to an operation that cannot be read",

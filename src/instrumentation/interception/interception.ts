@@ -18,8 +18,8 @@ export type AnyFunction = (...given: never[]) => unknown;
 export interface CodeWarning {
   /** A whole sentence, which includes the location. */
   readonly message: string;
-  /** What it is about: a function that was called, such as `Math.random`, a variable, a property or a rule. */
-  readonly call: string;
+  /** What it is about, if its rule does not say so: a function that was called, such as `Math.random`, a variable or a property. */
+  readonly call?: string;
   readonly file?: string;
   readonly line?: number;
   /** The id to pass to `lockstep explain`. */

@@ -1,7 +1,13 @@
 /** Finds out whether a call that has read a clock or a random source depends on the value, by repeating it with other values. */
 
 import { errorMessage } from "../../../base/support/index.ts";
-import { isProbing, type Readings, sourceCalls, withReadings } from "../../../instrumentation/interception/index.ts";
+import {
+  type CodeWarning,
+  isProbing,
+  type Readings,
+  sourceCalls,
+  withReadings,
+} from "../../../instrumentation/interception/index.ts";
 import { ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
 
@@ -122,9 +128,9 @@ export class Prober {
 
 const resultText = (result: unknown): string => exactText(result, { aliases: false });
 
-const isRandomCall = ({ call }: { readonly call: string }): boolean => /random/i.test(call);
+const isRandomCall = ({ call = "" }: CodeWarning): boolean => /random/i.test(call);
 
-function valuesText({ time, stride, random }: Probe, calls: readonly { readonly call: string }[]): string {
+function valuesText({ time, stride, random }: Probe, calls: readonly CodeWarning[]): string {
   const isRandom = calls.map(isRandomCall);
   const pace = stride === 0 ? "" : `, and ${stride} ms later at each reading`;
   return [
