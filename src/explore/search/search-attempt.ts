@@ -15,8 +15,7 @@ import { CheckedSystem } from "../system/checked-system.ts";
 import { repetitionIn } from "../trace/repetition.ts";
 import { Run } from "../trace/run.ts";
 import {
-  format,
-  fourthFormat,
+  formatFor,
   hasPlainHttpCalls,
   isFirstFormat,
   precedesFifthFormat,
@@ -261,7 +260,8 @@ export class SearchAttempt {
     const { settings, saved, start, learned, code } = this.#input;
     const { now, dataTime } = start;
     const servers = [...code.servers.values()];
-    const isFifthFormat = servers.length > 0 && !precedesFifthFormat(settings.staging?.replayed ?? saved);
+    const replayed = settings.staging?.replayed ?? saved;
+    const isFifthFormat = !precedesFifthFormat(replayed);
     const wholeScans = servers.flatMap(({ name, hasWholeScans }) => (isFifthFormat && hasWholeScans ? name : []));
     const predicates = [...learned.predicates].filter((kind) => learned.silentConditions.has(kind));
     this.thrown = thrown;
@@ -280,7 +280,7 @@ export class SearchAttempt {
               dataTime,
               predicates: predicates.length > 0 ? predicates : undefined,
               wholeScans: wholeScans.length > 0 ? wholeScans : undefined,
-              format: isFifthFormat ? format : run.checked.system.connectsForFail ? fourthFormat : undefined,
+              format: formatFor(run.labels, saved, replayed),
             }),
     };
     return { verdict: "violated", counterexample };

@@ -22,8 +22,7 @@ import type { TimerShift } from "../system/moves.ts";
 
 /** Increase it when the labels or the answers of a server change, and keep reading the older ones. */
 const version = 5;
-export const format = `lockstep/explore/${version}`;
-export const fourthFormat = "lockstep/explore/4";
+const format = `lockstep/explore/${version}`;
 
 /** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
 export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved?.format === "lockstep/explore/1";
@@ -34,7 +33,7 @@ export const precedesFourthFormat = (saved: SavedFailure | undefined): boolean =
 /** Before format 5, a scan of Redis returns everything in its first page, and fewer uses of PostgreSQL's settings are refused. */
 export const precedesFifthFormat = (saved: SavedFailure | undefined): boolean => /\/[1-4]$/.test(saved?.format ?? "");
 
-/** Whether a label runs a request to a server only until its next pause. Format 3 adds these labels. */
+/** Whether a label runs a request to a server only until its next pause. */
 export const isPause = (label: string): boolean => label.startsWith("pause ");
 
 /** The label that runs the same request without a pause. Any other label is returned as it is. */
@@ -74,29 +73,24 @@ const isHttp = (label: string): boolean => / > (?:http\.|.*\.http:)fetch #/.test
 export const hasPlainHttpCalls = (saved: SavedFailure | undefined): boolean =>
   saved !== undefined && /\/[12]$/.test(saved.format) && saved.steps.some(isHttp);
 
-/** Format 3 also adds the steps of outages, expiries, elapsed time, paused nodes and skipped polls, and changes those of HTTP. */
-const needsThirdFormat = (label: string): boolean =>
-  isPause(label) ||
-  isHttp(label) ||
-  /^(?:outage|connect|refuse|disconnect|expire|elapse|freeze|resume|skip) /.test(label);
-
-/** The labels that format 4 adds. */
-const fourthFormatLabels: readonly RegExp[] = [
-  /^(?:outlast|defer) /,
-  slowWaitPattern,
-  /^(?:fail|refuse) .* #\d+ (?:closed|\w+ in the handshake)/,
-];
-
-/** The oldest format that can hold the steps, so that more versions can read it. */
-function oldestFormat(steps: readonly string[], predicates: SavedFailure["predicates"]): string {
-  if (steps.some((label) => fourthFormatLabels.some((pattern) => pattern.test(label)))) return fourthFormat;
-  return `lockstep/explore/${steps.some(needsThirdFormat) || predicates?.includes("atUntil") ? 3 : 2}`;
+/**
+ * The format in which to save `steps`. A failure that a replay of `saved` finds keeps the rules of that file. With
+ * `operations`, the serial runs are searched anew, but have the scans of `replayed`.
+ */
+export function formatFor(
+  steps: readonly string[],
+  saved: SavedFailure | undefined,
+  replayed: SavedFailure | undefined,
+): string {
+  if (!saved) return precedesFifthFormat(replayed) ? "lockstep/explore/4" : format;
+  // The steps after the saved ones may send the first HTTP request, which format 2 would read as a plain call.
+  return hasPlainHttpCalls({ ...saved, steps }) ? "lockstep/explore/3" : saved.format;
 }
 
-type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "wholeScans" | "case">>;
+type Extras = Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "wholeScans" | "case">;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
-  format: oldestFormat(steps, extras.predicates),
+  format: extras.format,
   ...Object.fromEntries(Object.entries(extras).filter(([, value]) => value !== undefined)),
   ...(seed === 0 ? {} : { seed }),
   steps,

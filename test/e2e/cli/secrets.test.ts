@@ -208,7 +208,7 @@ it.for(["BRANCH_NAME", "CACHE_KEY"])("keeps paths and names that equal $%s", { t
 it("keeps the format of a saved failure that equals a variable", () => {
   const { check, read } = project({ "charges.mjs": charges }, { JOB_NAME: "lockstep-explore-2" });
   check("explore", "charges.mjs", "--trace-out", "saved.json");
-  expect(JSON.parse(read("saved.json")).format).toBe("lockstep/explore/2");
+  expect(JSON.parse(read("saved.json")).format).toBe("lockstep/explore/5");
 });
 
 it("keeps the path of a log that equals a variable", { tags: "slow" }, () => {

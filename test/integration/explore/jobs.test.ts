@@ -87,8 +87,6 @@ describe("pause", () => {
       const options = { ...system("checksFirst", { pause: 1 }), ...mode };
       const failure = await counterexampleOf(options);
       expect(kindsOf(failure)).toContain("pause");
-      const isDeferred = failure.replay.steps.includes("defer starts and requests");
-      expect(failure.replay.format).toBe(`lockstep/explore/${isDeferred ? 4 : 3}`);
       expect((await counterexampleOf({ ...options, replay: failure.replay })).steps).toEqual(failure.steps);
     },
   );

@@ -113,7 +113,7 @@ describe.each(["pause", "late"])("with %s", (fault) => {
   it.each(cases)("a lease that stores %s runs out before %s", async (lease, rival) => {
     const system = systemOf(lease, rival, fault);
     const { replay, steps } = await counterexampleOf(system);
-    expect(replay.format).toBe("lockstep/explore/4");
+    expect(replay.format).toBe("lockstep/explore/5");
     expect((await counterexampleOf({ ...system, replay })).steps).toEqual(steps);
     expect((await outcomeOf({ ...systemOf(lease, rival, fault, true), delays: 1 })).verdict).toBe("holds");
   });

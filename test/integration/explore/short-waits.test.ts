@@ -51,7 +51,7 @@ it.each(cases)("lets another request run during %s: %j", async (name, search) =>
   const wait = waits[name];
   const found = await counterexampleOf({ ...claims(wait), ...search });
   expect(tasksOf(found)).toHaveLength(1);
-  expect(found.replay.format).toBe("lockstep/explore/4");
+  expect(found.replay.format).toBe("lockstep/explore/5");
   expect((await counterexampleOf({ ...claims(wait), replay: found.replay })).steps).toEqual(found.steps);
   expect(await outcomeOf({ ...claims(wait, true), ...search })).toMatchObject({ verdict: "holds" });
 });
@@ -123,10 +123,10 @@ it("adds no state where nothing else can arrive", async () => {
   expect(await statistics(text)).toMatchObject({ states, nodeStates });
 });
 
-it("keeps a failure that needs no slow wait in its older format", async () => {
+it("shows no slow wait in a failure that needs none", async () => {
   for (const search of [{}, { delays: 1 }, { seeds: 20 }]) {
     const found = await counterexampleOf({ ...claims(text, true), atEnd: ({ ann }) => ann === "false", ...search });
-    expect([tasksOf(found), found.replay.format]).toEqual([[], "lockstep/explore/3"]);
+    expect(tasksOf(found)).toEqual([]);
   }
 });
 
