@@ -59,7 +59,6 @@ export const nodeCommands: readonly NodeCommand[] = [
   onProcess("wipe", "erase the stored data of a node that is down", (nodes, node) => resultOf(nodes.wipe(node))),
   { usage: "cut A B", help: "close the connections between two nodes, and keep them closed", counts: [2], run: cut },
   { usage: "heal [A B]", help: "reconnect two nodes, or all nodes", counts: [0, 2], run: heal },
-  { usage: "mend [A B]", help: "the same as `heal`", counts: [0, 2], run: heal },
   { usage: "join NODE", help: "start the node, and make it a member", counts: [1], run: join },
   { usage: "leave NODE", help: "remove the node from the members, and stop it", counts: [1], run: leave },
   {

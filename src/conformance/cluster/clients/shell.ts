@@ -9,10 +9,7 @@ export interface Shell {
   readonly commands: readonly (readonly [string, string])[];
   /** Runs a command. Returns undefined if the words are not one of this shell's commands. */
   perform(words: readonly string[]): Promise<Feedback> | undefined;
-  /**
-   * Whether the words are an operation of the object or a complete request. These take precedence over shell syntax
-   * that was added later, so that a model may have an action called `heal`.
-   */
+  /** Whether the words are an operation of the object or a valid request. */
   isRequest(words: readonly string[]): boolean;
   readonly control: NodeControl;
   /** Runs the protocol's `join` or `leave`. Undefined if its membership is fixed. */

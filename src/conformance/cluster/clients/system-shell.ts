@@ -162,7 +162,8 @@ class SystemShell implements Shell {
   isRequest(words: readonly string[]): boolean {
     const { object } = this.#system;
     if (this.#protocol.workload && object && operationOf(words, object)) return true;
-    return typeof requestOf(words, this.#system, "") === "object";
+    const request = requestOf(words, this.#system, "client");
+    return typeof request === "object" && this.#transport.validate(request) === undefined;
   }
 
   async finish(): Promise<readonly FailedRequest[]> {

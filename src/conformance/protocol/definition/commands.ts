@@ -118,4 +118,4 @@ export interface Membership {
 
 /** The shell's own commands, whose names a protocol cannot use. */
 export const builtInCommands: readonly string[] =
-  "cut exit heal help join kill leave load mend nodes pause quit resume start status stop wait wipe".split(" ");
+  "cut exit heal help join kill leave load nodes pause quit resume start status stop wait wipe".split(" ");

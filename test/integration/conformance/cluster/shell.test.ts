@@ -110,13 +110,21 @@ describe("wipe", () => {
   });
 });
 
+it("a command of the shell takes precedence over a request, which a colon sends", async () => {
+  const { exit, output, errors } = await cluster("saga", "status saga1; : status saga1; help");
+  expect([exit, statusLines(output)]).toEqual([0, ["saga1 up"]]);
+  expect(errors).toBe("`status saga1` runs the shell's command; to send the request, write `: status saga1`\n");
+  expect(output.match(/^saga1: status status=/gm)).toHaveLength(1);
+  expect(output).toMatch(/^: status saga1 /m);
+});
+
 describe("with several nodes", () => {
   /** Raft without elections, except those that a script starts. */
   const noElections = ["--wait", "election=600000"];
 
   it("a cut outlasts restarts and pauses of both ends, until it is healed", async () => {
     const script = `pause s3; cut s1 s2; cut s3 s1; status; resume s3; kill s1; kill s2; start s1; start s2;
-      timeout s2; put x 1; status; mend s1 s2; status s3; heal; kill s3; put x 2; status; delete x; get x`;
+      timeout s2; put x 1; status; heal s1 s2; status s3; heal; kill s3; put x 2; status; delete x; get x`;
     const { exit, output, answers } = await cluster("raft", script, ...noElections, "--trace-dir", "cut");
     expect(exit).toBe(0);
     const brief = statusLines(output)?.map((line) => line.replace(/ (?:term|entries|committed|applied)=\d+/g, ""));
