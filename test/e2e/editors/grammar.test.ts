@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { builtinNames } from "../../../src/language/ir/expressions/calls.ts";
+import { builtinNames } from "../../../src/language/ir/program/builtin-names.ts";
 import { allKeywords } from "../../../src/language/syntax/lexer/tokens.ts";
 import { scopeOf, tokenize } from "./textmate.ts";
 

@@ -364,12 +364,9 @@ export class ExpressionResolver {
     { callee, arguments: given }: Extract<Expression, { kind: "call" }>,
   ): readonly Expression[] {
     if (callee.kind !== "name") return [callee, ...given];
-    // A definition without parameters does not hide a built-in function.
-    const isValue = ({ node, name }: SpecSymbol) =>
-      node &&
-      "parameters" in node &&
-      !node.parameters &&
-      given.length > 0 &&
+    // A definition or a case without parameters does not hide a built-in function.
+    const isValue = ({ node, name, role, hasFields }: SpecSymbol) =>
+      (role === "case" ? !hasFields : node && "parameters" in node && !node.parameters && given.length > 0) &&
       builtIn.functions.some((one) => one.name === name);
     const called = this.#value(
       asName(callee),

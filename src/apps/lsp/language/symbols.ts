@@ -58,6 +58,8 @@ export interface SpecSymbol {
   /** Its type, or in `typeAt` the span whose type it has. */
   readonly type?: Type;
   readonly typeAt?: Span;
+  /** Set for the declaration of a case. */
+  readonly hasFields?: boolean;
   /** The members of a process, task, object or message. */
   readonly parts?: SpecSymbols;
   /** The syntax and description of a built-in. */
@@ -131,7 +133,8 @@ function valuesDeclaredIn(node: Declaration): SpecSymbols {
 
 export function valuesOfTypeNode(node: TypeNode): SpecSymbols {
   const more = { typeAt: node.span };
-  if (node.kind === "variantType") return node.cases.map(({ name }) => symbolAt(name, "case", more));
+  if (node.kind === "variantType")
+    return node.cases.map(({ name, fields }) => symbolAt(name, "case", { ...more, hasFields: fields.length > 0 }));
   if (node.kind === "symmetricType") return node.members.map((name) => symbolAt(name, "member", more));
   return node.kind === "memberType" ? [symbolAt(node.prefix, "members", more)] : [];
 }

@@ -8,7 +8,7 @@ import type { Expression, ParamDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Parameter } from "../model/model.ts";
 import type { TheorySettings } from "../names/context.ts";
 import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
-import { exportersOf, importerAt, visibleTheories } from "../program/exports.ts";
+import { constructorsOf, exportersOf, importerAt, visibleTheories } from "../program/exports.ts";
 import { type ImportedParameter, importedParameters, ownParameters } from "../program/imported-parameters.ts";
 import type { Reporter } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
@@ -207,6 +207,7 @@ export class ImportedValues {
         const { home, node } = find(name, span);
         return node?.kind === "define" && node.parameters ? { node, names: this.#namesOf(home) } : undefined;
       },
+      isConstructor: (name, span) => find(name, span).home.declarations.flatMap(constructorsOf).includes(name),
       theory: (name) => {
         const theory = visibleTheories(unit).find((one) => one.name.text === name);
         return theory && this.#namesOf(theory);

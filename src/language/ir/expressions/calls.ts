@@ -10,9 +10,9 @@ import { compatible, includes } from "../model/relations.ts";
 import { indexRange, isOrderedType, sizeOf } from "../model/type-facts.ts";
 import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import type { HistoryEntry } from "../names/names.ts";
+import { type HistoryEntry, hasConstructor } from "../names/names.ts";
 import { findLocal, readGhost, type Scope } from "../names/scope.ts";
-import { unhiddenBuiltins } from "../program/unhidden-builtins.ts";
+import { type BuiltinName, builtinNames } from "../program/builtin-names.ts";
 import { actionReference, enabledExpression } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, incarnation, isKnown, membership, partitioned, timerState } from "./environment-reads.ts";
@@ -43,11 +43,11 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   const home = own || isExpectedCase ? undefined : names.imports.homeOf(name, callee.span);
   const define = findLocal(scope, name) ? undefined : (own ?? home?.defines.get(name));
   const builtin = builtins[name];
-  const isUnhidden = builtin !== undefined && unhiddenBuiltins.has(name);
-  // A definition without parameters is a value, so it leaves `max(a, b)` its meaning, as a variable does.
-  if (define && (define.node.parameters || !isUnhidden || node.arguments.length === 0))
+  // A definition or a case without parameters is a value, so it leaves `max(a, b)` its meaning, as a variable does.
+  if (define && (define.node.parameters || !builtin || node.arguments.length === 0))
     return defineExpression(context, scope, define, undefined, node.arguments, span, home);
-  if (isUnhidden) return builtin(context, scope, node);
+  if (builtin && !(isExpectedCase ? hasConstructor(expected, name) : scope.names.isConstructor(name, callee.span)))
+    return builtin(context, scope, node);
   if (name === "Some") {
     const hint = expected?.kind === "option" ? expected.item : undefined;
     const [only] = node.arguments;
@@ -68,7 +68,6 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
     });
     return { kind: "construct", caseIndex: found.index, arguments: values, type: found.type, span };
   }
-  if (builtin) return builtin(context, scope, node);
   const known = [...scope.names.defines.keys(), ...builtinNames, ...scope.names.cases.keys()];
   const near = closest(name, known);
   const isReset = /^(?:initial|default)$/.test(name) && scope.reads === "own";
@@ -385,7 +384,7 @@ const fresh: BuiltIn = (context, _scope, { span }) => {
   return context.poison(span);
 };
 
-/** A model's own or imported definition or case of the same name hides a function, so a new row breaks no model. */
+/** A definition with parameters or a case with fields hides a function of the same name, so a new row breaks no model. */
 const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(null) as Record<string, BuiltIn>, {
   len: one("len", isCollection, "a set, sequence, map or bag", (type) => integer(0, sizeOf(type))),
   count: one(
@@ -440,6 +439,4 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   inFlight: inFlightCall("inFlight"),
   copies: inFlightCall("copies"),
   incarnation,
-} satisfies Record<string, BuiltIn>);
-
-export const builtinNames: ReadonlySet<string> = new Set(Object.keys(builtins));
+} satisfies Record<BuiltinName, BuiltIn>);

@@ -2,6 +2,7 @@
  * The symbol tables of one unit, which `declare.ts` fills. Types are resolved on demand, because they may be declared
  * in any order, and `defines.ts` lowers definitions on demand.
  */
+
 import type { Guidance, Span } from "../../../base/source/index.ts";
 import type {
   Block,
@@ -31,6 +32,7 @@ import type {
 import type { ProcessKind, ProcessType, SymmetricType, Type, VariantType } from "../model/types.ts";
 import { componentsIn } from "../program/component-names.ts";
 import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
+import { constructorsOf } from "../program/exports.ts";
 import type { SizeRecorder } from "../program/size-recorder.ts";
 import type { Usage } from "./usage.ts";
 
@@ -156,6 +158,9 @@ export interface Imports {
   advice(name: string, from?: string): Guidance | undefined;
 }
 
+export const hasConstructor = ({ cases }: VariantType, name: string): boolean =>
+  cases.some((one) => one.name === name && one.fields.length > 0);
+
 export class Names implements ConstantNames {
   readonly unit: string;
   readonly imports: Imports;
@@ -183,6 +188,8 @@ export class Names implements ConstantNames {
   readonly defines = new Map<string, DefineEntry>();
   /** The top-level definitions with parameters. They are known before anything is declared. */
   readonly functions: ReadonlyMap<string, DefineDeclaration>;
+  /** The names of the cases with fields, which are known as early. */
+  readonly constructors: ReadonlySet<string>;
   readonly processDefines = new Map<ProcessKind, Map<string, DefineEntry>>();
   readonly procedures = new Map<ProcessKind | undefined, Map<string, ProcedureEntry>>();
   /** The `after` declarations, by the body that they follow. */
@@ -221,6 +228,7 @@ export class Names implements ConstantNames {
     this.imports = imports;
     this.unit = unit.name.text;
     this.components = componentsIn(unit.declarations);
+    this.constructors = new Set(unit.declarations.flatMap(constructorsOf));
     this.functions = new Map(
       unit.declarations.flatMap((node) => (node.kind === "define" && node.parameters ? [[node.name.text, node]] : [])),
     );
@@ -245,6 +253,7 @@ export class Names implements ConstantNames {
       imports,
       ...{ components: none, members: none, cases: none, constants: none, structured: none, defines: none },
       functions: none,
+      constructors: new Set(),
       variables: this.outer ? this.variables : none,
       resolveOwn: () => undefined,
       typeNames: () => [],
@@ -371,6 +380,16 @@ export class Names implements ConstantNames {
     const { functions, imports } = this.seenBy(name, span);
     const node = functions.get(name);
     return node ? { node, names: this } : imports.homeOf(name, span)?.callee(name, span);
+  }
+
+  isConstructor(name: string, span: Span): boolean {
+    const { constructors, cases, imports } = this.seenBy(name, span);
+    return (
+      constructors.has(name) ||
+      // An alias of an imported type brings its cases along.
+      (cases.get(name)?.some((type) => hasConstructor(type, name)) ?? false) ||
+      (imports.homeOf(name, span)?.isConstructor(name, span) ?? false)
+    );
   }
 
   theory(name: string, span: Span): Names | undefined {

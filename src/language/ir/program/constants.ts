@@ -17,6 +17,8 @@ export interface ConstantNames {
   size(name: string): number | undefined;
   /** The definition with parameters that has this name, and the names that its body sees. */
   callee(name: string, span: Span): { readonly node: DefineDeclaration; readonly names: ConstantNames } | undefined;
+  /** Whether this is the name of a case with fields, which hides a built-in function. */
+  isConstructor(name: string, span: Span): boolean;
   /** The names that a theory exports. */
   theory(name: string, span: Span): ConstantNames | undefined;
   /** When lowering for a proof: the size behind `constant(name)`. */
@@ -166,7 +168,7 @@ function call(
   names: ConstantNames,
   number: (node: Expression) => number | undefined,
 ): Constant | undefined {
-  if (callee.kind !== "name") return undefined;
+  if (callee.kind !== "name" || names.isConstructor(callee.name, callee.span)) return undefined;
   const [first] = parameters;
   if (callee.name === "len" && parameters.length === 1 && first?.kind === "name") return names.size(first.name);
   if (isBitFunction(callee.name) && parameters.length === 2) {

@@ -30,6 +30,21 @@ export const declaredBy = (node: Declaration): readonly string[] =>
     return [...own, ...values];
   });
 
+const declaredConstructors = new WeakMap<Declaration, readonly string[]>();
+
+/** The cases with fields that a declaration names. */
+export const constructorsOf = (node: Declaration): readonly string[] =>
+  cached(declaredConstructors, node, () =>
+    (nodesIn(node) as readonly TypeNode[]).flatMap((type) =>
+      type.kind === "variantType" ? type.cases.flatMap(({ name, fields }) => (fields.length > 0 ? name.text : [])) : [],
+    ),
+  );
+
+/** Whether `node` hides the built-in function `name`, as `define max(a: Int) = …` or `type T = max(a: Bool)` does. */
+export const hidesBuiltin = (node: Declaration, name: string): boolean =>
+  (node.kind === "define" && node.name.text === name && node.parameters !== undefined) ||
+  constructorsOf(node).includes(name);
+
 /** Whether one of `nodes` declares a value or a type of this name. */
 export function declares(nodes: readonly Declaration[], name: string): boolean {
   // A prefix may itself end in a digit, so `dc12` can be a member of `dc[…]` or of `dc1[…]`.

@@ -3,6 +3,7 @@
  * fields and code of processes, imported names and built-ins stay as they are written. Every span gets its
  * `component`, by which `Names.seenBy` keeps them apart from the includer's names.
  */
+
 import type { Component, Span } from "../../../base/source/index.ts";
 import { cached, isRecord } from "../../../base/support/index.ts";
 import {
@@ -21,10 +22,10 @@ import {
   type Unit,
 } from "../../syntax/tree.ts";
 import { noticeName } from "../model/connections.ts";
+import { builtinNames } from "./builtin-names.ts";
 import { caseNamesAt } from "./component-names.ts";
-import { declaredBy, exportersOf } from "./exports.ts";
+import { declaredBy, exportersOf, hidesBuiltin } from "./exports.ts";
 import { memberPrefixesOf } from "./numbered-members.ts";
-import { unhiddenBuiltins } from "./unhidden-builtins.ts";
 
 /** A type or process of the includer. The names in `node` lack `prefix`, if it is that of another component. */
 export interface Target {
@@ -343,8 +344,9 @@ export class Qualifier {
     if (callee.kind !== "name" || callee.name.includes(".")) return {};
     const { name } = callee;
     const define = this.#declared(name, "define");
-    const isOwn = unhiddenBuiltins.has(name)
-      ? define !== undefined && (define.parameters !== undefined || given.length === 0)
+    const isOwn = builtinNames.has(name)
+      ? (define !== undefined && given.length === 0) ||
+        this.#model.declarations.some((node) => hidesBuiltin(node, name))
       : define !== undefined || this.#cases.has(name);
     if (isOwn && !callee.span.component) return {};
     const plain = (node: NameExpression) => this.#nameExpression(node, (one) => this.#copy(one));
@@ -357,13 +359,13 @@ export class Qualifier {
     return { callee: plain(callee), ...(!this.#isRedefined(name) && { arguments: given.map(argument) }) };
   }
 
-  /** Whether a definition of the current process or of a theory hides the built-in function `name`. */
+  /** Whether a definition or a case of the current process or of a theory hides the built-in function `name`. */
   #isRedefined(name: string): boolean {
     const [process] = this.#around;
     const nodes = [
       ...(process?.kind === "process" ? process.body : []),
       ...exportersOf(this.#model, name).flatMap(({ declarations }) => declarations),
     ];
-    return nodes.some((node) => node.kind === "define" && node.name.text === name && node.parameters !== undefined);
+    return nodes.some((node) => hidesBuiltin(node, name));
   }
 }

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { meaningsOf } from "../../../../src/apps/lsp/language/index.ts";
 import { explainTopic } from "../../../../src/apps/mcp/explain.ts";
-import { builtinNames } from "../../../../src/language/ir/expressions/calls.ts";
+import { builtinNames } from "../../../../src/language/ir/program/builtin-names.ts";
 import { operators } from "../../../../src/language/syntax/lexer/operators.ts";
 import { allKeywords } from "../../../../src/language/syntax/lexer/tokens.ts";
 import { createFakeHost } from "./fake-host.ts";

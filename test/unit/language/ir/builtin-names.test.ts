@@ -1,12 +1,7 @@
 /** Tests which names of a model hide a built-in function. */
 import { expect, it } from "vitest";
-import { builtinNames } from "../../../../src/language/ir/expressions/calls.ts";
+import { builtinNames } from "../../../../src/language/ir/program/builtin-names.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
-
-/** A case does not hide these functions. */
-const unhidden =
-  `len count sum min max abs subsets isQuorum index head last tail toSet indexOf bitAnd bitOr bitXor old up paused
-  byzantine correct partitioned running expired inbox idle linearizable taken enabled canReach`.split(/\s+/);
 
 /** Each holds only if `$` has the model's meaning. */
 const uses = {
@@ -39,23 +34,32 @@ function check(name: string, body: string, theory?: string) {
 }
 
 // `unused` shows that the models hold with an ordinary name.
-it.each(["unused", ...[...builtinNames].filter((name) => !unhidden.includes(name))])(
-  "a model can use the name `%s`",
-  async (name) => {
-    for (const [use, body] of Object.entries(uses)) {
-      const { code, text } = await check(name, body, theories[use as keyof typeof uses]);
-      expect(code, `as ${use}:\n${text}`).toBe(0);
-    }
-  },
-);
+it.each(["unused", ...builtinNames])("a model can use the name `%s`", async (name) => {
+  for (const [use, body] of Object.entries(uses)) {
+    const { code, text } = await check(name, body, theories[use as keyof typeof uses]);
+    expect(code, `as ${use}:\n${text}`).toBe(0);
+  }
+});
 
-it("the other functions take precedence over a case and a define without parameters", async () => {
-  expect(unhidden.filter((name) => !builtinNames.has(name))).toEqual([]);
-  for (const name of unhidden)
-    expect((await check(name, "type T = $(n: 0..3) | Off  state t: T = $(1)")).code, name).toBe(150);
-  const { code, text } = await check(
-    "max",
-    "type T = max(a: Bool, b: Bool) | Off  define min = 7  invariant I: max(1, 2) = min(2, 3)",
-  );
+it.each([
+  ["a case without fields", "type T = max | closure  type U = max | Off"],
+  ["a define without parameters", "define max = 7  define closure = 8"],
+])("%s leaves a function its meaning", async (_, declarations) => {
+  const claim = "invariant I: max(1, 2) = 2 and closure({(1, 2), (2, 3)}) = {(1, 2), (2, 3), (1, 3)}";
+  const { code, text } = await check("", `${declarations}  ${claim}`);
   expect(code, text).toBe(0);
+});
+
+it("a case of a component hides a function only in that component", async () => {
+  const part = "model Part\ntype T = max(n: 0..3) | Off  state t: T = max(1)  invariant I: max(2) != t";
+  const { code, text } = await check("", "include Part as X  invariant J: max(1, 2) = 2", part);
+  expect(code, text).toBe(0);
+});
+
+it("a variant cannot add a case that hides a function which its base calls", async () => {
+  const session = createSession(200);
+  const base = "model M\nterminal when True  state x: 0..1 = 1  invariant I: abs(x) = abs(0 - x)";
+  session.files.set("m.spec", `${base}\nmodel V from M\ntype T = abs(n: -1..1) | Off`);
+  const { code, text } = await session.run(["m.spec"]);
+  expect([code, text]).toEqual([150, expect.stringContaining("this hides the built-in `abs`")]);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { builtIn, keywordEntries } from "../../../../../src/apps/lsp/language/glossary.ts";
 import { classify, type OutlineItem, openDocument } from "../../../../../src/apps/lsp/language/index.ts";
-import { builtinNames } from "../../../../../src/language/ir/expressions/calls.ts";
+import { builtinNames } from "../../../../../src/language/ir/program/builtin-names.ts";
 import { allKeywords } from "../../../../../src/language/syntax/lexer/tokens.ts";
 import { libraryOf, opened } from "../../../../unit/apps/lsp/language/files.ts";
 
