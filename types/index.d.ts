@@ -487,10 +487,8 @@ export type ExploredWorld<Stores, Results, Shown = unknown> = {
 export interface ExploreError extends Error, WithChecks {
   /** A search that fails only because of a warning is `inconclusive`. */
   readonly verdict: "violated" | "inconclusive" | "error";
-  /** The outcome, under the name that it has on the errors of the other functions. */
-  readonly result: ExploreError["outcome"];
   /** With `operations`, it has the first failure, and all cases in its field `operations`. */
-  readonly outcome: ExploreOutcome & {
+  readonly result: ExploreOutcome & {
     readonly operations?: OperationsOutcome;
   };
   /** Set for a violation. It can be passed back as an option. */
@@ -2051,9 +2049,9 @@ export interface System<Instance = any> {
   /**
    * The actions and faults whose calls may overlap, or `false` for none. Some order of their model steps that respects real
    * time must explain the answers and the state. By default all may, once a handler has returned a pending promise. With
-   * a list or `true`, the check is undecided if no calls overlapped.
+   * a list, the check is undecided if no calls overlapped.
    */
-  readonly overlap?: boolean | readonly string[];
+  readonly overlap?: false | readonly string[];
   /**
    * Whether an error of an action's handler, such as a timeout, means that the call may take effect later, or never. If it
    * repeats without any fault, or lasts after all faults are over, the check fails, unless the definition has
@@ -2108,7 +2106,7 @@ export interface SystemCoverage {
     /** Why there is no such guarantee. */
     readonly obstacle?: "choices" | "unshown" | "bounds" | "sampled";
   };
-  /** Set if a handler that may overlap has waited, or if `overlap` is a list or `true`. */
+  /** Set if a handler that may overlap has waited, or if `overlap` is a list. */
   readonly overlaps?: {
     /** How often calls really ran at the same time, and how often one of them was a fault. */
     readonly total: number;
@@ -2771,8 +2769,6 @@ export interface Mapping {
    * default, the log's header says which they are, and otherwise a log that exceeds a size is undecided.
    */
   readonly grow?: readonly string[];
-  /** The values at which growing parameters start (default: those of the model). The log's header and `--set` take precedence. */
-  readonly bounds?: Readonly<Record<string, number>>;
 }
 /** A logged event without its sequence number and clocks. An omitted field matches anything. */
 export interface ModelEvent {
@@ -2933,8 +2929,8 @@ type Assumptions = Pick<Report, "merged" | "uncompared" | "assumedValid" | "samp
 interface CodeWarning {
   /** A whole sentence, which includes the location. */
   readonly message: string;
-  /** What it is about: a function that was called, such as `Math.random`, a variable, a property or a rule. */
-  readonly call: string;
+  /** What it is about, if its rule does not say so: a function that was called, such as `Math.random`, a variable or a property. */
+  readonly call?: string;
   readonly file?: string;
   readonly line?: number;
   /** The id to pass to `lockstep explain`. */

@@ -10,8 +10,7 @@ export function historyWarnings(
   lines: number,
 ): readonly ProtocolWarning[] {
   const warnings: ProtocolWarning[] = [];
-  const warn = (message: string, hint: string) =>
-    warnings.push({ rule: "history-unchecked", message, hint });
+  const warn = (message: string, hint: string) => warnings.push({ rule: "history-unchecked", message, hint });
   if (events < lines)
     warn(
       "a history is checked only up to an operation that cannot be read",
