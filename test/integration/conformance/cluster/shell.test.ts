@@ -111,11 +111,19 @@ describe("wipe", () => {
 });
 
 it("a command of the shell takes precedence over a request, which a colon sends", async () => {
-  const { exit, output, errors } = await cluster("saga", "status saga1; : status saga1; help");
-  expect([exit, statusLines(output)]).toEqual([0, ["saga1 up"]]);
-  expect(errors).toBe("`status saga1` runs the shell's command; to send the request, write `: status saga1`\n");
-  expect(output.match(/^saga1: status status=/gm)).toHaveLength(1);
-  expect(output).toMatch(/^: status saga1 /m);
+  writeFileSync(
+    path.join(cwd, "asked.spec"),
+    "model Asked\nprocess Server as server { volatile asked: Bool = False  action status { asked := True } }",
+  );
+  writeFileSync(
+    path.join(cwd, "asked.mjs"),
+    `const step = (state, { type }) => ({ state: type === "status" ? { asked: true } : state });
+    export default { model: "asked.spec", processes: { Server: { recover: () => ({ asked: false }), step } } };`,
+  );
+  const { exit, output, errors } = await cluster("./asked.mjs", "status server; : status server; status server; help");
+  expect([exit, output.match(/asked=\w+/g)], errors).toEqual([0, ["asked=false", "asked=true"]]);
+  expect(errors).toContain("`status server` runs the shell's command; to send the request, write `: status server`");
+  expect(output).toMatch(/^: status server /m);
 });
 
 describe("with several nodes", () => {
