@@ -21,16 +21,21 @@ export function isDeadlockFree(model: Model): boolean {
   const actions = model.actions.filter(
     (action) => (action.kind === "action" || action.kind === "step") && !action.unaided && neverBlocks(model, action),
   );
-  // States in which the formula fails are skipped. A search reports the failure of a guard whether or not the state has
-  // a step, but that of a `terminal` condition only if it has none.
-  const operands = [...actions.flatMap(enablingConditions), ...model.terminal.filter((one) => neverFails(model, one))];
+  // A search evaluates the `terminal` conditions in order, and reports a failure before it gets to the later ones.
+  const failing = model.terminal.findIndex((one) => !neverFails(model, one));
+  const operands = [
+    ...actions.flatMap(enablingConditions),
+    ...model.terminal.slice(0, failing < 0 ? undefined : failing),
+  ];
   if (operands.length === 0) return false;
   // Variables are chosen when they are read, so a few simple operands that cover all states spare the others.
   const sizes = new Map(operands.map((one) => [one, sizeOfInputs(one)]));
   operands.sort((one, other) => sizes.get(one)! - sizes.get(other)!);
   const formula: Expr = { kind: "logic", operator: "or", operands, type: bool, span: operands[0]!.span };
-  const { found, complete } = valuesInAnyState(model, formula, (values) => values.has(false));
-  return complete && !found.has(false);
+  // A state in which the formula fails is not covered. With `action a(i in 1..x.value) when x is Some`, a search finds
+  // the action disabled and never evaluates the domain.
+  const { found, complete, hasFailed } = valuesInAnyState(model, formula, (values) => values.has(false));
+  return complete && !hasFailed && !found.has(false);
 }
 
 const trueAt = (span: Span): Expr => ({ kind: "literal", value: true, type: bool, span });

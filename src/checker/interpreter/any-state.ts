@@ -45,6 +45,8 @@ export interface ValuesInAnyState {
   readonly found: ReadonlySet<boolean>;
   /** Whether all states were tried, so that `found` has every possible value. */
   readonly complete: boolean;
+  /** Whether the formula fails in one of the states that were tried. */
+  readonly hasFailed: boolean;
 }
 
 /**
@@ -60,6 +62,7 @@ export function valuesInAnyState(
   const evaluator = evaluatorOf(universe);
   const arbitrary = new ArbitraryStates(evaluator);
   const found = new Set<boolean>();
+  let hasFailed = false;
   const sample = (chooser: Chooser, maxTries: number, next: () => boolean): boolean => {
     try {
       for (let tried = 0; tried < maxTries; tried++) {
@@ -67,6 +70,7 @@ export function valuesInAnyState(
         const result = attempt(() => holds(formula, arbitrary.scope(chooser)));
         if ("value" in result) found.add(result.value);
         else if (isEvaluatorLimit(result.failure)) return false;
+        else hasFailed = true;
         if (enough(found)) return false;
         if (!next()) return true;
       }
@@ -76,10 +80,10 @@ export function valuesInAnyState(
     return false;
   };
   sample(randomChooser(evaluator), maxRandomStates, () => true);
-  if (enough(found)) return { found, complete: false };
+  if (enough(found)) return { found, complete: false, hasFailed };
   const choices = new Choices();
   const complete = sample(exhaustiveChooser(choices, evaluator), maxStates, () => choices.advance());
-  return { found, complete };
+  return { found, complete, hasFailed };
 }
 
 /**
