@@ -1,6 +1,13 @@
 /** Lowers calls to constructors, definitions and built-in functions. */
 
-import { closest, didYouMean, foreignWordGuidance, foreignWordHint, type Span } from "../../../base/source/index.ts";
+import {
+  closest,
+  didYouMean,
+  foreignWordGuidance,
+  foreignWordHint,
+  type Span,
+  spanText,
+} from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
@@ -61,11 +68,13 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
     const fields = found.type.cases[found.index]?.fields ?? [];
     if (fields.length !== node.arguments.length)
       return wrongCount(context, node, `${name}(${fields.map((field) => field.name).join(", ")})`);
+    const errors = context.diagnostics.length;
     const values = node.arguments.map((argument, i) => {
       const type = fields[i]?.type ?? never;
       const value = typed(context, scope, argument, type, `\`${fields[i]?.name}\``);
       return coerce(context, value, type, `\`${fields[i]?.name}\``, includes(type, value.type));
     });
+    if (!isExpectedCase && context.diagnostics.length === errors) checkAgainstBuiltin(context, scope, node);
     return { kind: "construct", caseIndex: found.index, arguments: values, type: found.type, span };
   }
   const known = [...scope.names.defines.keys(), ...builtinNames, ...scope.names.cases.keys()];
@@ -81,6 +90,24 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   // The arguments of another language's function may bind names, as in `(a, x) => a + x`.
   if (!foreign) for (const argument of node.arguments) expression(context, scope, argument);
   return context.poison(span);
+}
+
+/**
+ * Reports a call of a case that is also a valid call of a built-in function: `max(x, 3) = max(3, x)` could compare two
+ * cases or two integers. It is an error even for a stored search, which may have been started with the other meaning.
+ */
+function checkAgainstBuiltin(context: Context, scope: Scope, node: Call): void {
+  // In a component, the name of the callee has a prefix that its text lacks.
+  const name = spanText(node.callee.span);
+  const builtin = builtins[name];
+  if (!builtin) return;
+  const errors = context.diagnostics.length;
+  builtin(context, { ...scope, usage: undefined }, node);
+  if (context.diagnostics.length > errors) context.rollBack(errors);
+  else
+    context.report("shadowed-name", node.callee.span, `\`${name}\` could mean the case or the built-in function here`, {
+      hint: "rename the case",
+    });
 }
 
 /** `p.define(arguments)` and `Theory.define(arguments)`. */

@@ -7,8 +7,8 @@ import { createSession } from "../../../e2e/docs/session.ts";
 const uses = {
   "a case": `type T = $(n: 0..3) | Off  param P: T = $(2)  state t: T = $(1)
     action a { t := $(3) }
-    invariant I: P is $ and t != $(0) and (match $(2) { $(n): n = 2, Off: False })`,
-  "an imported case": "state t: T = $(1)  invariant I: t != $(0) and $(2) != t and Cases.$(1) = t",
+    invariant I: P is $ and t != $(0) and (match P { $(n): n = 2, Off: False })`,
+  "an imported case": "state t: T = $(1)  invariant I: t != $(0) and Cases.$(1) = t",
   "a define": "define $(n: Int) = n + 5  param P = $(2)  state x: 0..$(4) = 9  invariant I: $(1) = 6 and P = 7",
   "an imported define": "param P = $(2)  state x: 0..$(4) = 9  invariant I: $(1) = 6 and P = 7",
   "a define without parameters": "define $ = 7  invariant I: $ = 7",
@@ -61,5 +61,21 @@ it("a variant cannot add a case that hides a function which its base calls", asy
   const base = "model M\nterminal when True  state x: 0..1 = 1  invariant I: abs(x) = abs(0 - x)";
   session.files.set("m.spec", `${base}\nmodel V from M\ntype T = abs(n: -1..1) | Off`);
   const { code, text } = await session.run(["m.spec"]);
-  expect([code, text]).toEqual([150, expect.stringContaining("this hides the built-in `abs`")]);
+  expect([code, text]).toEqual([150, expect.stringMatching(/could mean the case.*change in this variant/s)]);
+});
+
+const ambiguous = "type T = max(a: 0..3, b: 0..3) | Off  state x: 0..3 = 0  invariant I: max(x, 3) != max(3, x)";
+it.each([
+  ["a model", ambiguous, undefined],
+  ["a component", "include Part as X", `model Part\n${ambiguous}`],
+  ["an importer", "invariant I: min(1, 0) = min(0, 1)", "theory Cases\ntype T = min(a: 0..1, b: 0..1) | Off"],
+  ["a parameter", "type T = abs(n: -1..1) | Off  param P = abs(-1)  invariant I: P = P", undefined],
+  [
+    "a step",
+    'type T = old(n: 0..1) | Off  state x: 0..1 = 0  action a { x := 1; assert old(x) = old(0), "same" }',
+    undefined,
+  ],
+])("refuses a call in %s that fits both a case and a function", async (_, body, other) => {
+  const { code, text } = await check("", body, other);
+  expect([code, text]).toEqual([150, expect.stringContaining("could mean the case or the built-in function")]);
 });
