@@ -12,6 +12,7 @@ import type { CallGuard, CallOptions, CallResult, GuardedWork } from "../conform
 import { cancellable } from "./cancellable.ts";
 import { terminateMainThread } from "./deadline.ts";
 import { displayPath } from "./display-paths.ts";
+import { renewEnvironmentWatch } from "./environment-watch.ts";
 import { isOwnSource } from "./own-modules.ts";
 
 /** A system may install a fake clock, which also replaces the functions of `node:timers`. */
@@ -96,6 +97,7 @@ export class NodeCallGuard implements CallGuard {
 
   async call<T>(work: GuardedWork<T>, options: CallOptions = {}): Promise<CallResult<T>> {
     const result = await this.#race(work, options);
+    renewEnvironmentWatch();
     const uncaught = this.#uncaught;
     this.#uncaught = undefined;
     return uncaught ?? result;

@@ -16,6 +16,8 @@ interface Watch {
   /** The number of calls that use it. */
   users: number;
   compare(): void;
+  /** Installs the getter again if `Object.defineProperty(process, "env", { value })` has replaced it. */
+  renew(): void;
   end(): void;
 }
 
@@ -44,18 +46,36 @@ function startWatch(owner: Process): Watch {
     env = replacement;
   };
   const getter = () => Object.getOwnPropertyDescriptor(owner, "env")?.get;
+  const recordRedefined = () => {
+    if (getter() !== get) recordVariables(changedIn({ ...owner.env }, last));
+  };
   // The getter of a running search, or of another copy of this package, must stay in place.
-  if (!getter()) Object.defineProperty(owner, "env", { get, set });
-  const end = () => {
+  const renew = () => {
+    if (getter()) return recordRedefined();
+    set(owner.env);
+    Reflect.defineProperty(owner, "env", { get, set });
     compare();
+  };
+  if (!getter()) Object.defineProperty(owner, "env", { get, set });
+  const compareAll = () => {
+    compare();
+    recordRedefined();
+  };
+  const end = () => {
+    compareAll();
     if (getter() === get) Object.defineProperty(owner, "env", { value: env, writable: true });
   };
-  return { users: 0, compare, end };
+  return { users: 0, compare: compareAll, renew, end };
 }
 
 /** Records the changes since the last read of `process.env`. */
 export function recordEnvironment(): void {
   for (const watch of watches.values()) watch.compare();
+}
+
+/** Records an environment that the user's code has defined in place of the watched one. Cheap if there is none. */
+export function renewEnvironmentWatch(): void {
+  for (const watch of watches.values()) watch.renew();
 }
 
 interface WatchOptions {

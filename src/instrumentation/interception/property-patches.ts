@@ -2,6 +2,7 @@
 
 export class PropertyPatches {
   readonly #patches: { readonly owner: object; readonly key: string | symbol; undo(): void }[] = [];
+  #restores = 0;
 
   /** Does nothing if the property cannot be redefined. */
   replace(owner: object, key: string | symbol, value: object): void {
@@ -30,17 +31,21 @@ export class PropertyPatches {
     );
   }
 
-  /** Routes each read and write of a property through a function, which may pass it on to the real property. */
+  /**
+   * Routes each read and write of a property through a function, which may pass it on to the real property. No hook sees
+   * `Object.defineProperty`, so the returned function makes up for one: it installs the hooks again, and writes the value.
+   * It returns false once the hooks are removed.
+   */
   intercept(
     owner: object,
     key: string | symbol,
     read: (readReal: () => unknown, self: object) => unknown,
     write: (value: unknown, writeReal: () => void) => void,
-  ): void {
+  ): () => boolean {
     const real: object = Object.create(Object.getPrototypeOf(owner));
     const before = Reflect.getOwnPropertyDescriptor(owner, key);
     if (before) Reflect.defineProperty(real, key, before);
-    const isDefined = Reflect.defineProperty(owner, key, {
+    const hooks = {
       get(this: object) {
         return read(() => Reflect.get(real, key, this), this);
       },
@@ -49,11 +54,22 @@ export class PropertyPatches {
       },
       enumerable: before?.enumerable ?? false,
       configurable: true,
-    });
-    if (isDefined) this.#note(owner, key, () => putBack(owner, key, Reflect.getOwnPropertyDescriptor(real, key)));
+    };
+    if (!Reflect.defineProperty(owner, key, hooks)) return () => false;
+    const restores = this.#restores;
+    this.#note(owner, key, () => putBack(owner, key, Reflect.getOwnPropertyDescriptor(real, key)));
+    return () => {
+      if (restores !== this.#restores) return false;
+      if (Reflect.getOwnPropertyDescriptor(owner, key)?.get === hooks.get) return true;
+      const value: unknown = Reflect.get(owner, key);
+      Reflect.defineProperty(owner, key, hooks);
+      hooks.set.call(owner, value);
+      return true;
+    };
   }
 
   restore(): void {
+    this.#restores++;
     for (const { undo } of this.#patches.splice(0).reverse()) undo();
   }
 

@@ -81,6 +81,35 @@ export default { model: "counter.spec", system: {
   start: () => ({}), shows: () => ({ n: 0 }), actions: { add() { throw new Error("refused " + getKey()); } },
 } };`;
 
+it.each(["value: env", "get: () => env"])("masks an environment that is defined with `%s`", async (attribute) => {
+  const { cwd } = project({
+    "key.mjs": `${imports}
+      export function getKey() {
+        const env = { ...process.env, ...${parsed} };
+        Object.defineProperty(process, "env", { ${attribute} });
+        return env.PAYMENT_KEY;
+      }`,
+  });
+  const [file, real] = [join(cwd, "key.mjs"), Object.getOwnPropertyDescriptor(process, "env")!];
+  onTestFinished(() => void Object.defineProperty(process, "env", real));
+  const ofNode = await explore({
+    nodes: { app: ({ load }) => Promise.reject(new Error(`refused ${load(file).getKey()}`)) },
+  }).catch((error) => error);
+  expect(process.env.PAYMENT_KEY).toBeUndefined();
+  const ofSystem = await lockstep({
+    model: join(cwd, "counter.spec"),
+    system: {
+      start: () => import(file).then(({ getKey }) => ({ key: getKey() })),
+      shows: () => ({ n: 0 }),
+      actions: { add: ({ key }) => delete process.env.PAYMENT_KEY && expect.fail(`refused ${key}`) },
+    },
+  }).catch((error) => error);
+  for (const { message } of [ofNode, ofSystem]) {
+    expect(message).toContain("refused $PAYMENT_KEY");
+    expect(message).not.toMatch(leak);
+  }
+});
+
 const textOf = ({ stack, outcome, checks }: Error & Record<string, unknown>) =>
   JSON.stringify([stack, outcome, checks]);
 

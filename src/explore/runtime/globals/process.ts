@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import { callerSite } from "../errors/source-lines.ts";
-import { currentActivity, outsideActivity } from "../step/activity.ts";
+import { beforeEachEnd, currentActivity, outsideActivity } from "../step/activity.ts";
 import type { Realm } from "../values/realm.ts";
 import type { Patches } from "./patches.ts";
 
@@ -57,7 +57,7 @@ export function hookProcess(
       return events?.listenerCount(event) ? Reflect.apply(events[key], events, [event, ...rest]) : original();
     });
   const { env } = process;
-  patches.intercept(
+  const noticeRedefinition = patches.intercept(
     process,
     "env",
     (readReal) => currentActivity()?.node?.process.envOver(env) ?? readReal(),
@@ -67,6 +67,7 @@ export function hookProcess(
       else writeReal();
     },
   );
+  beforeEachEnd.add(noticeRedefinition);
   patches.hook(AsyncLocalStorage.prototype, "_enable", ({ activity, self, original }) => {
     activity.node?.process.adoptStorage(self as AsyncLocalStorage<unknown>);
     return original();

@@ -35,6 +35,9 @@ export interface NodeServices {
 const maxClockReads = 1_000_000;
 
 let current: Activity | undefined;
+
+/** Each of these runs as the last part of every activity, until it returns false. */
+export const beforeEachEnd = new Set<() => boolean>();
 let allClockReads = 0;
 
 /** How often user code in this thread has read a virtual clock. */
@@ -193,6 +196,7 @@ export class Activity {
 
   /** Restores the real globals, and does what was deferred. */
   end(): void {
+    for (const run of beforeEachEnd) if (!run()) beforeEachEnd.delete(run);
     current = undefined;
     enterOwner(undefined);
     this.node?.process.leave();
