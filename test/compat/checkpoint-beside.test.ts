@@ -43,3 +43,15 @@ it("stores the texts of an earlier release's search when it is resumed, so that 
     151, 0, 0,
   ]);
 });
+
+it("gives a new search a numbered folder, which the release that wrote the manifest does not delete", async () => {
+  const root = "a2a68938/checkpoint-deadlocks";
+  const [folder, session] = [copyOfFixture(`${root}/terminal`), createSession(200)];
+  const names = () => readdirSync(join(folder, "lockstep-search")).filter((name) => !name.endsWith(".json"));
+  await session.run([`${fixtures}/${root}/terminal.spec`, "--disk", folder, "--resume"]);
+  const before = names();
+  session.files.set("m.spec", "model Other\nstate n: 0..3 = 0\naction up { n := (n + 1) mod 4 }\n");
+  await session.run(["m.spec", "--disk", folder, "--max-states", "1"]);
+  expect((await session.run(["m.spec", "--disk", folder, "--resume"])).text).toContain("resumed at");
+  expect(names().filter((name) => !before.includes(name))).toEqual([expect.stringMatching(/^Other\..*\.2$/)]);
+});

@@ -58,12 +58,11 @@ export function linkToResume(path: string, library: Library, stored: StoredSearc
 
 /** Links `path` with the stored text of each bundled file whose code has changed. */
 function linkWithStored(path: string, library: Library, texts: BundledTexts): Program | undefined {
-  // Without an upgrade, a change is the work of the user who checks this bundled model, as in a clone of Lockstep.
-  if (texts.isOfThisVersion && texts.textAt(path) !== undefined && library.load(path)) return undefined;
   const files = new Map<string, ReturnType<Library["load"]>>();
   const load = (at: string): ReturnType<Library["load"]> => {
     const [current, text] = [library.load(at), texts.textAt(at)];
-    if (text === undefined) return current;
+    // Without an upgrade, a change is the work of the user, as in a clone of Lockstep.
+    if (text === undefined || (texts.isOfThisVersion && current)) return current;
     const { value: file, diagnostics } = parse({ path: at, text, isStored: true });
     return !file || diagnostics.length > 0 || (current?.file && isSameCode(current.file, file))
       ? current

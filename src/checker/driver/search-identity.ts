@@ -25,10 +25,14 @@ export function identityOf(job: Job, request: JobRequest): SearchIdentity {
   const { model, configuration, sources, settings } = job;
   const declared = [...model.properties, ...model.behaviours.properties].map(({ name }) => name);
   const written = Object.fromEntries(settings.map((setting) => [settingName(setting), spanText(setting.value.span)]));
+  const { models, theories } = job.program();
   return {
     model: model.name,
     config: configuration.name,
     sources,
+    links: [...models.values(), ...theories.values()].map(
+      ({ name, visibleUnits }) => `${name.text}: ${(visibleUnits?.() ?? []).map((one) => one.name.text).join(" ")}`,
+    ),
     parameters: Object.fromEntries([
       ...Object.entries(written),
       // The sources and the settings determine imported parameters, and stored identities do not list them.

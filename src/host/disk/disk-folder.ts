@@ -33,14 +33,23 @@ import { byteSize } from "../../output/report/index.ts";
 import { packageVersion } from "../host.ts";
 import { DamagedFile, FolderError } from "./checked-json.ts";
 import { deleteSearch, FileStorage, type VerifiedFiles, verifyCheckpoint } from "./file-storage.ts";
-import { type Manifest, manifestPathIn, readManifest, type SavedCheck, writeManifest } from "./manifest.ts";
+import {
+  hasEarlierManifest,
+  type Manifest,
+  manifestPathIn,
+  readManifest,
+  type SavedCheck,
+  writeManifest,
+} from "./manifest.ts";
 import { ModelTexts } from "./model-texts.ts";
 import {
   changedSources,
   differences,
+  distinguishedFrom,
   editedSources,
   folderNameOf,
   folderPrefixOf,
+  hasOtherLinks,
   type MatchedCheck,
   type SavedIdentity,
   savedIdentityOf,
@@ -168,7 +177,8 @@ async function prepareResume(
     const mismatch = isAdded ? undefined : mismatchOf(identity, manifest);
     if (mismatch === undefined) continue;
     const remedy = manifest.checks.some(
-      (saved) => editedSources(saved.identity, identity.sources, manifest.texts).length === 0,
+      ({ identity: saved }) =>
+        editedSources(saved, identity.sources, manifest.texts).length === 0 && !hasOtherLinks(saved, identity),
     )
       ? "resume with the same model and options, of which only limits, memory and workers may change"
       : "restore your files as they were when the search started, and if this version of Lockstep refuses them, finish the search with the previous one";
@@ -224,9 +234,11 @@ function opened(
   unlock: () => void,
 ): DiskFolder {
   const version = packageVersion(request.packageFolder);
+  const listed = manifest.checks.map(({ identity }) => identity);
   const own = identities.map((requested): MatchedCheck & { readonly check: SavedCheck } => {
     const same = request.resume ? savedCheckOf(requested, manifest) : undefined;
-    const check = same?.version ? same : { ...same, identity: requested, isFinished: false, version };
+    const identity = same ? requested : distinguishedFrom(listed, requested);
+    const check = same?.version ? same : { ...same, identity, isFinished: false, version };
     return { requested, saved: check.identity, check };
   });
   const names = new Set(own.map(({ saved }) => folderNameOf(saved)));
@@ -239,6 +251,9 @@ function opened(
     mark(false);
     syncFolderAndParents(root);
   }
+  // An earlier release deletes all folders without a number once the checks in its own manifest are finished.
+  const isShared = hasEarlierManifest(root);
+  const firstFolderOf = (name: string) => (isShared ? folderAfter(join(root, name)) : join(root, name));
   return {
     open(identity) {
       const search = savedIdentityOf(identity, manifest.texts, request.packageFolder);
@@ -249,7 +264,7 @@ function opened(
       const name = folderNameOf(check ? withSavedTexts(search, check) : search);
       const stored = searches.get(name);
       const keptFolder = request.resume ? undefined : stored;
-      let folder = keptFolder ? folderAfter(keptFolder) : (stored ?? join(root, name));
+      let folder = keptFolder ? folderAfter(keptFolder) : (stored ?? firstFolderOf(name));
       // This command may have started the search beside the stored one already.
       while (hasCheckpoint(folderAfter(folder))) folder = folderAfter(folder);
       return new FileStorage(folder, { ...request, keptFolder }, verified);

@@ -53,10 +53,14 @@ export function readManifest(root: string): Manifest | undefined {
   };
 }
 
-export function writeManifest(root: string, { engineVersion, checks, texts }: Manifest): void {
+/** Whether an earlier release wrote `manifest.json`, and so can still use the folder. */
+export function hasEarlierManifest(root: string): boolean {
   const first = readCheckedJson<ManifestFile>(manifestPathIn(root));
-  const isSecond = (first && !first.texts) || existsSync(secondPathIn(root));
+  return (first && !first.texts) || existsSync(secondPathIn(root));
+}
+
+export function writeManifest(root: string, { engineVersion, checks, texts }: Manifest): void {
   const hashes = checks.flatMap(({ identity }) => identity.sources.map(({ sha256 }) => sha256));
   const content = { engineVersion, checks, texts: Object.fromEntries(hashes.map((hash) => [hash, texts.get(hash)])) };
-  writeCheckedJson(isSecond ? secondPathIn(root) : manifestPathIn(root), content, version);
+  writeCheckedJson(hasEarlierManifest(root) ? secondPathIn(root) : manifestPathIn(root), content, version);
 }

@@ -4,7 +4,7 @@ import type { SearchIdentity } from "../../checker/driver/index.ts";
 import { isSameCode, parseExpression } from "../../language/syntax/index.ts";
 import { type ModelTexts, sha256 } from "./model-texts.ts";
 
-/** Only the texts are compared, so files may be moved or renamed. */
+/** Only the texts and their order are compared, so files may be moved or renamed. */
 interface SavedSource {
   readonly name: string;
   readonly sha256: string;
@@ -12,11 +12,13 @@ interface SavedSource {
   readonly pathInPackage?: string;
 }
 
-/** Up to version 5 of the format, it has no `settings` and no `imported`. */
+/** Up to version 5 of the format, it has no `settings`, `imported` or `links`. */
 export interface SavedIdentity
-  extends Omit<SearchIdentity, "sources" | "settings" | "imported">,
-    Partial<Pick<SearchIdentity, "settings" | "imported">> {
+  extends Omit<SearchIdentity, "sources" | "settings" | "imported" | "links">,
+    Partial<Pick<SearchIdentity, "settings" | "imported" | "links">> {
   readonly sources: readonly SavedSource[];
+  /** Set if the folder already had a search of the same texts, linked differently. See `distinguishedFrom`. */
+  readonly linkHash?: string | undefined;
 }
 
 /** Adds the texts of the sources to `texts`. */
@@ -39,10 +41,29 @@ export function folderNameOf(identity: SavedIdentity): string {
   const { model, config, sources, parameters, properties, symmetry, seed } = identity;
   const lists = [sources.map((one) => one.sha256), Object.entries(parameters), properties, symmetry];
   if (identity.reduce) lists.push([identity.reduce]);
+  if (identity.linkHash) lists.push([identity.linkHash]);
   const hash = sha256(
     JSON.stringify([model, config, ...lists.map((list) => list.toSorted()), seed, identity.continue]),
   );
   return folderPrefixOf(identity) + hash.slice(0, 16);
+}
+
+export const hasOtherLinks = (saved: SavedIdentity, now: SavedIdentity): boolean =>
+  saved.links !== undefined && saved.links.join() !== now.links?.join();
+
+/**
+ * Returns the identity under which a new search is stored. The name of a folder ignores the order of the texts, so it
+ * needs more if the contents of two files have been swapped since one of the `others` was stored.
+ */
+export function distinguishedFrom(others: readonly SavedIdentity[], identity: SavedIdentity): SavedIdentity {
+  const hashesOf = ({ sources }: SavedIdentity) => sources.map((one) => one.sha256);
+  const hashes = hashesOf(identity);
+  const isRelinked = (other: SavedIdentity) =>
+    hashesOf(other).sort().join() === hashes.toSorted().join() &&
+    (hashesOf(other).join() !== hashes.join() || hasOtherLinks(other, identity));
+  return others.some(isRelinked)
+    ? { ...identity, linkHash: sha256(JSON.stringify([hashes, identity.links])) }
+    : identity;
 }
 
 export const titleOf = ({ model, config }: SavedIdentity): string =>
@@ -64,6 +85,7 @@ export function differences(saved: SavedIdentity, now: SavedIdentity, texts: Mod
   const importsOf = ({ imported = [] }: SavedIdentity) => listed(imported, "empty");
   return [
     ...edited.map((name) => `\`${name}\` has changed`),
+    ...(edited.length === 0 && hasOtherLinks(saved, now) ? ["a `use` now leads to other models or theories"] : []),
     ...[...new Set([...before.keys(), ...after.keys()])].flatMap((name) =>
       isRespelled(name) ? [] : changed(name, before.get(name), after.get(name)),
     ),
@@ -84,17 +106,22 @@ function isSameValue(before: string | undefined, after: string | undefined): boo
   return one !== undefined && other !== undefined && isSameCode(one, other);
 }
 
-/** The names of the files that are in only one of the two lists. With `texts`, comments and layout are ignored. */
+/**
+ * The names of the files that are in only one of the two lists, or else of those that have changed places. With `texts`,
+ * comments and layout are ignored.
+ */
 export function changedSources(
   saved: readonly SavedSource[],
   now: readonly SavedSource[],
   texts?: ModelTexts,
 ): readonly string[] {
-  const onlyIn = (one: readonly SavedSource[], other: readonly SavedSource[]) =>
-    one
-      .filter((source) => other.every(({ sha256: hash }) => hash !== source.sha256))
-      .filter((source) => other.every(({ sha256: hash }) => !texts?.haveSameCode(hash, source.sha256)));
-  return [...new Set([...onlyIn(now, saved), ...onlyIn(saved, now)].map(({ name }) => name))];
+  const isSame = (one: SavedSource, other: SavedSource | undefined) =>
+    other !== undefined && (one.sha256 === other.sha256 || texts?.haveSameCode(one.sha256, other.sha256));
+  const onlyIn = (list: readonly SavedSource[], others: readonly SavedSource[]) =>
+    list.filter((one) => !others.some((other) => isSame(one, other)));
+  const edited = [...onlyIn(now, saved), ...onlyIn(saved, now)];
+  const changed = edited.length > 0 ? edited : now.filter((one, at) => !isSame(one, saved[at]));
+  return [...new Set(changed.map(({ name }) => name))];
 }
 
 /** The names of the files whose code has changed. Any edit counts for a search that was stored without its texts. */
@@ -116,5 +143,5 @@ export function withSavedTexts(search: SavedIdentity, { requested, saved }: Matc
     name,
     value === requested.parameters[name] ? saved.parameters[name] : value,
   ]);
-  return { ...search, sources: saved.sources, parameters: Object.fromEntries(parameters) };
+  return { ...search, sources: saved.sources, linkHash: saved.linkHash, parameters: Object.fromEntries(parameters) };
 }

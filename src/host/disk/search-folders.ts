@@ -1,6 +1,7 @@
 /**
  * Names the folders of searches. The first search of an identity has the folder `MODEL.CONFIG.HASH`. One that starts
- * beside it has `MODEL.CONFIG.HASH.2`, and so on. Release 0.8.0 and earlier ones ignore the numbered folders.
+ * beside it has `MODEL.CONFIG.HASH.2`, and so on. Release 0.8.0 and earlier ones ignore the numbered folders, so where
+ * one of them has its manifest, a first search is numbered too.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";

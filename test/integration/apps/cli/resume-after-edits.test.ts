@@ -1,6 +1,7 @@
 /** A search resumes after any edit of comments or layout, with the result of a new search, and after no edit of its code. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { readManifest, writeManifest } from "../../../../src/host/disk/manifest.ts";
 import { lexemesOf } from "../../../../src/language/syntax/index.ts";
 import { newFolder } from "../../../compat/fixtures.ts";
 import { createSession, type Session } from "../../../e2e/docs/session.ts";
@@ -156,6 +157,28 @@ it("resumes a variant whose action a comment moves past those of its base", { ta
   expect(await search(mine, "--resume")).toMatchObject({ ...violated, disk: { resumedFrom: states } });
 });
 
+describe("the same texts, linked differently", () => {
+  const three = "theory Three\ndefine abs(n: Int) = 3\n";
+  const part = 'use "one"\nmodel Part\nstate x: 0..3 = abs(2)\ninvariant I: x = 3\nterminal when True\n';
+  const main = 'use "two"\nuse "part"\nmodel M\ninclude Part as P\nterminal when True\n';
+
+  // A swap with a model leaves the order of the sources as it is.
+  it.each(["theory", "model"])("do not share a search after a swap with a %s", async (kind) => {
+    const [folder, other] = [newFolder(), `${kind} Other\ndefine unused = 1\n`];
+    const [before, after] = [
+      [three, other],
+      [other, three],
+    ] as const;
+    const run = async ([one, two]: readonly [string, string], ...args: readonly string[]) => {
+      const session = sessionWith({ "m.spec": main, "part.spec": part, "one.spec": one, "two.spec": two });
+      return (await session.run(["m.spec", "-w", "1", "--disk", folder, ...args])).code;
+    };
+    const codes = [await run(before), await run(after, "--resume"), await run(after), await run(before, "--resume")];
+    expect(codes).toEqual([0, 151, 12, 0]);
+    expect(await run(after, "--resume")).toBe(12);
+  });
+});
+
 describe("a bundled model that is not in `released`", { tags: "slow" }, () => {
   const bundled = "models/dial.spec";
   const dial =
@@ -163,10 +186,15 @@ describe("a bundled model that is not in `released`", { tags: "slow" }, () => {
   const mine = 'use "lockstep/models/dial.spec"\nmodel Mine from Dial\ninvariant Small: n * n < 70\n';
   const changed = dial.replace("n += 1", "n += 2");
 
-  async function resumed(path: string, text: string | undefined) {
+  async function resumed(path: string, text: string | undefined, isUpgraded = true) {
     const session = sessionWith({ [bundled]: dial, "mine.spec": mine });
-    const line = [path, "--disk", newFolder(), "-w", "1"];
+    const folder = newFolder();
+    const line = [path, "--disk", folder, "-w", "1"];
     expect((await session.run([...line, "--max-states", "3"])).code).toBe(3);
+    const root = `${folder}/lockstep-search`;
+    const manifest = readManifest(root)!;
+    if (isUpgraded)
+      writeManifest(root, { ...manifest, checks: manifest.checks.map((one) => ({ ...one, version: "0.0.1" })) });
     if (text === undefined) session.files.delete(bundled);
     else session.files.set(bundled, text);
     session.files.set("mine.spec", `// Edited\n${mine}`);
@@ -184,7 +212,10 @@ describe("a bundled model that is not in `released`", { tags: "slow" }, () => {
     expect(code, shown).toBe(0);
   });
 
-  it("is refused if the user edits and checks it, in the same version of Lockstep", async () => {
-    expect(await resumed(bundled, changed)).toMatchObject({ code: 151 });
-  });
+  it.each([bundled, "mine.spec"])(
+    "refuses to resume %s after an edit in the same version of Lockstep",
+    async (path) => {
+      expect(await resumed(path, changed, false)).toMatchObject({ code: 151 });
+    },
+  );
 });
