@@ -9,6 +9,7 @@ import { afterAll, expect, it } from "vitest";
 import { readCheckedJson, writeCheckedJson } from "../../src/host/disk/checked-json.ts";
 import { createSession } from "../e2e/docs/session.ts";
 import { copyOfFixture } from "./fixtures.ts";
+import { asOfEarlierVersion } from "./upgraded.ts";
 
 const fixture = "test/compat/fixtures/e7064343/checkpoint-format";
 const root = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
@@ -119,7 +120,13 @@ it("version 6: continues with the stored text of a bundled model, and after an e
   const mine = readFileSync(`test/compat/fixtures/${root}/mine.spec`, "utf8");
   session.files.set("mine.spec", mine.replace("{1, 2}", "{\n  1,  // the first\n  2\n}"));
   session.files.set("models/transaction-commit.spec", "model Renamed\n");
-  const { output } = await session.run(["mine.spec", "--disk", copyOfFixture(`${root}/data`), "--resume", "--json"]);
+  const { output } = await session.run([
+    "mine.spec",
+    "--disk",
+    asOfEarlierVersion(copyOfFixture(`${root}/data`)),
+    "--resume",
+    "--json",
+  ]);
   expect(JSON.parse(output).results).toMatchObject([
     { verdict: "holds", states: 34, disk: { resumedFrom: 19 }, warnings: [{ rule: "earlier-text" }] },
   ]);

@@ -1,9 +1,9 @@
 /** A search resumes after any edit of comments or layout, with the result of a new search, and after no edit of its code. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readManifest, writeManifest } from "../../../../src/host/disk/manifest.ts";
 import { lexemesOf } from "../../../../src/language/syntax/index.ts";
 import { newFolder } from "../../../compat/fixtures.ts";
+import { asOfEarlierVersion } from "../../../compat/upgraded.ts";
 import { createSession, type Session } from "../../../e2e/docs/session.ts";
 
 const files = {
@@ -191,10 +191,7 @@ describe("a bundled model that is not in `released`", { tags: "slow" }, () => {
     const folder = newFolder();
     const line = [path, "--disk", folder, "-w", "1"];
     expect((await session.run([...line, "--max-states", "3"])).code).toBe(3);
-    const root = `${folder}/lockstep-search`;
-    const manifest = readManifest(root)!;
-    if (isUpgraded)
-      writeManifest(root, { ...manifest, checks: manifest.checks.map((one) => ({ ...one, version: "0.0.1" })) });
+    if (isUpgraded) asOfEarlierVersion(folder);
     if (text === undefined) session.files.delete(bundled);
     else session.files.set(bundled, text);
     session.files.set("mine.spec", `// Edited\n${mine}`);
