@@ -22,8 +22,8 @@ export interface Part {
   /** The node whose events it contains. Absent if it has none, and then only its `logged.faults` can matter. */
   readonly node?: string;
   /**
-   * For a file without events: the nodes that its `end` names. A client history names none. Absent if the file was cut
-   * off before it showed whose it is.
+   * For a file without events: the nodes that its `end` names. A client history names none. Absent if the file does
+   * not show whose it is.
    */
   readonly idleNodes?: readonly string[];
 }
@@ -121,9 +121,15 @@ function joinVariables(withEvents: readonly Part[]): Logged["variables"] {
   return lists.every(([, list]) => isEqual(list, first![1])) ? (first?.[1] ?? []) : Object.fromEntries(lists);
 }
 
+const networkFaultsIn = (faults: LoggedFaults): LoggedFaults =>
+  (["loss", "duplication", "partition", "heal"] as const).filter((kind) =>
+    typeof faults === "boolean" ? faults : faults.includes(kind),
+  );
+
 /**
  * Returns one declaration if all nodes log the same faults, and otherwise one per node. A node without a file gets the
- * claims of all files, so that no fault is assumed that one of them would have shown.
+ * claims of all files, so that no fault is assumed that one of them would have shown. A file that names no node still
+ * speaks for the network.
  */
 function joinFaults(all: readonly Part[], base: HeaderLine): Logged["faults"] {
   const ofNodes = all.filter(({ idleNodes }) => idleNodes?.length !== 0);
@@ -131,10 +137,13 @@ function joinFaults(all: readonly Part[], base: HeaderLine): Logged["faults"] {
   // The only file with events may contain several nodes, so it counts as the file of each node that has no other.
   const hasOneLog = ofNodes.filter(({ node }) => node !== undefined).length === 1;
   const forOthers = hasOneLog ? ofNodes.filter(({ idleNodes }) => !idleNodes) : ofNodes;
+  const ofNetwork = all
+    .filter(({ node, idleNodes }) => node === undefined && !idleNodes?.length)
+    .flatMap(({ header }) => header.nodes.map((node) => networkFaultsIn(loggedFaultsOfNode(header, node))));
   const declarations = base.nodes.map((node): readonly [string, LoggedFaults] => {
     const own = all.filter((part) => part.node === node || part.idleNodes?.includes(node));
     const headers = (own.length > 0 ? own : forOthers).map(({ header }) => header);
-    return [node, unionOfFaults(headers.map((header) => loggedFaultsOfNode(header, node)))];
+    return [node, unionOfFaults([...headers.map((header) => loggedFaultsOfNode(header, node)), ...ofNetwork])];
   });
   const sorted = (faults: LoggedFaults) => (typeof faults === "boolean" ? faults : faults.toSorted());
   const [, first = false] = declarations[0] ?? [];

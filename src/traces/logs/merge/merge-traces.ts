@@ -138,7 +138,8 @@ function partOf(source: TraceFile): Part {
   while (input.text !== "" && input.node === undefined);
   const { path, header, node, end, operations } = input;
   if (node !== undefined) return { path, header, node };
-  return { path, header, ...((end || operations > 0) && { idleNodes: Object.keys(end ?? {}) }) };
+  const idleNodes = Object.keys(end ?? {});
+  return { path, header, ...(idleNodes.length + operations > 0 && { idleNodes }) };
 }
 
 /** A cursor over one input file. */

@@ -95,7 +95,7 @@ async function compare(seed: number): Promise<string> {
   const random = createRandom(seed);
   const { files, expected } = randomRun(random);
   const model = modelOf(random.pick(["crash", "restart"]));
-  const clients = { file: "clients", lines: [headerOf(random.pick(declarations)), { end: {} }] };
+  const clients = { file: "clients", lines: [headerOf(false), { end: {} }] };
   const once = merged(files);
   // Merging a merged file, here with a history that speaks for no node, changes no declaration.
   expect(merged([clients, once]).lines[0]).toEqual({ ...once.lines[0]!, source: expect.any(String) });
@@ -116,6 +116,18 @@ it("does so in many more runs", { tags: "slow" }, async () => {
   for (const verdict of ["accepted", "rejected"])
     expect(verdicts.filter((one) => one === verdict).length).toBeGreaterThan(15);
 });
+
+it.each([[[]], [[{ end: {} }]], [[{ end: { idle: 0 } }]]])(
+  "lets a file that ends with %j speak for the network",
+  async (end) => {
+    const logs = [fileOf("n1", false, "ping"), fileOf("n2", false, "on Ping", "on Ping"), fileOf("idle", false)];
+    const verdictWith = async (faults) =>
+      outcomeOf(
+        await conformResult(modelOf("restart"), [...logs, { file: "proxy", lines: [headerOf(faults), ...end] }]),
+      );
+    expect([await verdictWith(false), await verdictWith(["duplication"])]).toEqual(["accepted", "rejected"]);
+  },
+);
 
 const twice = ["acquire", "acquire"];
 
