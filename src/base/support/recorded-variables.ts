@@ -9,6 +9,10 @@ import type { Variables } from "./secret-values.ts";
 let recorded: Variables[] = [];
 const valuesByName = new Map<string, Set<string>>();
 const listeners = new Set<(added: Variables) => void>();
+let isReporting = false;
+
+/** Whether a listener is running. It may send the values to the parent process, which is no I/O of the user's step. */
+export const isReportingVariables = (): boolean => isReporting;
 
 /** The values so far, oldest first. The list grows until the next recording begins, which has a new one. */
 export const recordedVariables = (): readonly Variables[] => recorded;
@@ -30,12 +34,19 @@ export function startRecording(listener?: (added: Variables) => void): () => voi
 /** Does nothing outside a recording, as in a cluster, whose nodes would fill the list without end. */
 export function recordVariables(variables: Variables): void {
   if (listeners.size === 0) return;
-  const entries = Object.entries(variables).filter(([name, value]) => {
-    const values = cached(valuesByName, name, () => new Set<string>());
-    return typeof value === "string" && values.size < values.add(value).size;
-  });
+  const entries: [string, string][] = [];
+  // An object that replaces `process.env` may inherit some of its variables.
+  for (const name in variables) {
+    const [value, values] = [variables[name], cached(valuesByName, name, () => new Set<string>())];
+    if (typeof value === "string" && values.size < values.add(value).size) entries.push([name, value]);
+  }
   if (entries.length === 0) return;
   const added = Object.fromEntries(entries);
   recorded.push(added);
-  for (const listener of listeners) listener(added);
+  isReporting = true;
+  try {
+    for (const listener of listeners) listener(added);
+  } finally {
+    isReporting = false;
+  }
 }

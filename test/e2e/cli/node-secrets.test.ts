@@ -125,7 +125,7 @@ for (const { name, text, isSampled } of modules) {
         ...options,
       }).catch((error) => error);
     const [found, replayed] = [await failure({ traceOut: saved }), await failure({ replay: saved })];
-    expect([found.outcome.verdict, replayed.outcome.verdict]).toEqual(["violated", "violated"]);
+    expect([found.result.verdict, replayed.result.verdict]).toEqual(["violated", "violated"]);
     expect(read("saved.json")).toContain("bank.$PAYMENT_KEY");
     expect(textOf(found) + textOf(replayed) + read("saved.json")).not.toMatch(leak);
   });
@@ -214,6 +214,26 @@ it("does not take the record of a variable for I/O of a step, over MCP", { tags:
   expect(await ask("lockstep", { protocol: "shop.mjs" }).finally(() => client.close())).toMatchObject({
     verdict: "holds",
   });
+});
+
+it("explores a node that sets a variable, over MCP", async () => {
+  const { cwd } = project({
+    "app.mjs": `const app = ({ db }) => db.set("key", (process.env.PAYMENT_KEY = "${secret}"));
+      export default { stores: { db: new Map() }, nodes: { app }, atEnd: ({ db }) => db.size === 0 };`,
+  });
+  const { client, ask } = await connect(cwd);
+  const answer = await ask("explore", { path: "app.mjs" }).finally(() => client.close());
+  expect(answer.verdict).toBe("violated");
+  expect(JSON.stringify(answer)).not.toMatch(leak);
+});
+
+it("masks a variable that a replaced environment inherits", async () => {
+  const message = await errorOf(() => {
+    process.env = Object.create({ PAYMENT_KEY: secret });
+    return process.env.PAYMENT_KEY;
+  });
+  expect(message).toContain("$PAYMENT_KEY");
+  expect(message).not.toMatch(leak);
 });
 
 /** The error of a search whose node stores what `read` returns. */

@@ -6,9 +6,11 @@
  * context that names its owner. A function's place in the source does not make it owned, since a later test may call
  * the same function. A write to a connection of the test is dropped, because throwing would corrupt the test's client.
  */
+
 import fs, { constants } from "node:fs";
 import { Socket } from "node:net";
 import { Worker } from "node:worker_threads";
+import { isReportingVariables } from "../../../base/support/index.ts";
 import {
   bindingOf,
   type IoFunction,
@@ -158,7 +160,7 @@ function listExits(): Exit[] {
   const stream = Object.getPrototypeOf(native("pipe_wrap", "Pipe") ?? Object.prototype);
   add(stream, /^write(?!QueueSize)/, "sends a message to a process", {
     isMessage: true,
-    isHarmless: ({ fd }: RealSocket) => isStandardOutput(fd),
+    isHarmless: ({ fd }: RealSocket) => isStandardOutput(fd) || isReportingVariables(),
   });
   add(realProcess, /^_kill$/, "sends a signal");
   // The constructor calls that of its parent class before it starts the thread.
