@@ -84,6 +84,7 @@ it("imports modules on demand only for what it leaves to the whole program", () 
     "result-renderer",
     "scenario",
     "snapshot",
+    "stored-searches",
     "watch",
   ]);
 });
