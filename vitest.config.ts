@@ -1,5 +1,7 @@
+import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
-import { type TestFile, tags, testFilesIn, tierFolders } from "./test/tiers.ts";
+import { mapToSource } from "./test/bundle.ts";
+import { measuredTiersIn, type TestFile, tags, testFilesIn, tierFolders } from "./test/tiers.ts";
 
 const sources = `${import.meta.dirname.replaceAll("\\", "/")}/src`;
 const escaped = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
@@ -14,10 +16,10 @@ const shared = defineConfig({
   },
   test: {
     tags,
+    // A poll ends as soon as its condition holds, so its limit can leave room for a busy machine.
+    expect: { poll: { timeout: 120_000 } },
     // No test uses these certificates, and Node would load them at the start of every process.
     env: { NODE_EXTRA_CA_CERTS: "" },
-    // Each worker imports the checker once for all its files, so tests must not leave state behind in modules.
-    isolate: false,
     // Import packages as Node does, without a proxy.
     deps: { interopDefault: false },
     // Searches and simulations allocate many short-lived objects, which a larger young generation collects cheaply.
@@ -26,36 +28,45 @@ const shared = defineConfig({
     // Node loads the sources itself (test/loader.ts), except for the web UI, which imports JSX and style sheets.
     server: { deps: { external: [new RegExp(`^${escaped(sources)}/(?!apps/web/).*\\.ts$`)] } },
     setupFiles: ["./test/loader.ts", "./test/seed.ts", "./test/temporary-folder.ts"],
+    onStackTrace: (_error, frame) => mapToSource(frame),
+    runner: "./test/tagging-runner.ts",
     // Cache transformed modules in `node_modules` between runs.
     experimental: { fsModuleCache: true },
   },
 });
 
-/** The files of `npm run test:gate` and `npm run test:node`, by Vitest's `--mode`. Other modes have all files. */
+const measured = measuredTiersIn(import.meta.dirname);
+
+/**
+ * The files of `npm run test:gate`, `test:node` and `test:tiers`, by Vitest's `--mode`. Other modes have all files. The
+ * commands then select tests by their tags, so this only saves loading the other files.
+ */
 const modes: Record<string, (file: TestFile) => boolean> = {
-  gate: (file) => (file.tier === "integration" || file.tags.includes("node")) && !file.tags.includes("slow"),
-  node: (file) => file.tier === "integration" && file.tags.includes("node"),
+  gate: ({ path, tier, tags }) =>
+    (tier === "integration" || path in measured || tags.includes("node")) && !tags.includes("slow"),
+  node: ({ tier, tags }) => tier !== "extended" && tags.includes("node"),
+  tiers: ({ tier, tags }) => tier !== "extended" && !tags.includes("slow"),
 };
 
 /** Timeouts only catch hangs, so they leave room for a busy machine. */
 const timeoutOf = (tier: string): number => (tier === "extended" ? 1_800_000 : 300_000);
 
-/** Each tier has two projects, such as `unit` and `unit-clock`. */
+/** Each tier has two projects, such as `integration` and `integration-isolated`. */
 function projectsOf(mode: string) {
   const files = testFilesIn(import.meta.dirname).filter(modes[mode] ?? (() => true));
   return Object.keys(tierFolders).flatMap((tier) =>
-    [false, true].map((runsAlone) => ({
+    [false, true].map((isolate) => ({
       ...shared,
       test: {
         ...shared.test,
-        name: runsAlone ? `${tier}-clock` : tier,
+        name: isolate ? `${tier}-isolated` : tier,
         include: files
-          .filter((file) => file.tier === tier && file.tags.includes("clock") === runsAlone)
+          .filter((file) => file.tier === tier && file.tags.includes("isolated") === isolate)
           .map(({ path }) => path),
         testTimeout: timeoutOf(tier),
         hookTimeout: timeoutOf(tier),
-        // Vitest runs the files of such a project one at a time, after all others.
-        ...(runsAlone && { isolate: true, fileParallelism: false, maxConcurrency: 1 }),
+        // Otherwise each worker imports the checker once for all its files, so tests must not leave state behind.
+        isolate,
       },
     })),
   );
@@ -65,7 +76,9 @@ export default defineConfig(({ mode }) => ({
   test: {
     projects: projectsOf(mode),
     tags,
-    maxWorkers: "100%",
+    globalSetup: "./test/bundle.ts",
+    // Many integration tests wait for timers, servers and other processes.
+    maxWorkers: availableParallelism() + 1,
     reporters: ["default"],
     experimental: shared.test?.experimental,
   },

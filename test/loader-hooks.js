@@ -1,4 +1,7 @@
-/** Node's module hooks for the TypeScript files in `src`. `test/loader.ts` registers them and says why. */
+/**
+ * Node's module hooks for the TypeScript files in `src`. `test/loader.ts` registers them and says why. Most modules come
+ * from the bundle of `test/bundle.ts`, and the others are compiled one by one.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { transformSync, version } from "esbuild";
@@ -6,14 +9,18 @@ import { transformSync, version } from "esbuild";
 const sources = new URL("../src/", import.meta.url).href;
 const cache = new URL("../node_modules/.cache/test-loader/", import.meta.url);
 const tsconfigRaw = readFileSync(new URL("../tsconfig.json", import.meta.url), "utf8");
+/** The texts of the bundle and of the modules that stand in for its sources, by URL. */
+const bundled = JSON.parse(readFileSync(`${process.env.TEST_BUNDLE}/modules.json`, "utf8"));
 
 /** Mirrors `paths` in tsconfig.json. */
 export function resolve(specifier, context, nextResolve) {
+  if (Object.hasOwn(bundled, specifier)) return { url: specifier, shortCircuit: true };
   const own = context.parentURL?.startsWith(sources) && /^lockstep(?:\/(protocols\/.+))?$/.exec(specifier);
   return nextResolve(own ? `${sources}${own[1] ? `${own[1]}/` : ""}index.ts` : specifier, context);
 }
 
 export function load(url, context, nextLoad) {
+  if (Object.hasOwn(bundled, url)) return { format: "module", source: bundled[url], shortCircuit: true };
   if (!url.startsWith(sources) || !url.endsWith(".ts")) return nextLoad(url, context);
   // Relative to the source map, which is in the cache.
   const sourcefile = `../../../src/${url.slice(sources.length)}`;

@@ -13,6 +13,7 @@ const scripts = {
   page: { page: "bench/page.ts" },
   reference: { reference: "test/reference/run.ts" },
   soundness: { soundness: "test/fuzz/soundness/run.ts" },
+  tiers: { tiers: "test/runner/tiers.ts" },
   walks: { walks: "bench/planted-walks.ts" },
 };
 

@@ -72,6 +72,7 @@ jobs:
           node-version: 22
       - run: npm ci
       - run: npm test
+      - run: npx --no-install vitest run test/smoke
       - run: npx --no-install check models/raft.spec
       - name: Use the package in an empty project
         shell: bash

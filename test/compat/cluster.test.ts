@@ -10,7 +10,6 @@
  * 7ab3765  raft             --nodes 2: put tea green; put count 1; cas count 1 2; kill s1; start s1; put late yes
  *          commit           --nodes 2: prepare r1; prepare r2; run
  */
-// @module-tag clock
 import { chmodSync, cpSync, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";

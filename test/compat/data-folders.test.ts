@@ -26,7 +26,6 @@
  * gateway  add 7
  * raft     put a [1]; cas a [1] 2; kill s1; start s1; put b 3
  */
-// @module-tag clock
 import { appendFileSync, chmodSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, it } from "vitest";

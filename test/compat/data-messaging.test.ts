@@ -3,7 +3,6 @@
  * `emit s1 1 a; emit s1 12 a; emit s2 13 b; windows`, `send n1 n3 hello` and `grant ann; ann: set limit 4`.
  */
 // @module-tag slow
-// @module-tag clock
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";

@@ -4,7 +4,6 @@
  * recorded none, and one in the format parameters/1, without the kill, by a build between e7064343 and 587ab68e.
  */
 // @module-tag slow
-// @module-tag clock
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

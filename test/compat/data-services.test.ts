@@ -3,7 +3,6 @@
  * wrote them. The folder of `jobs` has one finished job, and one that is still running.
  */
 // @module-tag slow
-// @module-tag clock
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -7,7 +7,6 @@
  * optimistic-transactions  put a 1; put b 2
  */
 // @module-tag slow
-// @module-tag clock
 import path from "node:path";
 import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";

@@ -14,7 +14,6 @@
  * stream                   emit s1 1 a 5; emit s2 2 a 2; windows
  */
 // @module-tag slow
-// @module-tag clock
 import { expect, it } from "vitest";
 import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 import { copyOfFixture } from "./fixtures.ts";

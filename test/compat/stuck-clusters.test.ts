@@ -6,7 +6,6 @@
  * stuck-zab   a command without an operation
  */
 // @module-tag slow
-// @module-tag clock
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

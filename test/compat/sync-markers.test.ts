@@ -3,7 +3,6 @@
  * between fca27e01 and 9312cc89 wrote the fixture with
  * `cluster two-phase-commit --nodes 1 --wait patience=600000 --do "prepare r1; run"`.
  */
-// @module-tag clock
 import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

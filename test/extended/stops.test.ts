@@ -2,7 +2,6 @@
  * Stops each long command with a real time limit and with one real Ctrl-C. Each input would take hours, and most
  * have a part that is decided at once.
  */
-// @module-tag clock
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -5,7 +5,7 @@ import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 
 it("every command runs under Wine", async ({ signal }) => {
-  const child = spawn(".ci/in-wine", ["npm test -- test/smoke"], {
+  const child = spawn(".ci/in-wine", ["npm exec --no -- vitest run test/smoke"], {
     signal,
     killSignal: "SIGKILL",
   });

@@ -1,4 +1,4 @@
-/** Tests `npm run test:full`, `npm run test:extended` and the gate's selection, in a small repository. */
+/** Tests `npm run test:full`, `test:extended`, `test:tiers` and the gate's selection, in a small repository. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import fs from "node:fs";
@@ -18,7 +18,7 @@ function write(path, text) {
 
 /** Commits test files, and returns the hash. They can `log` a word, and ask whether a flag `isSet`. */
 function commit(tests) {
-  const header = `import fs from "node:fs"; import { afterAll, expect, it, vi } from "vitest";
+  const header = `import fs from "node:fs"; import { afterAll, describe, expect, it, vi } from "vitest";
     const log = (word) => fs.appendFileSync("${folder}/log", word + " ");
     const isSet = (flag) => fs.existsSync("${folder}/" + flag);`;
   for (const [name, body] of Object.entries(tests)) write(`test/${name}.test.ts`, `${header}\n${body}`);
@@ -45,10 +45,20 @@ const ending = (exit, ran, text = "") => ({ exit, ran, text: expect.stringContai
 beforeEach(() => {
   folder = fs.mkdtempSync(join(tmpdir(), "lockstep-runner-"));
   fs.mkdirSync(join(folder, "tmp"));
-  const shared = ["runner", "tiers.ts", "paths.ts", "sample.ts", "script-options.ts", "run-script.js"];
+  const shared = [
+    "runner",
+    "tiers.ts",
+    "tagging-runner.ts",
+    "paths.ts",
+    "sample.ts",
+    "script-options.ts",
+    "run-script.js",
+  ];
   for (const path of [".gitignore", "vitest.config.ts", ...shared.map((name) => `test/${name}`)])
     fs.cpSync(path, inCheckout(path), { recursive: true });
-  for (const path of ["build.js", "test/loader.ts", "test/seed.ts", "test/temporary-folder.ts"]) write(path, "");
+  for (const path of ["build.js", "test/bundle.ts", "test/loader.ts", "test/seed.ts", "test/temporary-folder.ts"])
+    write(path, "export const setup = () => {}, mapToSource = setup;");
+  write("test/measured-tiers.json", "{}");
   for (const path of Object.values(tierFolders).flat()) write(`${path}/.keep`, "");
   // Installing only links the packages of this checkout.
   const packages = ["vitest", "esbuild", ".bin"].map((name) => `"${resolve("node_modules", name)}"`);
@@ -111,9 +121,11 @@ describe("the full run", () => {
 
   it.each(["SIGINT", "SIGKILL"])("resumes its own commit after %s", { tags: "slow" }, async (signal) => {
     const waiting = 'it("b", async () => { log("b"); await vi.waitUntil(() => isSet("go"), 200_000); });';
-    const hash = commit({ "unit/a": passing("a"), "unit/b": tagged("clock", waiting) });
+    const hash = commit({ "unit/a": passing("a"), "unit/b": waiting });
     const { pid, ended } = start("npm run test:full");
-    await vi.waitUntil(() => logged().includes("b"), 200_000);
+    const results = () => fs.readdirSync(inCheckout(".test-results"), { recursive: true }).join();
+    await vi.waitUntil(() => fs.existsSync(inCheckout(`.test-results/${hash}`)), 200_000);
+    await vi.waitUntil(() => logged().includes("b") && results().includes("a.test.ts.json"), 200_000);
     process.kill(-pid, signal);
     const { exit, text } = await ended;
     expect(exit).not.toBe(0);
@@ -170,21 +182,41 @@ it("the extended run fails a file whose tests change after their selection", { t
   expect(await run("npm run test:extended")).toEqual(ending(1, ["new"], "have changed since"));
 });
 
-it("the gate leaves out slow tests, and runs files with real clocks alone", async () => {
-  const timed = 'it("a", async () => { log("start"); await new Promise((end) => setTimeout(end, 300)); log("end"); });';
+it("each test that is not slow runs in `npm test` or in the gate", async () => {
+  const measured = {
+    "test/unit/plain.test.ts": { "group > longer": "gate", longest: "full" },
+    "test/e2e/mixed.test.ts": { moved: "full" },
+  };
+  write("test/measured-tiers.json", JSON.stringify(measured));
   commit({
-    "unit/plain": passing("unit"),
+    "unit/plain": `${passing("unit")} ${passing("longest")} describe("group", () => { ${passing("longer")} });`,
     "unit/node": tagged("node", passing("unit-node")),
-    "e2e/mixed": passing("quick") + passing("slow", '{ tags: "slow" }'),
+    "e2e/mixed": passing("integration") + passing("moved") + passing("slow", '{ tags: "slow" }'),
     "e2e/slow": tagged("slow", 'log("imported");'),
     "e2e/node": tagged("node", passing("node")),
-    "e2e/first": tagged("clock", timed),
-    "e2e/second": tagged("clock", timed),
     "extended/long": passing("extended"),
   });
-  expect(await run("npm run test:gate")).toEqual(
-    ending(0, ["end", "end", "node", "quick", "start", "start", "unit-node"]),
-  );
-  expect(logged().slice(-4)).toEqual(["start", "end", "start", "end"]);
+  expect(await run("npm test")).toEqual(ending(0, ["unit", "unit-node"]));
+  expect(await run("npm run test:gate")).toEqual(ending(0, ["integration", "longer", "node", "unit-node"]));
   expect(await run("npm run test:node")).toEqual(ending(0, ["node"]));
+});
+
+it("the report of tiers names a test that has outgrown its tier, until it is moved", { tags: "slow" }, async () => {
+  const work = (seconds) => `for (const from = process.cpuUsage(); process.cpuUsage(from).user < ${seconds}e6; );`;
+  const busy = (word, seconds, options = "{}") =>
+    `it("${word}", ${options}, () => { log("${word}"); ${work(seconds)} });`;
+  commit({
+    "unit/a": `${busy("busy", 0.3)} it("waits", () => new Promise((end) => setTimeout(end, 500)));`,
+    "e2e/b": passing("short") + busy("long", 2.2) + busy("kept", 2.2, '{ tags: "essential" }'),
+  });
+  const report = await run("npm run test:tiers");
+  expect(report.exit).toBe(1);
+  expect(report.text.match(/test\/\S+ > \w+/g).sort()).toEqual([
+    "test/e2e/b.test.ts > long",
+    "test/unit/a.test.ts > busy",
+  ]);
+  await run("npm run test:tiers -- --write unit/a");
+  expect(await run("npm run test:tiers -- unit/a")).toEqual(ending(0, ["busy"], "their tier: 0"));
+  expect(await run("npm test")).toEqual(ending(0, []));
+  expect(await run("npm run test:gate -- unit/a")).toEqual(ending(0, ["busy"]));
 });

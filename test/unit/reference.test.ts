@@ -1,4 +1,5 @@
 /** Tests that the generated reference is current, and that `explain` knows every option, exit code and term. */
+// @module-tag essential
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { main } from "../../src/apps/cli/main.ts";

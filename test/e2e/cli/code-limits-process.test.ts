@@ -2,7 +2,6 @@
  * Tests `--max-time` with a real process and a real clock. The work never finishes, so the results do not depend on
  * timing.
  */
-// @module-tag clock
 // @module-tag slow
 import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

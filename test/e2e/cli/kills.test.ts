@@ -2,7 +2,6 @@
  * Kills, interrupts and starves `--disk` searches, and checks that `--resume` ends with the counts of an undisturbed
  * search. Faults are placed by counting file operations (`io-faults.mjs`) rather than by timers.
  */
-// @module-tag clock
 // @module-tag slow
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";

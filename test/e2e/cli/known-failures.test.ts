@@ -1,4 +1,5 @@
 /** Follows a known bug through the command line: `--continue`, `--test-out`, `knownFailures`, and its fix. */
+// @module-tag essential
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";

@@ -1,5 +1,4 @@
 /** Tests oversized input, programs that hang and a deleted working folder, with real processes. */
-// @module-tag clock
 // @module-tag node
 // @module-tag slow
 import { spawn, spawnSync } from "node:child_process";

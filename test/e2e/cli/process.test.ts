@@ -1,5 +1,4 @@
 /** Tests the CLI as a separate process, for what an in-process host cannot show: pipes, signals and colours. */
-// @module-tag clock
 // @module-tag slow
 import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -84,9 +83,10 @@ test("Ctrl-C prints the statistics so far and exits with 130", async () => {
     output += chunk.toString();
   });
   const ended = new Promise<number | null>((resolve) => child.on("exit", resolve));
-  // Wait for the first verdict, so that the second search has started even on a slow machine.
-  await vi.waitFor(() => expect(output).toContain("Small holds"), { timeout: 60_000 });
-  await new Promise((resolve) => setTimeout(resolve, 1000));
+  await expect.poll(() => output).toContain("Small holds");
+  // `ps` counts whole seconds, so two more mean that the second search has worked for at least one.
+  const atVerdict = cpuSecondsOf(child.pid);
+  await expect.poll(() => cpuSecondsOf(child.pid), { interval: 200 }).toBeGreaterThanOrEqual(atVerdict + 2);
   child.kill("SIGINT");
   onTestFinished(() => void child.kill("SIGKILL"));
   expect(await ended).toBe(130);

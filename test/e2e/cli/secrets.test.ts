@@ -1,4 +1,5 @@
 /** Secrets in the environment, and the unread fields of a log, reach no report and no saved file. All of them are made up. */
+// @module-tag essential
 // @module-tag node
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";

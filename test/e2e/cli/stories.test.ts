@@ -2,6 +2,7 @@
  * Replays the golden transcripts in test/fixtures/golden and src/protocols. To update them, run `LOCKSTEP_REWRITE=1 npx
  * vitest run test/e2e/cli/stories.test.ts`.
  */
+// @module-tag essential
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { describe, expect, test } from "vitest";

@@ -79,7 +79,7 @@ it("shows the last words of a program that dies, and shrinks with new ones", { t
   expect(await ended()).toBeGreaterThan(1);
 });
 
-it("applies `timeout` to a program that hangs, and kills it", { tags: ["slow", "clock"] }, async () => {
+it("applies `timeout` to a program that hangs, and kills it", { tags: "slow" }, async () => {
   const { node, ended } = await counter("time.sleep(600)", "timeout: 2000");
   const { status, stdout } = node(`${cli} compare counter.mjs`);
   expect([status, stdout]).toEqual([12, expect.stringContaining("the call add did not finish within the `timeout`")]);
@@ -89,7 +89,7 @@ it("applies `timeout` to a program that hangs, and kills it", { tags: ["slow", "
 it.each([
   ["Ctrl-C", "os.kill(os.getppid(), signal.SIGINT)", "", 130],
   ["a limit", "pass", " --max-states 1", 3],
-])("ends a program that outlives its input, after %s", { tags: ["slow", "clock"] }, async (_, atTwo, flags, code) => {
+])("ends a program that outlives its input, after %s", { tags: "slow" }, async (_, atTwo, flags, code) => {
   const { node, ended } = await counter(atTwo);
   expect(node(`${cli} compare counter.mjs${flags}`, { LINGERS: "1" }).status).toBe(code);
   expect(await ended()).toBe(1);

@@ -31,7 +31,7 @@ async function shelf(put = "Object", timeout = 2000) {
   return { cwd, node, read: (name: string) => readFileSync(join(cwd, name), "utf8") };
 }
 
-it("replays a test in the format `lockstep/calls/1`", async () => {
+it("replays a test in the format `lockstep/calls/1`", { tags: "essential" }, async () => {
   const { node } = await shelf();
   expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("2 steps, replayed") });
   expect(node("saved.mjs", "1").status).toBe(0);
@@ -68,7 +68,7 @@ it.each([
   ["SIGTERM", `${cli} simulate changed.mjs`, { status: 143 }],
   ["SIGHUP", `${cli} compare changed.mjs`, { status: 143 }],
   ["SIGINT", "call.mjs", { signal: "SIGINT" }],
-])("stops the system after %s to `%s`", { tags: "clock" }, async (signal, line, ending) => {
+])("stops the system after %s to `%s`", async (signal, line, ending) => {
   const { node } = await shelf(`() => { process.kill(process.pid, "${signal}"); return new Promise(Object); }`);
   expect(node(line, "1")).toMatchObject({ ...ending, stderr: expect.stringContaining("stopped") });
 });
@@ -80,14 +80,14 @@ it.each([
   ["() => new Promise(() => setTimeout(() => { for (;;); }))", "did not finish"],
   ["() => void Promise.reject(new Error('lost'))", "unhandled Error: lost at changed.mjs:4"],
   ["() => void setImmediate(() => { for (;;); })", "did not finish"],
-])("reports the handler %s", { tags: ["slow", "clock"] }, async (put, words) => {
+])("reports the handler %s", { tags: "slow" }, async (put, words) => {
   const { status, stdout, stderr } = (await shelf(put)).node(`${cli} compare changed.mjs --json`, "1");
   expect([status, JSON.parse(stdout).checks[0].reason]).toEqual([12, expect.stringContaining(words)]);
   // A slow failure is also printed before it is shrunk.
   expect(stderr.replace(/^(?:✗| ) .*\n/gm, "")).toMatch(/^(stopped\n)+$/);
 });
 
-it("does not pass a call that hangs until the time limit", { tags: "clock" }, async () => {
+it("does not pass a call that hangs until the time limit", async () => {
   const put = "(items, { item }) => ((globalThis.first ??= items) === items ? items.add(item) : new Promise(Object))";
   expect((await shelf(put, 600_000)).node(`${cli} simulate changed.mjs --max-time 3`, "1").status).toBe(3);
 });
@@ -127,13 +127,13 @@ async function racyCounter(fixture = "a2a68938/calls-2") {
   return { cwd, node, read: (name: string) => readFileSync(join(cwd, name), "utf8") };
 }
 
-it("replays a test in the format `lockstep/calls/2`", async () => {
+it("replays a test in the format `lockstep/calls/2`", { tags: "essential" }, async () => {
   const { node } = await racyCounter();
   expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("no order of incr and incr") });
   expect(node("saved.mjs", "1").status).toBe(0);
 });
 
-it("replays a test in the format `lockstep/calls/3`", async () => {
+it("replays a test in the format `lockstep/calls/3`", { tags: "essential" }, async () => {
   const { node } = await racyCounter("e171ace1c/calls-3");
   expect(node("saved.mjs")).toMatchObject({ status: 1, stdout: expect.stringContaining("repeatedly unknown") });
   expect(node("saved.mjs", "1").status).toBe(0);
@@ -173,7 +173,7 @@ it("tells an agent about a race", { tags: "slow" }, async () => {
   }
 });
 
-it("reports two overlapping calls that both never yield", { tags: ["clock", "slow"] }, async () => {
+it("reports two overlapping calls that both never yield", { tags: "slow" }, async () => {
   const { cwd, node } = await racyCounter();
   writeFileSync(
     join(cwd, "loop.mjs"),

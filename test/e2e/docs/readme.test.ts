@@ -2,8 +2,6 @@
  * Follows the README in a real shell, from a copy of the repository in which nothing is installed or built. Runs each
  * command of its blocks as it is written, and each command that the output suggests. `docs.test.ts` compares the output.
  */
-// `npm test` includes tests with a real clock.
-// @module-tag clock
 // @module-tag slow
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,5 @@
 /** Checks that a command that runs unattended cannot download a package, and that npm takes none of its options. */
+// @module-tag essential
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -2,7 +2,6 @@
  * Tests `check lsp` end to end: that responses arrive, with the right positions. Their content is tested in
  * `test/unit/apps/lsp/language`.
  */
-// @module-tag clock
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

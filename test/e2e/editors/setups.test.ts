@@ -1,5 +1,4 @@
 /** Tests the setups in docs/tools/tools.md: the exact Neovim configuration, and the VS Code extension package. */
-// @module-tag clock
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";

@@ -1,5 +1,4 @@
 /** Tests the child process that `--watch`, the language server and MCP start ahead of a request. It reads /proc. */
-// @module-tag clock
 // @module-tag slow
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,5 +1,4 @@
 /** Tests `check --watch` as a child process with piped output. */
-// @module-tag clock
 // @module-tag slow
 import { spawn } from "node:child_process";
 import { once } from "node:events";

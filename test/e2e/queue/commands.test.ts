@@ -1,5 +1,4 @@
 /** Runs `check worker` and commands with `--queue` from the installed package, against a real server. */
-// @module-tag clock
 // @module-tag slow
 import {
   appendFileSync,

@@ -1,5 +1,4 @@
 /** Tests that a queued command refuses a worker on which the code reads other inputs, and accepts any other worker. */
-// @module-tag clock
 // @module-tag node
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";

@@ -1,5 +1,4 @@
 /** Tests the queue's client and worker against a real server, with scripted jobs. Most of their time is spent waiting. */
-// @module-tag clock
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { buildSync } from "esbuild";

@@ -1,5 +1,5 @@
 /** Builds the documentation site for a path below the root, serves it, and uses it in Chromium. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

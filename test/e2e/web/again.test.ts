@@ -1,5 +1,5 @@
 /** Tests the page that `check view` serves: its `again` command, pasted into a shell, and a saved trace. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

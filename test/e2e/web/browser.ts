@@ -1,7 +1,7 @@
 /**
  * Launches a real browser for the web UI tests: the installed Chromium, or the executable named by `CHROMIUM`.
  *
- * A test file that imports this needs the tag `clock`, which also gives it a process of its own. Playwright patches
+ * A test file that imports this needs the tag `isolated`, which gives it a process of its own. Playwright patches
  * `fs.closeSync` to call `Date.now()`, which a later test of `compare` would report as a side effect.
  */
 import axe from "axe-core";

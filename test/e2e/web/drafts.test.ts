@@ -1,5 +1,5 @@
 /** Tests that no edit in the web UI is lost. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

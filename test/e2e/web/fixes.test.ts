@@ -1,5 +1,5 @@
 /** Tests what the web UI says first after an edit that fixes a bug, or fails to. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -2,7 +2,7 @@
  * Tests the playground on a plain file server. It uses one core without the cross-origin isolation headers and all
  * cores with them, and reaches the same verdict either way.
  */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";

@@ -1,5 +1,5 @@
 /** Tests that a link shows its recipient what its sender sees, or says that it does not. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";

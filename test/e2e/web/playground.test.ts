@@ -1,5 +1,5 @@
 /** Tests the playground in a browser: the live verdict, the editor, drafts, links, and untrusted models. */
-// @module-tag clock
+// @module-tag isolated
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";

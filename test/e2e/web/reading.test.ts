@@ -1,5 +1,5 @@
 /** Tests reading a counterexample in a browser: the explanation of a step, overlapping calls, and small screens. */
-// @module-tag clock
+// @module-tag isolated
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
 /** Tests that the web UI gives a scenario the verdict of `--scenario`, and marks each violation at its step. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import { spawnSync } from "node:child_process";
 import type { Browser } from "playwright-core";

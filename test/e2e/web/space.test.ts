@@ -1,5 +1,5 @@
 /** Tests the state space view in a browser, using only the keyboard. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";

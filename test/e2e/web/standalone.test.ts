@@ -1,7 +1,7 @@
 /**
  * Tests the standalone HTML report (`--html`) in a real browser. This also covers the result pane of the playground.
  */
-// @module-tag clock
+// @module-tag isolated
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,4 @@
 /** Runs the checks in the README of examples/etcd-cluster, which sample the timings of real members. */
-// @module-tag clock
 import { lockstep, simulate } from "lockstep";
 import { describe, expect, it, vi } from "vitest";
 import { definitionOf } from "../../../examples/etcd-cluster/index.mjs";

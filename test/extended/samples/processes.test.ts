@@ -1,5 +1,4 @@
 /** The extended samples of the tests of real processes. */
-// @module-tag clock
 import { describe } from "vitest";
 import { fullDiskTests } from "../../e2e/cli/full-disk.suite.ts";
 import { randomKillTests } from "../../e2e/cli/kills.suite.ts";

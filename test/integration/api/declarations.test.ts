@@ -2,6 +2,7 @@
  * Tests the public type declarations. `types/index.d.ts` is committed, so that every API change shows up in a diff.
  * `UPDATE_DECLARATIONS=1` regenerates it.
  */
+// @module-tag essential
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";

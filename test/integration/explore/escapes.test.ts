@@ -1,5 +1,4 @@
 /** No code of a node reaches a real socket, process or file, whatever resumes it, during its search or after it. */
-// @module-tag clock
 // @module-tag node
 import { spawnSync } from "node:child_process";
 import { EventEmitter, once } from "node:events";

@@ -1,4 +1,5 @@
 /** A guess that could hide a bug is either unnecessary, or named in the verdict of the code that touches it. */
+// @module-tag essential
 // @module-tag node
 import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";

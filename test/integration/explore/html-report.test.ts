@@ -1,5 +1,5 @@
 /** The page that `explore --html` writes, in a real browser. */
-// @module-tag clock
+// @module-tag isolated
 // @module-tag slow
 import { spawnSync } from "node:child_process";
 import { pathToFileURL } from "node:url";

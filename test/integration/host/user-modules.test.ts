@@ -1,4 +1,5 @@
 /** Tests that a user's module cannot turn a failure into a pass by its imports or by its shutdown handlers. */
+// @module-tag essential
 import { spawnSync } from "node:child_process";
 import { utimesSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";

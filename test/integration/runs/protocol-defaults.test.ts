@@ -1,4 +1,5 @@
 /** What `compare` and `simulate` check of a protocol by default: its requests, the model's invariants, and unsent messages. */
+// @module-tag essential
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

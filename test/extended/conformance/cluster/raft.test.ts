@@ -1,5 +1,4 @@
 /** Runs Raft as operating system processes for a long time, with all kinds of fault. */
-// @module-tag clock
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { checkRun } from "../../../integration/conformance/cluster/raft-history.ts";
 import { runRaft } from "../../../integration/conformance/cluster/raft-run.ts";

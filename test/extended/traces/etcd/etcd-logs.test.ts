@@ -2,7 +2,6 @@
  * Checks the logs of a real etcd cluster with `examples/etcd-logs`: unchanged, and with planted damages. Every shard
  * with one of these tests has to run the cluster, so the damages are not separate tests.
  */
-// @module-tag clock
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

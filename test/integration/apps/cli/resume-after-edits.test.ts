@@ -1,4 +1,5 @@
 /** A search resumes after any edit of comments or layout, with the result of a new search, and after no edit of its code. */
+// @module-tag essential
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { lexemesOf } from "../../../../src/language/syntax/index.ts";

@@ -1,5 +1,4 @@
 /** Tests the built `check mcp` with the MCP SDK's client. */
-// @module-tag clock
 // @module-tag slow
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -2,7 +2,6 @@
  * Checks that `check cluster` exits with 0 only if every command succeeded and every request that needs an answer got
  * one.
  */
-// @module-tag clock
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

@@ -1,7 +1,6 @@
 /**
  * Tests the commands `node`, `cluster` and `merge`: their output, their errors, and that they leave no process running.
  */
-// @module-tag clock
 // @module-tag slow
 import { type ChildProcess, spawn } from "node:child_process";
 import {
@@ -176,7 +175,7 @@ const isAlive = (process_: number) => {
     return false;
   }
 };
-const patient = { timeout: 30_000, interval: 20 };
+const patient = { timeout: 120_000, interval: 20 };
 
 /** A single-file server, which starts fastest. For tests where the protocol does not matter. */
 const lock = path.resolve("examples/lock");

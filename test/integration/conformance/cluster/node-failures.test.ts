@@ -1,5 +1,4 @@
 /** Checks that `cluster` does not exit with 0 after a node has failed outside its `step`, or a script was stopped. */
-// @module-tag clock
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,5 +1,4 @@
 /** Runs a Paxos cluster in which each node is proposer, acceptor and learner. */
-// @module-tag clock
 // @module-tag slow
 import { afterEach, expect, it } from "vitest";
 import paxos from "../../../../src/protocols/paxos/index.ts";

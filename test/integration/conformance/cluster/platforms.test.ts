@@ -2,7 +2,6 @@
  * Tests behaviour that differs on Windows and macOS, or matters in a power failure. A preloaded module emulates each
  * case.
  */
-// @module-tag clock
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

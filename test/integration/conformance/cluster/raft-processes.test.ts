@@ -2,7 +2,6 @@
  * Runs Raft as operating system processes that are killed under load, paused, partitioned, and restarted with only
  * their synced data. No acknowledged operation may be lost, and the histories must be linearizable.
  */
-// @module-tag clock
 
 import { spawnSync } from "node:child_process";
 import path from "node:path";

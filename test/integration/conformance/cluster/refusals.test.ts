@@ -1,5 +1,4 @@
 /** Tests that a cluster reports oversized messages, and refuses invalid data files and changed parameters. */
-// @module-tag clock
 // @module-tag slow
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

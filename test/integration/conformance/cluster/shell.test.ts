@@ -1,5 +1,4 @@
 /** Tests the shell of `check cluster` with real processes: a protocol's commands, `status`, links, disks and members. */
-// @module-tag clock
 // @module-tag slow
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

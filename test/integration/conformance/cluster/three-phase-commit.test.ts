@@ -2,7 +2,6 @@
  * Runs a three-phase commit cluster, whose nodes detect failures through their connections and continue without the
  * failed node.
  */
-// @module-tag clock
 import { afterEach, expect, it } from "vitest";
 import threePhaseCommit from "../../../../src/protocols/three-phase-commit/index.ts";
 import { RunningSystem } from "../../../unit/conformance/cluster/running-system.ts";
@@ -22,7 +21,7 @@ it.each(ends)("decides when the coordinator dies after %i effects", async (done,
   running = system;
   await system.ask("write account=ann balance=5 s3");
   await system.ask("begin s1");
-  await expect.poll(() => system.ask("outcome s3"), { timeout: 60_000 }).toMatch(/Committed|Aborted/);
+  await expect.poll(() => system.ask("outcome s3")).toMatch(/Committed|Aborted/);
   expect(system.isRunning("s1")).toBe(false);
   await system.kill("s3");
   await system.begin("s3");

@@ -1,5 +1,4 @@
 /** Tests what TLS must not change for the commands: whom a shell trusts, what a crash loses, and what a check loads. */
-// @module-tag clock
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";

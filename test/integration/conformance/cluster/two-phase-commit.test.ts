@@ -2,7 +2,6 @@
  * Runs two-phase commit, killing a node before each of its effects in turn and restarting it with its synced data. In
  * every case all nodes must reach the same decision, and the trace must conform to the model.
  */
-// @module-tag clock
 // @module-tag slow
 import { afterEach, expect, it } from "vitest";
 import type { Protocol } from "../../../../src/index.ts";

@@ -1,5 +1,4 @@
 /** Tests the shell command `verify`, and the snapshots of states that it reads. */
-// @module-tag clock
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

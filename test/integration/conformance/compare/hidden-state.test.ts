@@ -2,6 +2,7 @@
  * Tests state hidden in a module or closure. It is an error if a result depends on it, but caches and test counters are
  * allowed.
  */
+// @module-tag essential
 // @module-tag node
 import { runInNewContext, runInThisContext } from "node:vm";
 import { lockstep, type Process, program, rules } from "lockstep";

@@ -1,4 +1,5 @@
 /** Tests that simulated runs reach the states, timers, clients and crashes that their checks are about. */
+// @module-tag essential
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

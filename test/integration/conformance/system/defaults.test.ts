@@ -197,7 +197,7 @@ describe("an unknown outcome after a fault", () => {
   });
   const losing = (count) => (s) => (s.lost = count);
 
-  it("fails if the system never answers again, also in a saved test", { tags: "clock" }, async () => {
+  it("fails if the system never answers again, also in a saved test", async () => {
     const stale = system({ restart: losing(Infinity) });
     const { text: report, replay } = await failureOf(text("restart"), stale);
     expect(report).toContain("the outcome of write stays unknown, although every fault is over");
@@ -285,7 +285,7 @@ describe("a failure that an overlap meets first, but does not need", () => {
     expect([failure.text.includes(" race "), optOutsIn(failure)]).toEqual([false, ["`skipShows: false`"]]);
   });
 
-  it("is no race if a hang has cut shrinking short", { tags: ["slow", "clock"] }, async () => {
+  it("is no race if a hang has cut shrinking short", { tags: "slow" }, async () => {
     // The second `incr` leaks a lock. With this `timeout`, shrinking has two runs that hang.
     const incr = waiting((s) =>
       s.isLocked ? new Promise(() => {}) : Object.assign(s, { isLocked: s.n === 1, n: s.n + 1 }).n,

@@ -280,7 +280,7 @@ it("states no guarantee if invalid arguments are only sampled", async () => {
   expect([identification.obstacle, identification.states]).toEqual(["sampled", undefined]);
 });
 
-it("is undecided if the time limit ends the sequences", { tags: ["slow", "clock"] }, async () => {
+it("is undecided if the time limit ends the sequences", { tags: "slow" }, async () => {
   const { table, text } = randomMachine(1, 12);
   const before = (await toured(text, systemOf(table, { identify: false }))).system.runs;
   const runs = [];

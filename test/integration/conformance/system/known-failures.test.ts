@@ -1,4 +1,5 @@
 /** Tests `continue` and `knownFailures`, saved tests after a change of the model, and the time limit of shrinking. */
+// @module-tag essential
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";

@@ -114,7 +114,7 @@ describe("after a restart, writes take effect without an answer", () => {
   it.each([
     ["shown", {}],
     ["hidden", { shows: undefined, uncompared: ["n"] }],
-  ])("fails although refusals are answered, if the state is %s", { tags: "clock" }, async (_, others) => {
+  ])("fails although refusals are answered, if the state is %s", async (_, others) => {
     const system = losing(Infinity, others);
     const { text: report, replay } = await failureOf(text, system);
     expect(report).toContain("stays unknown, although every fault is over");

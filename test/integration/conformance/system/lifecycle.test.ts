@@ -92,7 +92,7 @@ it("works while the system has a fake clock", async () => {
   expect((await toured(counterModel, system)).pairs).toBe(3);
 });
 
-it("is inconclusive at the time limit", { tags: "clock" }, async () => {
+it("is inconclusive at the time limit", async () => {
   const definition = definitionOf(counterModel, counter({}, { settle: 600_000 }));
   expect((await rejectionOf(lockstep(definition, {}, { maxTime: 0.3 }))).checks[0].verdict).toBe("undecided");
 });
@@ -113,7 +113,7 @@ it("lets `shows` throw until the system has settled", async () => {
   expect((await failureOf(counterModel, system)).text).toContain("`shows` threw");
 });
 
-it("reports a failing `stop` at the time limit", { tags: "clock" }, async () => {
+it("reports a failing `stop` at the time limit", async () => {
   const definition = definitionOf(counterModel, counter({}, { settle: 600_000, stop: fail }));
   expect((await rejectionOf(lockstep(definition, {}, { maxTime: 2 }))).text).toContain("`stop` threw");
 });

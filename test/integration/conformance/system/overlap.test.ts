@@ -271,9 +271,7 @@ it("lets a fault strike during a write, and finds half of it", async () => {
   expect((await toured(text, system(true))).system.overlaps.withFault).toBeGreaterThan(0);
 });
 
-it("stops the system after a hang, starts no further call, and names the call that is left", {
-  tags: "clock",
-}, async () => {
+it("stops the system after a hang, starts no further call, and names the call that is left", async () => {
   const [stop, read] = [vi.fn(), vi.fn()];
   let finish = Object;
   const clear = () => new Promise((resolve) => (finish = resolve));
@@ -343,7 +341,7 @@ it("lets an answer that is live data show an overlapping call", async () => {
   expect((await replayed(text, system, "list {}", "+0ms clear {}", "20 times")).system.overlaps.total).toBe(0);
 });
 
-it("gives each call of an overlap its own time limit", { tags: ["clock", "slow"] }, async () => {
+it("gives each call of an overlap its own time limit", { tags: "slow" }, async () => {
   const taking = (milliseconds) => (s) => setTimeout(milliseconds).then(() => s.n);
   const calls = ["clear {}", "+0ms read {}", "+after read {}", "1 times"];
   const systemWith = (first) => counter({ clear: taking(first), read: taking(1500) }, { timeout: 2500 });

@@ -1,4 +1,5 @@
 /** Tests `server` with real processes. Saved calls force each timing, except in the slow tests of the random choice. */
+// @module-tag essential
 // @module-tag node
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -105,9 +105,9 @@ it("leaves no process and no folder after SIGKILL, although a backend is paused"
     processes().flatMap(([pid, parent, state]) =>
       family.has(pid) || (family.has(parent) && family.add(pid)) ? state[0] : [],
     );
-  await expect.poll(statesOfFamily, { timeout: 120_000 }).toContain("T");
+  await expect.poll(statesOfFamily).toContain("T");
   expect(readdirSync(folder).filter((name) => name.startsWith("lockstep-"))).toHaveLength(2);
   child.kill("SIGKILL");
-  await expect.poll(() => statesOfFamily().filter((state) => state !== "Z"), { timeout: 120_000 }).toEqual([]);
+  await expect.poll(() => statesOfFamily().filter((state) => state !== "Z")).toEqual([]);
   expect(readdirSync(folder)).toEqual([]);
 });

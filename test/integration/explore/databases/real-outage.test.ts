@@ -2,7 +2,6 @@
  * The events, errors and data that a client gets when an ordinary server restarts must be an outcome of `outage`, and those
  * of a broken connection an outcome of `fail`.
  */
-// @module-tag clock
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { afterAll, describe, expect, it, vi } from "vitest";

@@ -1,4 +1,3 @@
-// @module-tag clock
 import { standardSample } from "../../../sample.ts";
 import { redisConcurrencyTests } from "./redis-concurrency.suite.ts";
 

@@ -1,4 +1,3 @@
-// @module-tag clock
 import { standardSample } from "../../../sample.ts";
 import { replayTests } from "./replays.suite.ts";
 

@@ -172,7 +172,7 @@ it("stops a queued request of a `setup` that has also used the private server", 
     return migrateAndStayConnected(url);
   });
   release();
-  await expect.poll(warnings, { timeout: 60_000 }).toContain(`uses an open connection to 127.0.0.1:${port},`);
+  await expect.poll(warnings).toContain(`uses an open connection to 127.0.0.1:${port},`);
 });
 
 it("stops a request that is still queued on an earlier connection when `setup` returns", async () => {
@@ -180,7 +180,7 @@ it("stops a request that is still queued on an earlier connection when `setup` r
   const { client, port, release } = await earlierClient("busy");
   await startPostgres(() => void client.query("drop table customer").catch(() => {}));
   release();
-  await expect.poll(warnings, { timeout: 60_000 }).toContain(`uses an open connection to 127.0.0.1:${port},`);
+  await expect.poll(warnings).toContain(`uses an open connection to 127.0.0.1:${port},`);
 });
 
 it.each(["idle", "busy"])("stops a request on an earlier connection that is %s", async (state) => {

@@ -1,4 +1,3 @@
-// @module-tag clock
 // @module-tag slow
 import { standardSample } from "../../../sample.ts";
 import { dataLimitTests } from "./data-limit.suite.ts";

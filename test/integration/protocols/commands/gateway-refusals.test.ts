@@ -1,5 +1,4 @@
 /** Runs `gateway` as processes, and checks that each kind of refusal is reported with its reason. */
-// @module-tag clock
 // @module-tag slow
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,4 @@
 /** Tests the programs of the jobs protocol against independent implementations, in one process and in a cluster. */
-// @module-tag clock
 import { describe, expect, it } from "vitest";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 import { programs, runSequentially } from "../../../../src/protocols/jobs/programs.ts";

@@ -1,5 +1,4 @@
 /** Tests clusters with more data, or more moves of it, than the lock-step searches reach. */
-// @module-tag clock
 // @module-tag slow
 import { tmpdir } from "node:os";
 import { expect, it } from "vitest";

@@ -1,5 +1,4 @@
 /** Runs the commands of `stream`, `channel` and `registry` as processes, with replies that need several pages. */
-// @module-tag clock
 // @module-tag slow
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

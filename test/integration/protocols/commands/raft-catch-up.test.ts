@@ -1,5 +1,4 @@
 /** Tests a follower that lags further than the lock-step searches reach: its leader goes back quickly, and sends batches. */
-// @module-tag clock
 // @module-tag slow
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

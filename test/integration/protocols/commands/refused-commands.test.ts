@@ -1,5 +1,4 @@
 /** Tests which command gets a node's refusal, and what the command then says about its earlier requests. */
-// @module-tag clock
 // @module-tag slow
 import { expect, it } from "vitest";
 import { project } from "../../../e2e/editors/project.ts";

@@ -1,4 +1,3 @@
-// @module-tag clock
 // @module-tag slow
 import { standardSample } from "../../../sample.ts";
 import { streamClusterTests } from "./stream-processes.suite.ts";

@@ -1,3 +1,4 @@
+// @module-tag essential
 import { standardSample } from "../../../sample.ts";
 import { falseClaimTests } from "./false-claims.suite.ts";
 

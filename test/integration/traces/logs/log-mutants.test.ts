@@ -4,7 +4,6 @@
  * clocks and the `end` line are repaired too, some mutants are valid behaviours; `couldHaveBeen` defines which, and the
  * tests check it.
  */
-// @module-tag clock
 // @module-tag slow
 import { expect, it } from "vitest";
 import type { EventLine, TraceLine, VectorClock } from "../../../../src/base/log/index.ts";

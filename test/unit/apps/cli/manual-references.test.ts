@@ -1,4 +1,5 @@
 /** Tests that messages refer to the manual by a command that works in any project, and that every address resolves. */
+// @module-tag essential
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { explanationOf } from "../../../../src/apps/help/topics.ts";

@@ -1,5 +1,4 @@
 /** Tests connections: encryption, greetings, broken links, and peers that speak another protocol. */
-// @module-tag clock
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import { connect as connectSecurely } from "node:tls";
@@ -20,7 +19,7 @@ const closing: (() => void)[] = [];
 afterEach(() => {
   for (const close of closing.splice(0)) close();
 });
-const patient = { timeout: 10_000, interval: 10 };
+const patient = { timeout: 120_000, interval: 10 };
 
 const key = Buffer.alloc(32, 1);
 

@@ -1,5 +1,4 @@
 /** Tests how a node handles invalid requests, values that its disk cannot store, and a growing log. */
-// @module-tag clock
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -185,7 +184,7 @@ it("a message that the model cannot lose waits until its receiver is connected",
   await running.kill("b");
   await running.ask("second");
   await running.begin("b");
-  await expect.poll(() => received, { timeout: 5000 }).toEqual([1, 2]);
+  await expect.poll(() => received).toEqual([1, 2]);
 });
 
 it("a node remembers a bounded number of clients", () => {
@@ -241,6 +240,6 @@ it("a timer that sends messages which the model cannot lose waits for them befor
   };
   running = await RunningSystem.start({ model: "pair.spec", processes }, "test/unit/conformance/cluster/pair.spec");
   await running.ask("first");
-  await expect.poll(() => received, { timeout: 10_000 }).toBe(600);
+  await expect.poll(() => received).toBe(600);
   expect(lead).toBeLessThan(100);
 });

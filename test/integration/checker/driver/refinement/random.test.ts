@@ -1,3 +1,4 @@
+// @module-tag essential
 import { standardSample } from "../../../../sample.ts";
 import { refinementTests } from "./random.suite.ts";
 
