@@ -70,7 +70,13 @@ describe("ambiguous text", () => {
     const file = parse({ path: "m.spec", text: cases[0]![1]! }).value;
     const library = { resolve: (use: string) => use, load: () => ({ file, failed: false }) };
     const select = (isStored: boolean) => {
-      const stored = { hasSources: () => isStored, hasText: () => isStored, storedTextOf() {}, bundled: [], engineVersion: 6 };
+      const stored = {
+        hasSources: () => isStored,
+        hasText: () => isStored,
+        storedTextOf() {},
+        bundled: [],
+        engineVersion: 6,
+      };
       return selectJobs("m.spec", library, { all: false, only: [], settings: [], stored });
     };
     expect(select(true).value!.jobs[0]!.warnings).toMatchObject([{ rule: "misleading-precedence" }]);
