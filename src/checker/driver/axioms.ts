@@ -9,12 +9,12 @@ import { expectedViolations, markAccepted } from "../../language/ir/index.ts";
 import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
-import { checkModel } from "./check-model.ts";
-import type { CheckerSupervisor } from "./environment.ts";
-import type { JobResult } from "./job-result.ts";
-import type { JobRequest, SearchRequest } from "./request.ts";
-import { warningsAfterSearch } from "./search-warnings.ts";
-import { checksProperty, type Job } from "./selection.ts";
+import type { JobResult } from "./job/job-result.ts";
+import type { CheckerSupervisor } from "./request/environment.ts";
+import type { JobRequest, SearchRequest } from "./request/request.ts";
+import { checkModel } from "./search/check-model.ts";
+import { checksProperty, type Job } from "./selection/selection.ts";
+import { warningsAfterSearch } from "./warnings/search-warnings.ts";
 
 /** The verdict for one axiom in one model. */
 export type AxiomVerdict =

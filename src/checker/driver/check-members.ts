@@ -4,11 +4,11 @@
  */
 import type { Phase } from "../../base/source/index.ts";
 import { checkJob, refuteJob, unsupportedFeaturesOfJobs } from "./check-job.ts";
-import type { CheckerSupervisor } from "./environment.ts";
 import { CounterexampleCache } from "./families/counterexamples.ts";
-import type { JobResult } from "./job-result.ts";
-import type { JobRequest } from "./request.ts";
-import type { Family, Job } from "./selection.ts";
+import type { JobResult } from "./job/job-result.ts";
+import type { CheckerSupervisor } from "./request/environment.ts";
+import type { JobRequest } from "./request/request.ts";
+import type { Family, Job } from "./selection/selection.ts";
 
 /**
  * Yields one result per member. If `mayRetrace` is set, replaying one member's counterexample may replace the search of

@@ -2,8 +2,8 @@
  * Explores the bundled models with the compiled engine, for searches that are too slow in the interpreter. The tests in
  * `test/unit/checker/engine` verify that the two agree.
  */
-import { compileAndSearch } from "../../../src/checker/driver/compiled.ts";
-import { toPlain } from "../../../src/checker/driver/plain-states.ts";
+import { compileAndSearch } from "../../../src/checker/driver/search/compiled.ts";
+import { toPlain } from "../../../src/checker/driver/search/plain-states.ts";
 import { layOut } from "../../../src/checker/engine/index.ts";
 import type { Machine } from "../../../src/checker/interpreter/index.ts";
 import { profileStates } from "../../../src/checker/search/index.ts";

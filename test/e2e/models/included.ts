@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect } from "vitest";
 import { type Phase, spanText, wordsOfText } from "../../../src/base/source/index.ts";
-import { compileAndSearch } from "../../../src/checker/driver/compiled.ts";
+import { compileAndSearch } from "../../../src/checker/driver/search/compiled.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { declares, link, lower, type Model } from "../../../src/language/ir/index.ts";
 import { type Declaration, parse, type Unit } from "../../../src/language/syntax/index.ts";

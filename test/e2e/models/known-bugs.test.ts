@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { readDocument, replay, runScenario } from "../../../src/checker/counterexample/index.ts";
-import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
+import { checkExpectation } from "../../../src/checker/driver/selection/expectation.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
 import {

@@ -5,8 +5,8 @@
 
 import { Supervisor } from "../../../src/base/support/index.ts";
 import type { Verdict } from "../../../src/checker/counterexample/index.ts";
-import { checkModel } from "../../../src/checker/driver/check-model.ts";
-import { needsGraph } from "../../../src/checker/driver/needs-graph.ts";
+import { needsGraph } from "../../../src/checker/driver/plan/needs-graph.ts";
+import { checkModel } from "../../../src/checker/driver/search/check-model.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import type { Model } from "../../../src/language/ir/index.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { type Phase, positionAt } from "../../../src/base/source/index.ts";
-import { compileAndSearch } from "../../../src/checker/driver/compiled.ts";
+import { compileAndSearch } from "../../../src/checker/driver/search/compiled.ts";
 import { asSearchable, createMachine, type Machine } from "../../../src/checker/interpreter/index.ts";
 import { type SearchStatistics, search } from "../../../src/checker/search/index.ts";
 import {

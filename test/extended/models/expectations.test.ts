@@ -1,6 +1,6 @@
 /** Checks the `deep` configuration of each bundled model. */
 import { expect, it } from "vitest";
-import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
+import { checkExpectation } from "../../../src/checker/driver/selection/expectation.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
 import { models } from "../../e2e/models/expectations.ts";
 import { configurationsOf, membersOf, modelOf } from "../../e2e/models/model.ts";

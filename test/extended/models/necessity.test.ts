@@ -5,7 +5,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
+import { checkExpectation } from "../../../src/checker/driver/selection/expectation.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
 import {
   configurationsOf,

@@ -3,7 +3,7 @@ import { deepStrictEqual, ok } from "node:assert/strict";
 import { Supervisor } from "../../../src/base/support/index.ts";
 import { type Finding, findingKind, type Verdict } from "../../../src/checker/counterexample/index.ts";
 import type { CheckerEnvironment } from "../../../src/checker/driver/index.ts";
-import { checkSafety } from "../../../src/checker/driver/safety.ts";
+import { checkSafety } from "../../../src/checker/driver/search/safety.ts";
 import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { coverageMarksOf, deadDataOf, type Model, symmetryOf } from "../../../src/language/ir/index.ts";

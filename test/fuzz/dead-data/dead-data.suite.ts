@@ -43,7 +43,7 @@ export function deadDataTests(sample: Sample): void {
   for (const bug of sample.isExtended ? plantedBugs.slice(1) : plantedBugs.slice(0, 1))
     it(`the comparison notices if ${bug.what}`, { tags: "slow", timeout }, async () => {
       const planted = await plantIn<typeof checker>(".", bug, [
-        "checker/driver/safety.ts",
+        "checker/driver/search/safety.ts",
         "checker/interpreter/create-machine.ts",
       ]);
       const comparing = compareGenerated(1000, (run) => compareRemoval(modelIn(protocolOf(1, run)), run, planted));

@@ -1,7 +1,7 @@
 /** Compares the verdicts of a model with those of its transformed texts. */
 
 import { Supervisor } from "../../../src/base/support/index.ts";
-import { checkModel } from "../../../src/checker/driver/check-model.ts";
+import { checkModel } from "../../../src/checker/driver/search/check-model.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { link, lower } from "../../../src/language/ir/index.ts";
 import { type File, parse, print } from "../../../src/language/syntax/index.ts";

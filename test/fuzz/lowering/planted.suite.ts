@@ -104,7 +104,7 @@ const plant = ({ file, ...edit }: PlantedBug): Promise<Checker> =>
   plantIn(".", { ...edit, file: `language/ir/${file}` }, [
     "language/ir/link.ts",
     "language/ir/lower.ts",
-    "checker/driver/check-model.ts",
+    "checker/driver/search/check-model.ts",
     "checker/interpreter/index.ts",
   ]);
 

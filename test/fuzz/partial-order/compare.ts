@@ -2,8 +2,8 @@
 import { deepStrictEqual, ok } from "node:assert/strict";
 import { Supervisor } from "../../../src/base/support/index.ts";
 import { type Finding, findingKind, type Verdict } from "../../../src/checker/counterexample/index.ts";
-import type { SearchRequest } from "../../../src/checker/driver/request.ts";
-import { checkSafety } from "../../../src/checker/driver/safety.ts";
+import type { SearchRequest } from "../../../src/checker/driver/request/request.ts";
+import { checkSafety } from "../../../src/checker/driver/search/safety.ts";
 import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { asSearchable, createMachine } from "../../../src/checker/interpreter/index.ts";
 import { searchReduced, unsupportedConstruct } from "../../../src/checker/partial-order/index.ts";

@@ -3,9 +3,9 @@
 import { traceDocument } from "../../../src/apps/cli/check/trace-document.ts";
 import { Supervisor } from "../../../src/base/support/index.ts";
 import { readDocument, replay, type Verdict, verdictKind } from "../../../src/checker/counterexample/index.ts";
-import { checkModel } from "../../../src/checker/driver/check-model.ts";
-import type { SearchRequest } from "../../../src/checker/driver/request.ts";
-import type { Job } from "../../../src/checker/driver/selection.ts";
+import type { SearchRequest } from "../../../src/checker/driver/request/request.ts";
+import { checkModel } from "../../../src/checker/driver/search/check-model.ts";
+import type { Job } from "../../../src/checker/driver/selection/selection.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";

@@ -2,7 +2,7 @@
 // @module-tag slow
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { SearchRequest } from "../../../src/checker/driver/request.ts";
+import type { SearchRequest } from "../../../src/checker/driver/request/request.ts";
 import { coverageMarksOf, symmetryOf } from "../../../src/language/ir/index.ts";
 import { examine } from "../../unit/checker/driver/vacuity/examine.ts";
 import { modelIn } from "./examine.ts";

@@ -3,7 +3,7 @@
  * formatted text.
  */
 
-import { type CompiledRequest, compileAndSearch } from "../../../src/checker/driver/compiled.ts";
+import { type CompiledRequest, compileAndSearch } from "../../../src/checker/driver/search/compiled.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import type { StartWorker } from "../../../src/checker/search/index.ts";
 import { realTime, supervised } from "../../supervised.ts";

@@ -1,7 +1,7 @@
 /** Compiles a model from text, searches it, and extracts the results on which two evaluators must agree. */
 
 import { type Diagnostic, positionAt, spanText } from "../../../src/base/source/index.ts";
-import { type Job, selectFromProgram } from "../../../src/checker/driver/selection.ts";
+import { type Job, selectFromProgram } from "../../../src/checker/driver/selection/selection.ts";
 import {
   asSearchable,
   createMachine,

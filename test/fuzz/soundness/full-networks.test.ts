@@ -1,8 +1,8 @@
 /** The evaluators and the reductions find the same networks to drop or block a send, in generated models. */
 import { expect, it } from "vitest";
 import { Supervisor } from "../../../src/base/support/index.ts";
-import type { SearchRequest } from "../../../src/checker/driver/request.ts";
-import { checkSafety } from "../../../src/checker/driver/safety.ts";
+import type { SearchRequest } from "../../../src/checker/driver/request/request.ts";
+import { checkSafety } from "../../../src/checker/driver/search/safety.ts";
 import { limitsOf } from "../../../src/checker/engine/index.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { symmetryOf } from "../../../src/language/ir/index.ts";

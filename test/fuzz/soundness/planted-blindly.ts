@@ -181,7 +181,7 @@ export const plantedBlindly = [
     name: "strong fairness of the abstract model is satisfied by being disabled infinitely often",
     edits: [
       [
-        "src/checker/driver/abstract-fairness.ts",
+        "src/checker/driver/fairness/abstract-fairness.ts",
         '{ kind: "eventually", operand: { kind: "always", operand: disabled } }',
         '{ kind: "always", operand: { kind: "eventually", operand: disabled } }',
       ],
@@ -255,7 +255,7 @@ export const plantedBlindly = [
     name: "timelocks are detected only in models with a temporal property",
     edits: [
       [
-        "src/checker/driver/needs-graph.ts",
+        "src/checker/driver/plan/needs-graph.ts",
         "properties.length > 0 || timelock !== undefined ||",
         "properties.length > 0 ||",
       ],

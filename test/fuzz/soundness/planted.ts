@@ -25,7 +25,7 @@ export const planted: readonly Planted[] = [
     name: "finite prefixes do not refute temporal properties when steps are cut",
     edits: [
       [
-        "src/checker/driver/temporal.ts",
+        "src/checker/driver/search/temporal.ts",
         'if (found.kind !== "none" || !this.#isCut) return found;',
         "if (this.#isCut || !this.#isCut) return found;",
       ],
@@ -208,7 +208,7 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "a cut step of any action hides a timelock",
-    edits: [["src/checker/driver/temporal.ts", " || (!events.includes(timelock.urgent) && isCut(target))", ""]],
+    edits: [["src/checker/driver/search/temporal.ts", " || (!events.includes(timelock.urgent) && isCut(target))", ""]],
   },
   ...plantedBlindly,
   ...plantedLast,

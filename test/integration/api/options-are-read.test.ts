@@ -47,7 +47,7 @@ const ofLibraryOptions: Receivers = {
   check: ["api/check.ts", ...ofCheckPlan, judge],
   prove: ["api/prove.ts", "host/model-path.ts", ...ofProvePlan, judge],
   load: ["api/load.ts", "runs/jobs.ts"],
-  explore: ["api/explore.ts", "runs/exploration.ts", "explore/", "checker/driver/request.ts"],
+  explore: ["api/explore.ts", "runs/exploration.ts", "explore/", "checker/driver/request/request.ts"],
   redis: ["api/database-stores.ts"],
   postgres: ["api/database-stores.ts"],
   compare: ["api/lockstep.ts", ...ofComparePlan, "conformance/compare/"],

@@ -1,7 +1,7 @@
 /** Runs everything that precedes the search: parsing, lowering, compiling and preparing the properties. */
 
 import { Supervisor } from "../../../src/base/support/index.ts";
-import { checkModel } from "../../../src/checker/driver/check-model.ts";
+import { checkModel } from "../../../src/checker/driver/search/check-model.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { unverifiedModelIn } from "../../fuzz/soundness/examine.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";

@@ -7,7 +7,7 @@
  * checks, because those are what users run.
  */
 import { describe, expect, it } from "vitest";
-import { checkExpectation, withoutCounts } from "../../../../src/checker/driver/expectation.ts";
+import { checkExpectation, withoutCounts } from "../../../../src/checker/driver/selection/expectation.ts";
 import { configurationsOf, type Edit, membersOf, modelOf, quickCheckOf } from "../../../e2e/models/model.ts";
 import { judge, verdictOf } from "../../../e2e/models/verdicts.ts";
 

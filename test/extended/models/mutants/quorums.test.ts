@@ -5,7 +5,7 @@
  * a majority of three. Such quorums can be tested only in a larger cluster.
  */
 import { describe, expect, it } from "vitest";
-import { checkExpectation } from "../../../../src/checker/driver/expectation.ts";
+import { checkExpectation } from "../../../../src/checker/driver/selection/expectation.ts";
 import { configurationsOf, modelOf } from "../../../e2e/models/model.ts";
 import { verdictOf } from "../../../e2e/models/verdicts.ts";
 import { brokenRules } from "./mutants.ts";

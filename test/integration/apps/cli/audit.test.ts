@@ -10,11 +10,11 @@ import { QueuedChecks } from "../../../../src/apps/cli/jobs/queued-checks.ts";
 import { ModelJobRunner } from "../../../../src/apps/cli/jobs/run-model-job.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { fairRefinements } from "../../../../src/checker/driver/abstract-fairness.ts";
 import { SearchAudit } from "../../../../src/checker/driver/audit/search-audit.ts";
-import { Auditor } from "../../../../src/checker/driver/auditor.ts";
-import { atomsOf, labelsOf, recordingOf } from "../../../../src/checker/driver/graph.ts";
+import { fairRefinements } from "../../../../src/checker/driver/fairness/abstract-fairness.ts";
 import { checkJob, DisagreementError, defaultRequest, selectJobs } from "../../../../src/checker/driver/index.ts";
+import { Auditor } from "../../../../src/checker/driver/search/auditor.ts";
+import { atomsOf, labelsOf, recordingOf } from "../../../../src/checker/driver/search/graph.ts";
 import {
   type Assembly,
   assemble,

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { checkSafety } from "../../../../src/checker/driver/safety.ts";
+import { checkSafety } from "../../../../src/checker/driver/search/safety.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { checkResult as check } from "../../../check-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";

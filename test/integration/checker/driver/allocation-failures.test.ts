@@ -2,8 +2,8 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import { type Verdict, verdictKind } from "../../../../src/checker/counterexample/index.ts";
-import { checkModel } from "../../../../src/checker/driver/check-model.ts";
-import type { SearchRequest } from "../../../../src/checker/driver/request.ts";
+import type { SearchRequest } from "../../../../src/checker/driver/request/request.ts";
+import { checkModel } from "../../../../src/checker/driver/search/check-model.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { Frontier } from "../../../../src/checker/search/compiled/frontier.ts";
 import { MemoryBudget } from "../../../../src/checker/search/compiled/memory-budget.ts";

@@ -1,8 +1,8 @@
 /** The audit raises no false alarm on generated models, with any reduction. */
 import { expect, it } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { checkModel } from "../../../../src/checker/driver/check-model.ts";
-import { needsGraph } from "../../../../src/checker/driver/needs-graph.ts";
+import { needsGraph } from "../../../../src/checker/driver/plan/needs-graph.ts";
+import { checkModel } from "../../../../src/checker/driver/search/check-model.ts";
 import { limitsOf } from "../../../../src/checker/engine/index.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { symmetryOf } from "../../../../src/language/ir/index.ts";

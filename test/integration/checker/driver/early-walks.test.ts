@@ -10,7 +10,7 @@ import { jobOf } from "../../../../src/api/model-file.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import { checkJob, defaultRequest } from "../../../../src/checker/driver/index.ts";
-import { earlyWalks } from "../../../../src/checker/driver/walks-at-limit.ts";
+import { earlyWalks } from "../../../../src/checker/driver/job/walks-at-limit.ts";
 import { checkResult as check } from "../../../check-result.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";

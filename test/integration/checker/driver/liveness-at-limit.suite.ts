@@ -5,8 +5,8 @@
 import { expect, it } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import type { Finding } from "../../../../src/checker/counterexample/index.ts";
-import type { GraphPart } from "../../../../src/checker/driver/graph.ts";
-import { searchPart } from "../../../../src/checker/driver/partial-liveness.ts";
+import type { GraphPart } from "../../../../src/checker/driver/search/graph.ts";
+import { searchPart } from "../../../../src/checker/driver/search/partial-liveness.ts";
 import { stepClasses, symmetryOf } from "../../../../src/language/ir/index.ts";
 import { compareGenerated, NothingCompared } from "../../../comparisons.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";

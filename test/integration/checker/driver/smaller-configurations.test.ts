@@ -5,7 +5,7 @@ import { libraryEnvironment } from "../../../../src/api/environment.ts";
 import { jobOf } from "../../../../src/api/model-file.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import { type CheckerEnvironment, checkJob, defaultRequest, type Job } from "../../../../src/checker/driver/index.ts";
-import { SmallerConfigurations } from "../../../../src/checker/driver/smaller-configurations.ts";
+import { SmallerConfigurations } from "../../../../src/checker/driver/walks/smaller-configurations.ts";
 import { checkResult as check } from "../../../check-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";

@@ -1,9 +1,9 @@
 /** Stops the phases that follow a search. The clock counts the interpreter's expansions, so nothing depends on timing. */
 import { expect, it } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { checkModel } from "../../../../src/checker/driver/check-model.ts";
-import type { CheckerEnvironment } from "../../../../src/checker/driver/environment.ts";
-import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
+import type { CheckerEnvironment } from "../../../../src/checker/driver/request/environment.ts";
+import { checkModel } from "../../../../src/checker/driver/search/check-model.ts";
+import { simulateModel } from "../../../../src/checker/driver/walks/simulate.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { usualRequest } from "../../../unit/checker/search/liveness/check.ts";

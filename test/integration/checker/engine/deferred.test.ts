@@ -1,6 +1,6 @@
 /** Tests the deferred hashing of short states against the exact search, which calls `emit` for each successor. */
 import { expect, it } from "vitest";
-import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
+import { toPlain } from "../../../../src/checker/driver/search/plain-states.ts";
 import { compile } from "../../../../src/checker/engine/compile.ts";
 import { assemble, withSufficientCapacity } from "../../../../src/checker/engine/index.ts";
 import { asSearchable, createMachine } from "../../../../src/checker/interpreter/index.ts";

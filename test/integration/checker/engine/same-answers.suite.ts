@@ -6,7 +6,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { compileAndSearch } from "../../../../src/checker/driver/compiled.ts";
+import { compileAndSearch } from "../../../../src/checker/driver/search/compiled.ts";
 import { asSearchable, createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
 import { search } from "../../../../src/checker/search/index.ts";
 import type { Model } from "../../../../src/language/ir/index.ts";

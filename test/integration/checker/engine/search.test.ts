@@ -3,7 +3,7 @@
  * Statistics, verdicts and traces must be identical, also with other fingerprint seeds and in exact mode.
  */
 import { expect, it } from "vitest";
-import { compileAndSearch } from "../../../../src/checker/driver/compiled.ts";
+import { compileAndSearch } from "../../../../src/checker/driver/search/compiled.ts";
 import { asSearchable, createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
 import { search } from "../../../../src/checker/search/index.ts";
 import type { Found } from "../../../fuzz/soundness/examine.ts";

@@ -1,8 +1,8 @@
 /** Compares the compiled loop of guided walks with a plain reference: the same states, views and failures. */
 import { expect, it } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
-import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
+import { toPlain } from "../../../../src/checker/driver/search/plain-states.ts";
+import { simulateModel } from "../../../../src/checker/driver/walks/simulate.ts";
 import { assembleProbe, withCapacityForWalks } from "../../../../src/checker/engine/index.ts";
 import { createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
 import { createGenerator, createTaskHandler, type WalkReport } from "../../../../src/checker/search/index.ts";

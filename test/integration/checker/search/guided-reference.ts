@@ -1,5 +1,5 @@
 /** A plain reference for the loop of guided walks: it uses the interpreter, and computes each view from scratch. */
-import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
+import { toPlain } from "../../../../src/checker/driver/search/plain-states.ts";
 import type { Layout } from "../../../../src/checker/engine/index.ts";
 import { viewLayoutOf } from "../../../../src/checker/engine/layout/views.ts";
 import { asSearchable, type Machine, type State, type Step } from "../../../../src/checker/interpreter/index.ts";

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
-import { type CompiledRequest, compileAndSearch } from "../../../../src/checker/driver/compiled.ts";
+import { type CompiledRequest, compileAndSearch } from "../../../../src/checker/driver/search/compiled.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { Explorer } from "../../../../src/checker/search/compiled/explorer.ts";
 import { createGenerator } from "../../../../src/checker/search/index.ts";

@@ -1,6 +1,6 @@
 /** Tests how the in-memory search shares its work with helpers, which run on the test's thread. */
 import { expect, it, vi } from "vitest";
-import type { CompiledRequest } from "../../../../src/checker/driver/compiled.ts";
+import type { CompiledRequest } from "../../../../src/checker/driver/search/compiled.ts";
 import {
   entriesAddress,
   maxListedCandidates,

@@ -6,9 +6,9 @@
 import { describe, expect, test } from "vitest";
 import { positionAt, spanText } from "../../../../src/base/source/index.ts";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { measureCoverage } from "../../../../src/checker/driver/coverage.ts";
-import { profile } from "../../../../src/checker/driver/profile.ts";
-import { checkSafety } from "../../../../src/checker/driver/safety.ts";
+import { measureCoverage } from "../../../../src/checker/driver/after-search/coverage.ts";
+import { profile } from "../../../../src/checker/driver/after-search/profile.ts";
+import { checkSafety } from "../../../../src/checker/driver/search/safety.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { DistinctValues } from "../../../../src/checker/search/profile/distinct-values.ts";
 import { lcovText } from "../../../../src/output/report/index.ts";

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
 import { encodeTrace, modelToReplay, replay, runScenario } from "../../../../src/checker/counterexample/index.ts";
-import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
-import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
+import { toPlain } from "../../../../src/checker/driver/search/plain-states.ts";
+import { simulateModel } from "../../../../src/checker/driver/walks/simulate.ts";
 import { assembleProbe, layOut, openProbe } from "../../../../src/checker/engine/index.ts";
 import { createMachine, type State, type Step } from "../../../../src/checker/interpreter/index.ts";
 import { randomsOf } from "../../../../src/checker/search/walks/randoms.ts";

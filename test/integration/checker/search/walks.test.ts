@@ -4,8 +4,8 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { lastState, minimize, type Traced } from "../../../../src/checker/counterexample/index.ts";
-import { findingOf } from "../../../../src/checker/driver/findings.ts";
-import { toPlain } from "../../../../src/checker/driver/plain-states.ts";
+import { findingOf } from "../../../../src/checker/driver/search/findings.ts";
+import { toPlain } from "../../../../src/checker/driver/search/plain-states.ts";
 import { assembleProbe, withSufficientCapacity } from "../../../../src/checker/engine/index.ts";
 import {
   asSearchable,

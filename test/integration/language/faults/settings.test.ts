@@ -1,6 +1,6 @@
 /** Tests that every setting of a fault and every clause of a network has an effect or a diagnostic. */
 import { describe, expect, it } from "vitest";
-import { hasUnhashedCorrection } from "../../../../src/checker/driver/corrected-constructs.ts";
+import { hasUnhashedCorrection } from "../../../../src/checker/driver/resume/corrected-constructs.ts";
 import {
   type FaultKind,
   type FaultSetting,

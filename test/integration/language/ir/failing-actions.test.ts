@@ -1,6 +1,6 @@
 /** A failure under `enabled` or `urgent` is a model error, unless another branch completes. */
 import { describe, expect, it } from "vitest";
-import { triesOnlySearchedSteps } from "../../../../src/checker/driver/corrected-constructs.ts";
+import { triesOnlySearchedSteps } from "../../../../src/checker/driver/resume/corrected-constructs.ts";
 import { check } from "../../../unit/checker/search/liveness/check.ts";
 import { modelOf } from "../../../unit/language/ir/program.ts";
 

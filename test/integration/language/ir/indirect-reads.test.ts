@@ -1,6 +1,6 @@
 /** Tests initial values and guards that read the state indirectly: through `enabled`, `sent` or `byzantine.who`. */
 import { describe, expect, it } from "vitest";
-import { hasUnhashedCorrection } from "../../../../src/checker/driver/corrected-constructs.ts";
+import { hasUnhashedCorrection } from "../../../../src/checker/driver/resume/corrected-constructs.ts";
 import { check, summary } from "../../../unit/checker/search/liveness/check.ts";
 import { diagnose, modelOf } from "../../../unit/language/ir/program.ts";
 

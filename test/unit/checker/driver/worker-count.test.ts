@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { threadsWithin } from "../../../../src/checker/driver/worker-count.ts";
+import { threadsWithin } from "../../../../src/checker/driver/request/worker-count.ts";
 
 const mebibyte = 2 ** 20;
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { checkSafety } from "../../../../src/checker/driver/safety.ts";
+import { checkSafety } from "../../../../src/checker/driver/search/safety.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { machineOf, verdict } from "../interpreter/spec.ts";

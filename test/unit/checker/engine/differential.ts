@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { spanText } from "../../../../src/base/source/index.ts";
-import { firstDifference, fromPlain, toPlain } from "../../../../src/checker/driver/plain-states.ts";
+import { firstDifference, fromPlain, toPlain } from "../../../../src/checker/driver/search/plain-states.ts";
 import { compile } from "../../../../src/checker/engine/compile.ts";
 import { type Layout, layOut } from "../../../../src/checker/engine/layout/layout.ts";
 import { ModuleBuilder } from "../../../../src/checker/engine/wasm/module.ts";

@@ -5,7 +5,7 @@
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { Supervisor } from "../../../../src/base/support/index.ts";
-import { checkModel } from "../../../../src/checker/driver/check-model.ts";
+import { checkModel } from "../../../../src/checker/driver/search/check-model.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import type { StartWorker } from "../../../../src/checker/search/index.ts";
 import { type Dice, rolled } from "../../../fuzz/soundness/dice.ts";

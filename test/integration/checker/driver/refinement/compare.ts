@@ -2,7 +2,7 @@
  * Runs a refinement check with the interpreter or with the compiled engine (one worker or two) and summarizes the
  * result.
  */
-import { compileAndSearch } from "../../../../../src/checker/driver/compiled.ts";
+import { compileAndSearch } from "../../../../../src/checker/driver/search/compiled.ts";
 import { asSearchable, createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { type StartWorker, search } from "../../../../../src/checker/search/index.ts";
 import type { Found as Searched } from "../../../../fuzz/soundness/examine.ts";

@@ -3,7 +3,7 @@
  * models and on random ones. Intended warnings are listed with their reasons.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { compileAndSearch } from "../../../../../src/checker/driver/compiled.ts";
+import { compileAndSearch } from "../../../../../src/checker/driver/search/compiled.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import type { Model } from "../../../../../src/language/ir/index.ts";
 import { compareGenerated, NothingCompared } from "../../../../comparisons.ts";

@@ -1,6 +1,6 @@
 /** Compares the disk-backed search with the search in memory, on bundled and random models. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type CompiledRequest, compileAndSearch } from "../../../../../src/checker/driver/compiled.ts";
+import { type CompiledRequest, compileAndSearch } from "../../../../../src/checker/driver/search/compiled.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { type Model, symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { modelOf } from "../../../../e2e/models/model.ts";

@@ -5,10 +5,10 @@
 // @module-tag slow
 import { describe, expect, it } from "vitest";
 import { Supervisor } from "../../../../../src/base/support/index.ts";
-import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
-import type { CheckerEnvironment } from "../../../../../src/checker/driver/environment.ts";
-import { toPlain } from "../../../../../src/checker/driver/plain-states.ts";
-import type { SearchRequest } from "../../../../../src/checker/driver/request.ts";
+import type { CheckerEnvironment } from "../../../../../src/checker/driver/request/environment.ts";
+import type { SearchRequest } from "../../../../../src/checker/driver/request/request.ts";
+import { checkModel } from "../../../../../src/checker/driver/search/check-model.ts";
+import { toPlain } from "../../../../../src/checker/driver/search/plain-states.ts";
 import { assemble, layOut } from "../../../../../src/checker/engine/index.ts";
 import { asSearchable, createMachine, type State } from "../../../../../src/checker/interpreter/index.ts";
 import { searchOnDisk } from "../../../../../src/checker/search/index.ts";

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { Supervisor } from "../../../../../src/base/support/index.ts";
-import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
-import type { CheckerEnvironment } from "../../../../../src/checker/driver/environment.ts";
+import type { CheckerEnvironment } from "../../../../../src/checker/driver/request/environment.ts";
+import { checkModel } from "../../../../../src/checker/driver/search/check-model.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { createTaskHandler, type StartWorker } from "../../../../../src/checker/search/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";

@@ -3,8 +3,8 @@
 import { positionAt } from "../../../../../src/base/source/index.ts";
 import { Supervisor } from "../../../../../src/base/support/index.ts";
 import { type Verdict, vacuityOf } from "../../../../../src/checker/counterexample/index.ts";
-import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
-import type { SearchRequest } from "../../../../../src/checker/driver/request.ts";
+import type { SearchRequest } from "../../../../../src/checker/driver/request/request.ts";
+import { checkModel } from "../../../../../src/checker/driver/search/check-model.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import type { Model } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";

@@ -2,7 +2,7 @@
  * Checks that temporal properties get the same verdicts, for the same reasons, with and without symmetry reduction.
  * Lassos need no check here, because the checker validates them with the interpreter and throws if one is invalid.
  */
-import type { SymmetryPlan } from "../../../../../src/checker/driver/request.ts";
+import type { SymmetryPlan } from "../../../../../src/checker/driver/request/request.ts";
 import { type Model, symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../../../comparisons.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";

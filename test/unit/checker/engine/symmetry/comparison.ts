@@ -2,8 +2,8 @@
  * Searches a model with and without symmetry reduction. The verdicts must match, the number of representatives must
  * equal the number of orbits, and every counterexample must be a behaviour of the model.
  */
-import { compileAndSearch } from "../../../../../src/checker/driver/compiled.ts";
-import { toPlain } from "../../../../../src/checker/driver/plain-states.ts";
+import { compileAndSearch } from "../../../../../src/checker/driver/search/compiled.ts";
+import { toPlain } from "../../../../../src/checker/driver/search/plain-states.ts";
 import { layOut, limitsOf, type PlainState } from "../../../../../src/checker/engine/index.ts";
 import {
   asSearchable,

@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { Supervisor } from "../../../../../src/base/support/index.ts";
 import type { JobResult } from "../../../../../src/checker/driver/index.ts";
-import { checkLiveness } from "../../../../../src/checker/driver/liveness.ts";
-import { checkSafety } from "../../../../../src/checker/driver/safety.ts";
+import { checkLiveness } from "../../../../../src/checker/driver/search/liveness.ts";
+import { checkSafety } from "../../../../../src/checker/driver/search/safety.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { stepClasses } from "../../../../../src/language/ir/index.ts";
 import { memoryAdvice } from "../../../../../src/output/report/index.ts";

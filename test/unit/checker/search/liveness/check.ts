@@ -2,8 +2,8 @@
 
 import { Supervisor } from "../../../../../src/base/support/index.ts";
 import type { Finding, Verdict } from "../../../../../src/checker/counterexample/index.ts";
-import { checkModel } from "../../../../../src/checker/driver/check-model.ts";
-import type { SearchRequest } from "../../../../../src/checker/driver/request.ts";
+import type { SearchRequest } from "../../../../../src/checker/driver/request/request.ts";
+import { checkModel } from "../../../../../src/checker/driver/search/check-model.ts";
 import { createMachine, type Machine } from "../../../../../src/checker/interpreter/index.ts";
 import type { Model } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
