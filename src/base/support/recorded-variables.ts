@@ -35,7 +35,7 @@ export function startRecording(listener?: (added: Variables) => void): () => voi
 export function recordVariables(variables: Variables): void {
   if (listeners.size === 0) return;
   const entries: [string, string][] = [];
-  // An object that replaces `process.env` may inherit some of its variables.
+  // An object that replaces the environment may inherit some of its variables.
   for (const name in variables) {
     const [value, values] = [variables[name], cached(valuesByName, name, () => new Set<string>())];
     if (typeof value === "string" && values.size < values.add(value).size) entries.push([name, value]);
