@@ -39,11 +39,12 @@ export function runNode(cwd: string, args: readonly string[], variables: Record<
 
 export async function expectAsRecorded(project: Project, fixture: string, command: Command): Promise<void> {
   const { line, fields, values } = command;
-  const { flags, exit = command.exit } = upgrades[`${fixture}: ${line}`] ?? {};
+  const { flags, says, exit = command.exit } = upgrades[`${fixture}: ${line}`] ?? {};
   const cwd = join(project.folderOf(fixture), command.folder ?? "");
   const { args } = wordsOf(flags ? `lockstep ${line} ${flags}` : `lockstep ${line}`);
   const { code, text, output } = args[0] === "node" ? runNode(cwd, args.slice(1)) : await project.run(cwd, args);
   expect(code, text).toBe(exit);
+  if (says) expect(text).toContain(says);
   if (!fields && !values) return;
   const report = JSON.parse(output);
   const today = new Set(fieldsOf(report));

@@ -48,7 +48,7 @@ describe("a variant whose `use` names a release", () => {
   });
 
   it("replays its trace", async () => {
-    const text = expect.stringContaining("`pn-counter.spec` from release 0.3.0");
+    const text = expect.stringMatching(/`pn-counter.spec` from release 0.3.0.*is still a counterexample/s);
     expect(await run("--replay", `${folder}/pinned.itf.json`)).toMatchObject({ code: 0, text });
   });
 });
@@ -75,7 +75,9 @@ describe("a bundled model that was removed", () => {
   });
 
   it("replays its trace", async () => {
-    const text = expect.stringContaining("from release 0.7.0");
+    const text = expect.stringMatching(
+      /from release 0.7.0.*is still a witness.*not checked: deadlock, EveryoneCommits, BackupC/s,
+    );
     expect(await run("--replay", `${folder}/removed.itf.json`)).toMatchObject({ code: 0, text });
   });
 });
@@ -90,7 +92,10 @@ it("replays a trace of version 3, and computes the digest that it has", async ()
     `${fixtures}/e171ace1c/counterexamples/counter.itf.json`,
     `${fixtures}/e171ace1c/counterexamples/counter.spec`,
   ];
-  expect(await run("--replay", trace)).toMatchObject({ code: 0 });
+  expect(await run("--replay", trace)).toMatchObject({
+    code: 12,
+    text: expect.stringContaining("still a counterexample"),
+  });
   const { digest } = JSON.parse(readFileSync(trace, "utf8"))["#meta"];
   expect(digestOfSources([{ path, text: readFileSync(path, "utf8") }])).toBe(digest);
 });

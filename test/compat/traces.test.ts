@@ -11,12 +11,17 @@ const project = useProject();
 const tracesIn = (fixture: string): readonly string[] =>
   readdirSync(`${fixtures}/${fixture}`).filter((name) => name.endsWith(".itf.json"));
 
+/** The saved violation or claim decides. The exit code is 0 for a witness, and for a violation that is expected. */
+function expectReproduced({ code, output }: { readonly code: number; readonly output: string }): void {
+  const { replay } = JSON.parse(output);
+  expect([replay.verdict, replay.otherViolation]).toEqual(["confirmed", undefined]);
+  expect([0, 11, 12, 13, 14, 75]).toContain(code);
+}
+
 describe.each(releasesWith("counterexamples"))("the traces of %s", (release) => {
   it.each(tracesIn(`${release}/counterexamples`))("%s replays", async (name) => {
     const path = `${fixtures}/${release}/counterexamples/${name}`;
-    const { code, text } = await createSession().run(["--replay", path, "--json"]);
-    expect(text).toContain('"verdict": "confirmed"');
-    expect(code).toBe(0);
+    expectReproduced(await createSession().run(["--replay", path, "--json"]));
   });
 });
 
@@ -24,9 +29,7 @@ describe.each(releasesWith("bundled-traces"))("the traces of bundled models and 
   for (const name of tracesIn(`${release}/bundled-traces`))
     it(`${name} replays`, slowIf(!name.startsWith("raft.")), async () => {
       const folder = project.folderOf(`${release}/bundled-traces`);
-      const { code, text } = await project.run(folder, ["--replay", name, "--json"]);
-      expect(text).toContain('"verdict": "confirmed"');
-      expect(code).toBe(0);
+      expectReproduced(await project.run(folder, ["--replay", name, "--json"]));
     });
 });
 

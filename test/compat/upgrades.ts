@@ -1,4 +1,4 @@
-/** The upgrade steps that stored logs need: the declarations that an earlier release guessed or did without. */
+/** The upgrade steps of recorded commands. Most are declarations for logs, which an earlier release guessed or did without. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -11,10 +11,14 @@ interface Upgrade {
   readonly flags?: string;
   /** Today's exit code, if no flags restore the recorded one. */
   readonly exit?: number;
+  /** What the output must contain, if the exit code does not show the recorded result. */
+  readonly says?: string;
 }
 
 /** By fixture and recorded line. */
 export const upgrades: Readonly<Record<string, Upgrade>> = {
+  "e171ace1c/commands: --replay low.itf.json --json": { exit: 12, says: '"verdict": "confirmed"' },
+  "e171ace1c/commands: --replay low.itf.json --as-run": { exit: 12, says: "run replayed" },
   [`0f38c42/logs: conform ${models}/raft.spec raft.jsonl`]: { flags: raft },
   [`7ab3765/logs: conform ${models}/raft.spec raft-duplication.jsonl`]: {
     flags: `${raft} --fault duplication.total=1`,

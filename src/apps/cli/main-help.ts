@@ -69,8 +69,8 @@ const examplesHelp = (command: string): string =>
   ["Examples:", ...examples.map(([purpose, args]) => `  # ${purpose}\n  ${command} ${args}`)].join("\n");
 
 const exitCodesHelp = `Exit codes:
-    0  all properties hold, or a replayed counterexample still reproduces
-    1  an expectation was not met, a scenario failed, a replayed trace is stale,
+    0  all properties hold
+    1  an expectation was not met, a scenario failed,
        or \`fmt --check\` found an unformatted file
     3  inconclusive: a requested check is undecided
    10  an assumption is false

@@ -1,6 +1,6 @@
 /** Converts the results of a command to the fields of a tool answer. */
 
-import { explainFinding, type Finding, fullNetworkHint, fullNetworkOf } from "../../checker/counterexample/index.ts";
+import { type Finding, fullNetworkHint, fullNetworkOf } from "../../checker/counterexample/index.ts";
 import type { ReplayedJob } from "../../checker/driver/index.ts";
 import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { SystemOutcome } from "../../conformance/system/index.ts";
@@ -45,8 +45,6 @@ import { suspectsOf } from "./repair/index.ts";
 export type AnswerPart = Partial<ToolAnswer> & {
   /** Whether `next` asks for more work, although the check passes. */
   readonly needsReview?: boolean;
-  /** Whether `verdict` replaces the one that the exit code stands for. */
-  readonly isOfWholeCall?: boolean;
 };
 
 const adviceFor = {
@@ -99,25 +97,38 @@ const expectedViolation: AnswerPart = {
   next: "The file expects a violation, and it was found, so the model does not hold there. Report that, with the bounds and notes in `report`.",
 };
 
-/** The verdict is about the model. The exit code of the command is about the trace, and would make a bug a pass. */
-function partOfReplay({ job, machine, result, other, answer }: ReplayedJob): AnswerPart {
-  const finding =
-    result.kind === "confirmed" && !explainFinding(result.finding, machine).isWitness ? result.finding : other?.finding;
-  const verdict = !finding
-    ? "inconclusive"
-    : finding.kind === "deadlock" || finding.kind === "error"
-      ? finding.kind
-      : "violated";
+const afterReplay = "A replay tries only the saved steps. Call `check` without `replay` to rule out other violations.";
+
+function partOfReplay({ job, origin, result, outcome, answer }: ReplayedJob): AnswerPart {
   const span = result.kind === "impossible" ? result.span : undefined;
-  return {
+  const part = (verdict: ToolAnswer["verdict"], next: string): AnswerPart => ({
     verdict,
-    isOfWholeCall: true,
     results: [{ name: job.name, verdict, why: answer }],
     places: span ? [answerLocation({ role: "stops the trace", span })] : [],
-    next: finding
-      ? adviceOn(finding, job.model)
-      : "A replay tries only the saved steps. Call `check` without `replay` to rule out other violations.",
-  };
+    next,
+  });
+  switch (outcome.kind) {
+    case "violated": {
+      const { finding } = outcome;
+      const isError = finding.kind === "error" && finding.failure.kind !== "assertion";
+      return part(
+        finding.kind === "deadlock" ? "deadlock" : isError ? "error" : "violated",
+        adviceOn(finding, job.model),
+      );
+    }
+    case "missed":
+      return part(
+        "unexpected",
+        "The trace no longer shows what the file expects. If that is a fix, change the `expect` clause.",
+      );
+    case "undecided":
+      return part("inconclusive", "The replay decides nothing (see `report`). Call `check` without `replay`.");
+    case "passed": {
+      const isExpected = result.kind === "confirmed" && origin.kind !== "witness";
+      const results = [{ name: job.name, verdict: "violated", asExpected: true, why: answer }];
+      return { ...part("holds", afterReplay), needsReview: true, ...(isExpected && { ...expectedViolation, results }) };
+    }
+  }
 }
 
 function adviceOn(finding: Finding, model: Model): string {

@@ -105,8 +105,7 @@ async function runCommand({ args, seconds, errors }: ToolCall, main: Main, host:
     const part = answerPartOf(event);
     if (event.kind === "conclusion")
       codes.push(...event.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
-    const isProblem =
-      (part.isOfWholeCall || mayBeFailure(part)) && (part.next || part.places?.length || part.diagnostics?.length);
+    const isProblem = mayBeFailure(part) && (part.next || part.places?.length || part.diagnostics?.length);
     if (!failure && isProblem) {
       failure = event;
       parts.unshift(part);
@@ -119,8 +118,7 @@ async function runCommand({ args, seconds, errors }: ToolCall, main: Main, host:
   );
   // Random runs exit with 0 if they pass, although they prove nothing.
   const isSample = code === exitCodes.holds && parts.some((part) => part.verdict === "inconclusive");
-  const stated = parts.find((part) => part.isOfWholeCall)?.verdict;
-  const verdict = stated ?? (isSample ? "inconclusive" : (verdicts[code] ?? "violated"));
+  const verdict = isSample ? "inconclusive" : (verdicts[code] ?? "violated");
   const first = parts.find((part) => part.verdict === verdict) ?? parts.find(mayBeFailure);
   const text = written.output + (verdict === "failed" ? written.errors : "");
   // Remove underlines, which would be misaligned once the padding is collapsed.

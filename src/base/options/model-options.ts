@@ -200,7 +200,7 @@ export const check = {
     replay: {
       flag: "--replay <file>",
       reads: true,
-      help: "replay a saved counterexample; exit 0 if it still reproduces, 1 if it is stale (pass the model's path if it has moved)",
+      help: "run only the steps of a saved counterexample; it fails until the model is fixed, unless its configuration expects the violation (pass the model's path if it has moved)",
       mcpHelp: "a trace that `--trace-out` saved: follow its steps on the model, without a search",
       again: true,
     },

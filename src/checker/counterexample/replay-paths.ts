@@ -9,6 +9,7 @@ import { cached, distinct } from "../../base/support/index.ts";
 import { asSearchable, type Machine, type State, type Step } from "../interpreter/index.ts";
 import { lastState, type Trace } from "./behaviours/trace.ts";
 import type { ItfDocument } from "./itf/document.ts";
+import { doubtAboutObstacle, missingActionIn } from "./replay-obstacles.ts";
 import {
   decodeState,
   forgeriesFrom,
@@ -46,7 +47,7 @@ export type Followed = Departures &
         readonly reason: string;
         /** The false guard, or the statement that fails. */
         readonly span?: Span;
-        /** Why some ways to take the steps were not tried. It is among the notes too. */
+        /** Why the violation may still be there: some ways to take the steps were not tried, or the obstacle is no fix. */
         readonly doubt?: string;
       }
   );
@@ -82,9 +83,7 @@ export function followActions(document: ItfDocument, machine: Machine, judge: Ju
       ? { ...asSaved, reason: `with other messages, ${any.reason}`, isUndecided: true }
       : asSaved;
   if (any.kind === "stopped" && any.step <= asSaved.step)
-    return any.doubt && !asSaved.doubt
-      ? { ...asSaved, notes: [...asSaved.notes, `with other messages, ${any.doubt}`] }
-      : asSaved;
+    return any.doubt && !asSaved.doubt ? { ...asSaved, doubt: `with other messages, ${any.doubt}` } : asSaved;
   return { ...any, notes: [...any.notes, `with the saved messages, ${asSaved.reason}`] };
 }
 
@@ -110,7 +109,14 @@ function follow(
   const steps = savedSteps(document);
   const keyOf = ({ trace }: Path): string => machine.key(lastState(trace));
   let paths = startsOf(document, machine);
-  if (paths.length === 0) return { kind: "stopped", step: 0, reason: "the model has no initial state", notes: [] };
+  if (paths.length === 0)
+    return {
+      kind: "stopped",
+      step: 0,
+      reason: "the model has no initial state",
+      notes: [],
+      doubt: "no step was tried",
+    };
   /** What keeps the paths from being all that there are. */
   let doubt: string | undefined;
   let absence: Absence = { reason: "" };
@@ -187,7 +193,12 @@ function follow(
       if (closed && !cut && !failing) return ended(...closed);
       const shown = failing ?? cut ?? stuck.find(({ matching }) => matching.refusal) ?? stuck[0]!;
       const stopped = stoppedAt(shown, saved, taken + 1, name, machine);
-      return doubt ? { ...stopped, doubt, notes: [...stopped.notes, doubt] } : stopped;
+      doubt ??= missingActionIn(steps, machine);
+      if (failing) doubt ??= "a step that fails is no fix";
+      if (cut) doubt ??= "the violation may lie beyond a bound or constraint";
+      for (const { path, matching } of distinct(stuck, ({ path }) => keyOf(path)))
+        doubt ??= doubtAboutObstacle(machine, lastState(path.trace), saved, matching);
+      return doubt ? { ...stopped, doubt } : stopped;
     }
     if (cut) doubt ??= `a bound or constraint cuts some of the ways to take step ${taken + 1}`;
     paths = attempts.flatMap(({ path, successors }) =>

@@ -180,7 +180,7 @@ function canonical(json: Json): string {
 /** A state of the document, with the step that led to it. */
 export type SavedState = ItfDocument["states"][number];
 
-const choicesOf = (saved: SavedState): SavedState => (saved["mbt::nondetPicks"] ?? {}) as SavedState;
+export const choicesOf = (saved: SavedState): SavedState => (saved["mbt::nondetPicks"] ?? {}) as SavedState;
 
 const hasActionOf = ({ "mbt::actionTaken": action }: SavedState, label: Pick<Label, "action">): boolean =>
   typeof action !== "string" || actionName(label) === action;
@@ -240,7 +240,7 @@ export interface MatchingSteps extends Pick<Expansion, "steps" | "failures"> {
   readonly refusal?: { readonly reason: string; readonly span: Span; readonly values: readonly string[] };
 }
 
-const actionsOf = ({ model }: Machine, saved: SavedState): Model["actions"] =>
+export const actionsOf = ({ model }: Machine, saved: SavedState): Model["actions"] =>
   model.actions.filter((action) => hasActionOf(saved, { action }));
 
 /** A message with other fields matches with `hasAnyFields`, or if the saved one is not in flight. */

@@ -41,11 +41,11 @@ export function savedViolation(document: ItfDocument, { kind, property }: TraceO
   return violationOf(property ?? "", kind === "witness", machine);
 }
 
-/** Looks for a violation of any property of the model. */
-export function anyViolation(machine: Machine, checksDeadlock: boolean): Judge {
+/** Looks for a model error, or a violation of a property that `counts`. That of a deadlock is named `deadlock`. */
+export function anyViolation(machine: Machine, counts: (property: string) => boolean): Judge {
   const { properties, behaviours } = machine.model;
   const judges = [...properties, ...behaviours.properties]
-    .filter(({ kind }) => kind !== "reachable" && kind !== "possible")
+    .filter(({ kind, name }) => kind !== "reachable" && kind !== "possible" && counts(name))
     .map(({ name }) => violationOf(name, false, machine));
   // A search evaluates a claim only until it is met.
   const error: Judge = (trace) => {
@@ -53,7 +53,7 @@ export function anyViolation(machine: Machine, checksDeadlock: boolean): Judge {
     return found ? { kind: "error", failure: found.failure, trace } : nothing;
   };
   const deadlock: Judge = (trace, isEnd) =>
-    checksDeadlock && isEnd && trace.loop === undefined ? deadlockAfter(trace, machine) : nothing;
+    counts("deadlock") && isEnd && trace.loop === undefined ? deadlockAfter(trace, machine) : nothing;
   return (trace, isEnd) => {
     const results = [error, ...judges, deadlock].map((judge) => judge(trace, isEnd));
     return results.find(isFinding) ?? results.find((one) => !isFinding(one) && one.isUndecided) ?? nothing;

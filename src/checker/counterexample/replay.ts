@@ -31,6 +31,8 @@ export type Replay = Departures &
         readonly reason: string;
         /** The false guard, or the statement that fails. */
         readonly span?: Span;
+        /** Why the violation may still be there. */
+        readonly doubt?: string;
       }
     /** All steps can be taken, and do not lead to the saved violation. */
     | ({ readonly kind: "possible"; readonly trace: Trace } & Absence)
@@ -57,21 +59,22 @@ export function replay(document: ItfDocument, origin: TraceOrigin, machine: Mach
 }
 
 /**
- * Returns the first violation of any property on the saved steps, as far as they are possible. Without one, it says
- * whether something is undecided.
+ * Returns the first violation on the saved steps, as far as they are possible. Without one, it says whether something is
+ * undecided. `counts` selects the properties, and `deadlock`.
  */
 export function violationOnSteps(
   document: ItfDocument,
   machine: Machine,
-  checksDeadlock: boolean,
+  counts: (property: string) => boolean,
 ): (Departures & { readonly finding: Finding }) | Absence | undefined {
   const readsHistory = machine.model.behaviours.properties.length > 0;
-  const followed = followActions(document, machine, anyViolation(machine, checksDeadlock), {
+  const followed = followActions(document, machine, anyViolation(machine, counts), {
     readsHistory,
     findsErrors: true,
   });
   if (followed.kind === "found") return followed;
-  return followed.kind === "ended" && followed.isUndecided ? { reason: followed.reason, isUndecided: true } : undefined;
+  const reason = followed.kind === "stopped" ? followed.doubt : followed.isUndecided && followed.reason;
+  return reason ? { reason, isUndecided: true } : undefined;
 }
 
 /** Yields the trace with the saved states, and then its migrations from earlier releases. */

@@ -23,7 +23,7 @@ invariant Low: n < 400`,
   });
   expect(node(cwd, [program, "m.spec", "-q", "-w", "1", "--trace-out", "t.itf.json"]).status).toBe(12);
   expect(statSync(join(cwd, "t.itf.json")).size).toBeGreaterThan(32 * 2 ** 20);
-  expect(node(cwd, [program, "--replay", "t.itf.json", "-q"])).toMatchObject({ status: 0, stderr: "" });
+  expect(node(cwd, [program, "--replay", "t.itf.json", "-q"])).toMatchObject({ status: 12, stderr: "" });
 });
 
 it.skipIf(!existsSync("/dev/zero"))("stops reading a model that never ends", () => {

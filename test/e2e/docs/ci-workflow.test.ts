@@ -108,6 +108,7 @@ beforeAll(async () => {
   };
   for (const [name, content] of Object.entries(files)) session.write(name, content);
   expect((await session.run(wordsOf("check bad.spec --trace-out counterexamples/bug.itf.json"))).code).toBe(12);
+  session.write("bad.spec", bad.replace("when leaders < 2", "when leaders < 1"));
 });
 afterAll(() => reader.end());
 

@@ -59,7 +59,8 @@ for (const [name, [property, old, fixed]] of Object.entries(fixes))
     expect(status).toBe(1);
     const replayed = check("--replay", savedTraces(`${name}.spec`)[0]!);
     expect(replayed.stdout).toMatch(
-      /is stale: (step \d+ .* is no longer possible|all steps are possible, and violate nothing)/,
+      /is stale for .*: (step \d+ .* is no longer possible|all steps are possible, and violate nothing)/,
     );
     expect(replayed.stdout).not.toContain("another violation");
+    expect(replayed.status).toBe(1);
   });

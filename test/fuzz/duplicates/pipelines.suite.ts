@@ -74,7 +74,8 @@ async function comparePipeline(seed: number, run: number): Promise<boolean> {
   const { code, output } = await check(model, ...options, "--as-run", "--trace-out", "m.itf.json");
   expect(code, model).toBe(expected);
   if (code === 0) return false;
-  expect((await session.run(["--replay", "m.itf.json"])).code, model).toBe(0);
+  const reproduced = expect.stringContaining("still a counterexample");
+  expect(await session.run(["--replay", "m.itf.json"]), model).toMatchObject({ code, text: reproduced });
   const withRun = model + output.slice(0, output.lastIndexOf("}") + 1);
   expect((await check(withRun, "--scenario", "violatesClaim")).code, withRun).toBe(0);
   return true;

@@ -12,6 +12,7 @@ import type { Setting } from "../../../language/syntax/index.ts";
 import { type RunResult, runScenario, type ScenarioViolation, type Verdict } from "../../counterexample/index.ts";
 import { createMachine, type Failure, type Machine } from "../../interpreter/index.ts";
 import { withFindings } from "../job/walks-at-limit.ts";
+import { expectsViolationOf } from "../selection/expectation.ts";
 import { scenarioHeading } from "../selection/scenario-text.ts";
 import { checksProperty, isJob, type Job, override, selectModel } from "../selection/selection.ts";
 import { withUnusedPartsAsNotes } from "../warnings/run-warnings.ts";
@@ -60,9 +61,7 @@ export function judgeScenario(
   const result = runScenario(machine, run, { deadlock: checksProperty("deadlock", job) });
   const { configuration } = job;
   const isExpected = ({ kind, name }: ScenarioViolation): boolean =>
-    kind === "deadlock"
-      ? configuration.outcomes.some((outcome) => outcome.kind === "deadlocks")
-      : kind !== "undefined" && (expectedViolations(configuration) ?? []).includes(name);
+    kind !== "undefined" && expectsViolationOf(name, configuration);
   const violations = (result.violations ?? []).filter(({ kind }) => kind !== "error");
   // As in its search, a configuration without `checks` counts no other property once it has an expected violation.
   if (!configuration.checks && violations.some(isExpected)) return result;

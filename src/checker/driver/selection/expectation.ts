@@ -3,7 +3,7 @@
  * `expect holds, states 288, transitions 1146`.
  */
 import { unreachable } from "../../../base/support/index.ts";
-import { expectedViolations } from "../../../language/ir/index.ts";
+import { type Configuration, expectedViolations } from "../../../language/ir/index.ts";
 import type { ExpectedOutcome } from "../../../language/syntax/tree.ts";
 import { type Verdict, verdictKind } from "../../counterexample/index.ts";
 import type { Job } from "./selection.ts";
@@ -92,6 +92,12 @@ export function mayEndSearch({ configuration, isAsWritten }: Job, compares: bool
   if (!outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks")) return true;
   return !outcomes.some(isCount) && checkExpectation(outcomes, verdict).met === true;
 }
+
+/** Whether the configuration expects a violation of `property`, which is `deadlock` or the name of a property. */
+export const expectsViolationOf = (property: string, configuration: Configuration): boolean =>
+  property === "deadlock"
+    ? configuration.outcomes.some(({ kind }) => kind === "deadlocks")
+    : (expectedViolations(configuration) ?? []).includes(property);
 
 /** An `expect` clause may name an axiom without its theory. */
 export const isNamed = (name: string, text: string): boolean => name === text || name.endsWith(`.${text}`);

@@ -153,9 +153,9 @@ const verdictRules = {
   },
   stale: {
     exit: exitCodes.missed,
-    title: "A saved counterexample is out of date",
+    title: "A saved trace no longer shows what is expected",
     explanation:
-      "The model has changed: the saved steps are no longer possible, or no longer lead to the violation. Save a new counterexample with `--trace-out`, or delete the file if the bug is fixed.",
+      "The saved steps no longer lead to the violation that their configuration expects, or to the claim of a witness. If the bug is fixed, change the `expect` clause. Otherwise save a new trace with `--trace-out`.",
   },
   "rejected-trace": {
     exit: exitCodes.safety,

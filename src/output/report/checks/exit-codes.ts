@@ -5,8 +5,7 @@
 export const exitCodes = {
   holds: 0,
   /**
-   * An expectation was not met, `fmt --check` would change a file, a saved counterexample is out of date, or a scenario
-   * failed.
+   * An expectation was not met, `fmt --check` would change a file, or a scenario failed.
    */
   missed: 1,
   /** A limit was reached. */

@@ -97,14 +97,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
     ...subjectOf(result, name),
     ...(place ? { place } : {}),
     details: detailsOf([finding], result, options),
-    verdict: "violated",
-    rule: ruleOf(finding),
-    reason: explainFinding(finding, result.machine).title,
-    // An invariant is a safety property even if it was decided by the liveness check.
-    exit:
-      ruleOf(finding) === "liveness" && finding.kind !== "deadlock" && finding.property?.kind === "invariant"
-        ? exitCodes.safety
-        : undefined,
+    ...violatedBy(finding, explainFinding(finding, result.machine).title),
   });
   const results = new Map(verdict.properties.map((one) => [one.name, one]));
   const properties = [...job.model.properties, ...job.model.behaviours.properties].flatMap(
@@ -197,6 +190,13 @@ export function checkOfScenario(
     rule: unexpected === "deadlock" || unexpected === "liveness" ? unexpected : "safety",
     reason,
   };
+}
+
+export function violatedBy(finding: Finding, reason: string): CheckOutcome {
+  // An invariant is a safety property even if it was decided by the liveness check.
+  const isInvariant =
+    ruleOf(finding) === "liveness" && finding.kind !== "deadlock" && finding.property?.kind === "invariant";
+  return { verdict: "violated", rule: ruleOf(finding), reason, exit: isInvariant ? exitCodes.safety : undefined };
 }
 
 export function ruleOf(finding: Finding): CheckRule {

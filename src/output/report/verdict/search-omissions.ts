@@ -15,7 +15,7 @@ import { plural } from "../text/numbers.ts";
 import { raisedText } from "./growth-checks.ts";
 import { exclusionReasons, modelOmissions } from "./model-omissions.ts";
 
-function omissionsOfJob(job: Job): readonly Checked[] {
+export function omissionsOfJob(job: Job): readonly Checked[] {
   const suite = { suite: job.name, file: job.path };
   const { excluded } = job.model;
   return [

@@ -71,7 +71,7 @@ describe("a violation beyond a bound", () => {
     expect((await runLine(`${againOf(output)} --grow=`, { "m.spec": text })).exit).toBe(exit);
     const saved = await run(text, "--trace-out t.json");
     const replayed = await runLine("--replay t.json", { ...saved.files, "m.spec": text });
-    expect([replayed.exit, replayed.output]).toEqual([0, expect.stringContaining("still")]);
+    expect([replayed.exit, replayed.output]).toEqual([exit, expect.stringContaining("still")]);
   });
 
   it("names only the sizes that its trace needs", async () => {
@@ -196,7 +196,7 @@ invariant Few: calls <= Max`;
   ])("do not excuse %s, whose trace replays", async (_name, text) => {
     const { exit, output, files } = await run(text, "--trace-out t.json");
     expect([exit, output]).toEqual([12, expect.stringContaining("fails with Max=3")]);
-    expect((await runLine("--replay t.json", { ...files, "m.spec": text })).exit).toBe(0);
+    expect((await runLine("--replay t.json", { ...files, "m.spec": text })).exit).toBe(12);
   });
 });
 
@@ -219,7 +219,7 @@ describe("a capacity that may be part of the design", () => {
     const { files } = await run(text, "--trace-out t.json --junit r.xml");
     expect(files["r.xml"]).toMatch(/4 receiver: on Data.*--set network.capacity=2/s);
     const replayed = await runLine("--replay t.json", { ...files, "m.spec": text });
-    expect([replayed.exit, replayed.output]).toEqual([0, expect.stringContaining("still")]);
+    expect([replayed.exit, replayed.output]).toEqual([12, expect.stringContaining("still")]);
   });
 
   const lossy = (capacity: string, lag: number) => `model Lossy

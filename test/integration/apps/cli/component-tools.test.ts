@@ -68,7 +68,7 @@ it("tells the properties of components from one of the same name", async () => {
 it("saves, replays and inspects a trace, and turns it into a scenario", async () => {
   const { run, write } = project({ "v.spec": careless });
   await run("v.spec", "--set", "Y.Workers=3", "--trace-out", "t.itf.json");
-  expect(await run("--replay", "t.itf.json")).toEqual(result(0, "still a counterexample"));
+  expect(await run("--replay", "t.itf.json")).toEqual(result(12, "still a counterexample"));
   const busy = "len({ w for w in Y.Worker where w.phase = Y.Busy }) * 10 + Y.Workers";
   expect(await run("eval", "v.spec", "--trace", "t.itf.json", busy)).toEqual({ exit: 0, text: "23\n" });
   write("v.spec", careless + (await run("v.spec", "--as-run")).text);

@@ -57,5 +57,5 @@ it("names the invariant that called a failing define, also in a replay", async (
   const { files, text } = await withTrace("Positive");
   const caller = /in +invariant Positive +\(line 9\)/;
   expect(text).toMatch(caller);
-  expect(await run(files, "--replay", "t.json")).toEqual({ exit: 0, text: expect.stringMatching(caller) });
+  expect(await run(files, "--replay", "t.json")).toEqual({ exit: 75, text: expect.stringMatching(caller) });
 });

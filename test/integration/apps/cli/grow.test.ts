@@ -146,7 +146,7 @@ describe("a violation", slow, () => {
     expect(counterexample((await runLine(again!, { "m.spec": both })).output)).toBe(counterexample(output));
     expect((await run(both + blocksIn(output).join("\n"), "--config larger")).exit).toBe(12);
     const { files } = await run(both, `${flags} --trace-out t.json --junit r.xml --sarif r.sarif`);
-    expect((await runLine("--replay t.json", { "m.spec": both, "t.json": String(files["t.json"]) })).exit).toBe(0);
+    expect((await runLine("--replay t.json", { "m.spec": both, "t.json": String(files["t.json"]) })).exit).toBe(12);
     expect(files["r.xml"]).toContain('name="invariant NotBoth for A=3, B=3"');
     expect(JSON.parse(String(files["r.sarif"])).runs[0].results).toMatchObject([{ ruleId: "safety" }]);
   });

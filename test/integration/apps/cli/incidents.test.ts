@@ -364,7 +364,7 @@ describe("--replay with other settings", async () => {
   ])("finds that a trace of `%s` is impossible with `%s`", async (saved, flags) => {
     const { exit, output, errors } = await replay(saved, flags);
     expect(output).toMatch(/step 6 \(Buyer.buy\) is no longer possible.*\n {2}with Checks=True \(saved with False\)/s);
-    expect([exit, errors]).toEqual([1, ""]);
+    expect([exit, errors]).toEqual([0, ""]);
   });
 
   it("tries a variant", async () => {
@@ -372,8 +372,8 @@ describe("--replay with other settings", async () => {
       "model Fixed from Stock\nreplace param Checks = True",
       design.replace("Checks = True", "Checks = False"),
     );
-    expect((await replay("--model Stock", "--model Stock", files)).exit).toBe(0);
-    expect((await replay("--model Stock", "--model Fixed", files)).output).toContain("is stale for Fixed");
+    expect((await replay("--model Stock", "--model Stock", files)).exit).toBe(12);
+    expect((await replay("--model Stock", "--model Fixed", files)).output).toContain("passes on Fixed");
   });
 
   it("still finds the violation if only the states on the way differ", async () => {
@@ -382,7 +382,7 @@ describe("--replay with other settings", async () => {
     );
     const { exit, output } = await replay("--only Low", "--set Step=2", files);
     expect(output).toContain("x: 1 → 2 · y: 0 → 2");
-    expect(exit).toBe(0);
+    expect(exit).toBe(12);
   });
 
   it.each([
@@ -405,14 +405,15 @@ describe("--replay with other settings", async () => {
   ])("still finds a violation that %s", async (_, text, setting) => {
     const { exit, output } = await replay("--only Ok", `--set ${setting}`, counter(text));
     expect(output).toContain("is still a counterexample");
-    expect(exit).toBe(0);
+    expect(exit).toBe(text.includes("assert") ? 14 : 12);
   });
 
   it("does not take a bound for a fix", async () => {
     const files = counter("param Max = 9\naction big bound x < Max { x += 3 }\ninvariant Low: x < 6");
-    expect((await replay("--only Low", "--set Max=2", files)).output).toContain(
-      "its guard is true, but a bound cuts it",
-    );
+    expect(await replay("--only Low", "--set Max=2", files)).toMatchObject({
+      exit: 3,
+      output: expect.stringContaining("its guard is true, but a bound cuts it"),
+    });
   });
 
   it("takes one configuration", async () => {

@@ -182,7 +182,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       "--as-run": { lines: searches("--as-run"), unseen: ofSearch },
       "--dot": { lines: models("--dot"), unseen: { ...memory, [implied]: "continue exact quiet audit" } },
       "--scenario": { lines: models("--scenario once"), unseen: { [implied]: "audit" } },
-      "--replay": { lines: ["--replay saved.json"], unseen: { [implied]: "audit" } },
+      "--replay": { lines: ["--replay saved.json"], unseen: { [implied]: "audit", "it concerns a pass": "quiet" } },
       "the axiom table": {
         lines: ["own/spec", "own/spec --models own/models --models own/flawed"],
         unseen: { ...resources, "the table has no statistics": "exact engine seed" },

@@ -2,8 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { runLine } from "./option-effects.ts";
 
+const save = (text: string) => runLine("m.spec --engine interpreter --trace-out t.itf.json", { "m.spec": text });
+
 async function replayAfter(text: string, edits: readonly string[], flags = "") {
-  const { files } = await runLine("m.spec --engine interpreter --trace-out t.itf.json", { "m.spec": text });
+  const { files } = await save(text);
   let edited = text;
   for (let at = 0; at < edits.length; at += 2) {
     expect(edited).toContain(edits[at]);
@@ -60,6 +62,14 @@ process Store as store { durable last: 0..5 = 0
 terminal when True
 invariant Monotonic: not store.back
 `;
+const restarting = `model Restarting
+process Node as p { volatile isSet: Bool = False
+  durable sets: 0..3 = 0
+  action mark when not isSet and sets < 3 { isSet := True; sets += 1 } }
+fault restart { of: Node, total: 2 }
+terminal when True
+invariant Few: p.sets < 3
+`;
 const picking = counter(`state other: 0..1 = 0
 procedure setN() { pick v in 0..3; n := v }
 procedure setOther() { pick v in 0..1; other := v }
@@ -68,27 +78,27 @@ invariant Small: n < 3`);
 
 describe("the saved fields denote another message", () => {
   it.each([
-    [0, ["token: n + 1", "token: n + 2"], /still a counterexample.*step 3 has another message/s],
+    [12, ["token: n + 1", "token: n + 2"], /still a counterexample.*step 3 has another message/s],
     [
-      0,
+      12,
       ["token: n + 1", "token: n + 2", "on Write", "on Write when msg.token != 3 or last = 0"],
       /still a counterexample/,
     ],
-    [1, ["back or msg.token < last; last := msg.token", "False"], /violate nothing; only these steps/],
+    [0, ["back or msg.token < last; last := msg.token", "False"], /violate nothing/],
     [
-      1,
+      0,
       ["on Write", "on Write when msg.token > last"],
       /violate nothing \(with other messages\).*with the saved messages, step 4 .* msg.token > last is false/s,
     ],
-    [1, ["on Write", "on Write when last = 0"], /is stale: step 4 .* is no longer possible: last = 0 is false/],
+    [0, ["on Write", "on Write when last = 0"], /passes on Fence: step 4 .* is no longer possible: last = 0 is false/],
   ])("case %#", async (exit, edits, answer) => {
     expect(await replayAfter(fence, edits)).toEqual({ exit, text: expect.stringMatching(answer) });
   });
 });
 
-it("says that a search decides, if a deadlock is only postponed", async () => {
+it("says that only the saved steps were tried, if a deadlock is only postponed", async () => {
   expect((await replayAfter(stuck, ["n < 2", "n < 3"])).text).toContain(
-    "violate nothing; only these steps were tried, and a search decides",
+    "not checked: other runs: a replay tries only the saved steps",
   );
 });
 
@@ -126,7 +136,7 @@ describe("the steps still lead to the violation", () => {
     ["of a lasso that closes after several passes", retrying, ["{ n := 0 }", "{ n := 0; tries := min(3, tries + 1) }"]],
   ])("%s", async (_, text, edits) => {
     expect(await replayAfter(text, edits)).toEqual({
-      exit: 0,
+      exit: (await save(text)).exit,
       text: expect.stringContaining("still a counterexample"),
     });
   });
@@ -135,69 +145,93 @@ describe("the steps still lead to the violation", () => {
 describe("a step is no longer possible", () => {
   it.each([
     [
+      0,
       stock,
       ["when hasSeen", "when hasSeen and left > 0"],
       /step 4 \(Buyer.buy\) is no longer possible: left > 0 is false\n {2}at m.spec:7:\d+\n {2}where left = 0/,
     ],
-    [overflowing, ["up {", "up when n < 3 {"], /step 4 \(up\) is no longer possible: n < 3 is false/],
-    [rising, ["{ n += 1 }", "{ require n < 1; n += 1 }"], /step 2 \(up\) is no longer possible: .*n < 1/],
-    [rising, ["action up", "action raise"], /step 1 \(up\) is no longer possible: the model has no such action/],
-    [sending, ["; send Put { v: 1 } to s", ""], /step 2 .* is no longer possible: no Put to s/],
-    [sending, ["on Put", "on Put when msg.v > 1"], /step 2 .* msg.v > 1 is false/],
+    [0, overflowing, ["up {", "up when n < 3 {"], /step 4 \(up\) is no longer possible: n < 3 is false/],
+    [0, rising, ["{ n += 1 }", "{ require n < 1; n += 1 }"], /step 2 \(up\) is no longer possible: .*n < 1/],
+    [3, rising, ["action up", "action raise"], /step 1 \(up\) is no longer possible: the model has no such action/],
+    [0, sending, ["; send Put { v: 1 } to s", ""], /step 2 .* is no longer possible: no Put to s/],
+    [0, sending, ["on Put", "on Put when msg.v > 1"], /step 2 .* msg.v > 1 is false/],
     [
+      0,
       retrying,
       ["n = 1 { n := 0 }", "n = 1 and tries < 2 { n := 0; tries += 1 }"],
       /step 2 \(retry\), in pass 3 of the loop, is no longer possible: tries < 2 is false/,
     ],
-    [rising, ["when n < 3", "bound n < 2"], /step 3 \(up\) is not possible: its guard is true, but a bound cuts it/],
-    [rising, ["terminal", "constraint n < 1\nterminal"], /step 2 \(up\) starts in a state outside the constraints/],
-    [rising, ["n += 1", "n -= 1"], /step 1 \(up\) now fails: /],
+    [3, rising, ["when n < 3", "bound n < 2"], /step 3 \(up\) is not possible: its guard is true, but a bound cuts it/],
+    [3, rising, ["terminal", "constraint n < 1\nterminal"], /step 2 \(up\) starts in a state outside the constraints/],
+    [75, rising, ["n += 1", "n -= 1"], /step 1 \(up\) now fails: /],
     [
+      0,
+      picking,
+      ["v in 0..3;", "v in 0..3 where v < 3;", "invariant", "terminal when True\ninvariant"],
+      /saved choices/,
+    ],
+    [3, picking, ["v in 0..3;", "v in 0..2;"], /does not have its value of `v`/],
+    [3, stock, ["Buyers = 2", "Buyers = 1"], /does not have its process b2/],
+    [3, stock, ["as b[", "as buyer["], /does not have its process b[12]/],
+    [3, rising, ["when n < 3", "when n < 1", "Small", "Tiny"], /no longer has a property Small/],
+    [3, stock, ["when left > 0", "when left > 1", "action buy", "action pay"], /has no action Buyer.buy/],
+    [3, restarting, ["total: 2", "total: 1"], /which is its limit.*is no fix/s],
+    [
+      11,
       rising,
       ["when n < 3", "when n < 2", "terminal when True", ""],
       /n < 2 is false.*the steps before it lead to another violation: deadlock/s,
     ],
-  ])("case %#", async (text, edits, answer) => {
-    expect(await replayAfter(text, edits)).toEqual({ exit: 1, text: expect.stringMatching(answer) });
+  ])("case %#", async (exit, text, edits, answer) => {
+    expect(await replayAfter(text, edits)).toEqual({ exit, text: expect.stringMatching(answer) });
   });
 });
 
 describe("all steps are possible", () => {
   it.each([
-    ["and violate nothing", stock, ["left -= 1", "left := max(0, left - 1)"]],
-    ["and violate nothing", stuck, ["n < 2", "n < 3"]],
-    ["and violate nothing", overflowing, ["n += 1", "n := min(3, n + 1)"]],
-    ["and violate nothing", overflowing, ["0..3", "0..4"]],
-    ["and violate nothing", retrying, ["weak send_, retry, finish", "weak send_, retry\nfair strong finish"]],
-    ["and violate nothing", sending, ["v: 1", "v: 0"]],
+    [0, "and violate nothing", stock, ["left -= 1", "left := max(0, left - 1)"]],
+    [0, "and violate nothing", stuck, ["n < 2", "n < 3"]],
+    [0, "and violate nothing", overflowing, ["n += 1", "n := min(3, n + 1)"]],
+    [0, "and violate nothing", overflowing, ["0..3", "0..4"]],
+    [0, "and violate nothing", retrying, ["weak send_, retry, finish", "weak send_, retry\nfair strong finish"]],
+    [0, "and violate nothing", sending, ["v: 1", "v: 0"]],
     [
+      0,
       "and violate nothing",
       rising,
       ["Small: n < 3", "Small: n < 4\ninvariant Known: n < 1\ncheck default {} checks Small expect holds"],
     ],
     [
+      12,
       "and lead to another violation: invariant Other",
       rising,
       ["Small: n < 3", "Small: n < 4\ninvariant Other: n != 1"],
     ],
-    ["and lead to another violation: deadlock", rising, ["Small: n < 3", "Small: n < 4", "terminal when True", ""]],
-    ["and lead to another violation", rising, ["Small: n < 3", "Small: 6 div (3 - n) > 0"]],
+    [11, "and lead to another violation: deadlock", rising, ["Small: n < 3", "Small: n < 4", "terminal when True", ""]],
+    [75, "and lead to another violation", rising, ["Small: n < 3", "Small: 6 div (3 - n) > 0"]],
     [
+      13,
       "and lead to another violation: property Other",
       retrying,
       ["eventually n = 2", "eventually n = 1\nproperty Other: eventually n = 3"],
     ],
-    ["but the model no longer has a property Small", rising, ["invariant Small: n < 3", ""]],
-    ["but its loop does not close", retrying, ["tries: 0..3", "tries: 0..999", "{ n := 0 }", "{ n := 0; tries += 1 }"]],
+    [3, "but the model no longer has a property Small", rising, ["invariant Small: n < 3", ""]],
     [
+      3,
+      "but its loop does not close",
+      retrying,
+      ["tries: 0..3", "tries: 0..999", "{ n := 0 }", "{ n := 0; tries += 1 }"],
+    ],
+    [
+      3,
       "but a bound or constraint cuts",
       rising,
       ["state n", "state k: 0..1 in 0..1\nstate n", "when n < 3 { n += 1 }", "bound k = 0 { n += k }"],
     ],
-  ])("%s (case %#)", async (answer, text, edits) => {
+  ])("%i: %s (case %#)", async (exit, answer, text, edits) => {
     expect(await replayAfter(text, edits)).toEqual({
-      exit: 1,
-      text: expect.stringContaining(`is stale: all steps are possible, ${answer}`),
+      exit,
+      text: expect.stringContaining(`: all steps are possible, ${answer}`),
     });
   });
 });
@@ -270,7 +304,52 @@ run r { up; up }`);
   },
 );
 
+describe("an expectation", () => {
+  const small = `${rising.replace("when n < 3", "when n < Max")}param Max = 3\ncheck default {} expect violates Small\n`;
+  const other = ["terminal", "invariant Other: n != 1\nterminal"];
+
+  it.each([
+    ["excuses its violation", 0, small, [], "", /✓ .* still a counterexample for Counter, as expected/],
+    ["excuses a deadlock", 0, `${stuck}check default {} expect deadlocks`, [], "", /as expected/],
+    ["is missed after a fix", 1, small, ["n < Max", "n < 2"], "", /✗ .* is stale .*change its `expect` clause/s],
+    ["leaves a misfit undecided", 3, small, ["action up", "action raise"], "", /\? .* is inconclusive/],
+    ["of another violation excuses nothing", 12, small, [...other, "violates Small", "violates Other"], "", /✗ t.itf/],
+    ["does not excuse what a fix breaks", 12, small, [...other, "n < Max", "n < 2"], "", /invariant Other violated/],
+    ["without `checks` hides other properties", 0, small, other, "", /as expected/],
+    ["with `checks` does not", 12, small, [...other, "expect", "checks Small, Other expect"], "", /Other violated/],
+    ["does not excuse a failed fix with `--set`", 12, small, [], "--set Max=4", /✗ .* still a counterexample/],
+    ["is not missed by a fix with `--set`", 0, small, [], "--set Max=2", /✓ .* passes on Counter/],
+  ])("%s", async (_, exit, text, edits, flags, answer) => {
+    expect(await replayAfter(text, edits, flags)).toEqual({ exit, text: expect.stringMatching(answer) });
+  });
+});
+
+it.each([
+  [0, "n = 2", "", "is still a witness"],
+  [1, "n = 3", "", "Two is false after every step"],
+  [12, "n = 2", "invariant Low: n < 1", "but its steps lead to another violation"],
+])("a witness exits with %i for `%s` and `%s`", async (exit, claim, more, answer) => {
+  const text = (formula: string) =>
+    counter(`action up when n < 3 { n += 1 }\nterminal when True\nreachable Two: ${formula}`);
+  const { files } = await runLine("m.spec --engine interpreter --only Two --trace-out t.json", {
+    "m.spec": text("n = 2"),
+  });
+  const replayed = await runLine("--replay t.json", { ...files, "m.spec": text(claim) + more });
+  expect(replayed).toMatchObject({ exit, output: expect.stringContaining(answer) });
+});
+
+it("prints a scenario with `--as-run`, and fails as the search does", async () => {
+  expect(await replayAfter(rising, [], "--as-run")).toEqual({
+    exit: 12,
+    text: expect.stringContaining("run replayed"),
+  });
+});
+
 it("names the step in JSON", async () => {
   const { text } = await replayAfter(rising, ["when n < 3", "when n < 2"], "--json");
-  expect(JSON.parse(text).replay).toMatchObject({ verdict: "stale", impossibleStep: 3 });
+  expect(JSON.parse(text)).toMatchObject({
+    exit: 0,
+    replay: { verdict: "stale", impossibleStep: 3 },
+    notChecked: [{ name: "other runs" }],
+  });
 });

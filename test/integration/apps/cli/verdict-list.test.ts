@@ -216,7 +216,7 @@ describe("a limit that expires", () => {
     const host = createFakeHost(new Map([["m.spec", tank("")]]));
     await main(["m.spec", "--trace-out", "t.itf.json"], host);
     const files = Object.fromEntries(host.files) as Record<string, string>;
-    expect((await run(files, ["--replay", "t.itf.json"])).exit).toBe(0);
+    expect((await run(files, ["--replay", "t.itf.json"])).exit).toBe(11);
     const whole = { calls: 0 };
     await run(files, ["--replay", "t.itf.json"], {}, endingAt(Infinity, "time", whole));
     expect(whole.calls).toBeGreaterThan(0);

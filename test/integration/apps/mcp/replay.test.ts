@@ -1,4 +1,4 @@
-/** Tests that the verdict of a replay in MCP is about the model, so that a remaining bug never reads as a pass. */
+/** Tests that the verdict of a replay in MCP is that of the command. */
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { connect } from "../../../unit/apps/mcp/client.ts";
@@ -16,9 +16,16 @@ it("replays a trace on an edited text", async () => {
     results: [{ why: "the steps still lead to the violation" }],
   });
   expect(await after("n < 3", "n < 1")).toMatchObject({
-    verdict: "inconclusive",
+    verdict: "holds",
     results: [{ why: "step 2 (raise) is no longer possible: n < 1 is false" }],
-    places: [{ text: "n < 1" }],
+    notChecked: [{ name: "other runs" }],
     next: expect.stringContaining("without `replay`"),
+  });
+  expect(await after("action raise", "action up")).toMatchObject({ verdict: "inconclusive" });
+  const expectation = "check default {} expect violates Small\ninvariant";
+  expect(await after("invariant", expectation)).toMatchObject({ verdict: "holds", results: [{ asExpected: true }] });
+  expect(await after("n < 3 { n += 1 }", `n < 1 { n += 1 }\n${expectation} Any: True`)).toMatchObject({
+    verdict: "unexpected",
+    places: [{ text: "n < 1" }],
   });
 });

@@ -35,13 +35,14 @@ const trace = "test/fixtures/saved-trace/counter.itf.json";
 
 it.each([
   ["n < 3", "n < 1", "bad", "step 2 (raise) is no longer possible: n < 1 is false", "where n = 1", 2],
+  ["n < 2", "n < 9", "good", "all steps are possible, and violate nothing", "Small holds after every step", 3],
   [
-    "n < 2",
-    "n < 9",
+    "action raise",
+    "action up",
     "open",
-    "all steps are possible, and violate nothing; only these steps were tried, and a search decides",
-    "Small holds after every step",
-    3,
+    "step 1 (raise) is no longer possible: the model has no such action",
+    "the trace does not fit the model, which has no action raise",
+    1,
   ],
   ["= 0", "= 1", "bad", "invariant Small violated", "the initial state differs: n is 1, but the trace has 0", 2],
 ])("says what has become of the trace if `%s` is now `%s`", (old, edited, tone, title, note, states) => {

@@ -90,7 +90,7 @@ it("lets a scenario and its saved trace have more waiting duplicates than a sear
     `${model("fifo capacity 1 each")}\ninvariant Few: copies(Order) < 5\nrun storm { ${steps} }`,
   );
   expectOutcome(await session.run(["m.spec", "--max-states", "1", "--trace-out", "m.itf.json"]), violated);
-  expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
+  expectOutcome(await session.run(["--replay", "m.itf.json"]), violated, "still a counterexample");
 });
 
 it.each([
@@ -100,7 +100,7 @@ it.each([
   const session = createSession();
   session.files.set("m.spec", text);
   expectOutcome(await session.run(["m.spec", "--trace-out", "m.itf.json"]), exit);
-  expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
+  expectOutcome(await session.run(["--replay", "m.itf.json"]), exit, "still a counterexample");
 });
 
 it("has an incarnation for each message in flight, and a new one", async () => {

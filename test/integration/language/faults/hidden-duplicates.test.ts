@@ -107,7 +107,7 @@ terminal when True
     const session = createSession();
     session.files.set("m.spec", text);
     expectOutcome(await session.run(["m.spec", "--trace-out", "m.itf.json"]), modelError);
-    expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
+    expectOutcome(await session.run(["--replay", "m.itf.json"]), modelError, "still a counterexample");
     const scenario = `run full { c.go; ${"duplicate Try; deliver Try; ".repeat(5)}deliver Try }`;
     expect((await run(text + scenario, "--scenario", "full")).text).toContain("the network is full");
   });

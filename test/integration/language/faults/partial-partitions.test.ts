@@ -132,7 +132,7 @@ it("saves and replays a trace", async () => {
     "invariant Transitive: forall p in Node, q in Node, r in Node: partitioned(p, q) => partitioned(p, r) or partitioned(q, r)";
   session.files.set("m.spec", takeover("partial: True", invariant));
   expectOutcome(await session.run(["m.spec", "--trace-out", "t.itf.json"]), violated);
-  expectOutcome(await session.run(["m.spec", "--replay", "t.itf.json"]), holds, "is still a counterexample");
+  expectOutcome(await session.run(["m.spec", "--replay", "t.itf.json"]), violated, "is still a counterexample");
   expect((await session.run(["m.spec", "--replay", "t.itf.json", "--as-run"])).text).toContain(
     "partition {n1} from {n2}",
   );

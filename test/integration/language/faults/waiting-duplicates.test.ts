@@ -102,12 +102,12 @@ it.each(["", "overflow block", "overflow drop"])(
     session.files.set("m.spec", shop(overflow));
     const { output } = await session.run(["m.spec", "--as-run"]);
     await session.run(["m.spec", "--trace-out", "m.itf.json"]);
-    expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "still a counterexample");
+    expectOutcome(await session.run(["--replay", "m.itf.json"]), violated, "still a counterexample");
     session.files.set("m.spec", shop(overflow) + output);
     expectOutcome(await session.run(["m.spec", "--scenario", "violatesOnce"]), holds);
     session.files.set("m.spec", shop(overflow, "", chargedOnce, "charges := 1") + output);
     expectOutcome(await session.run(["m.spec", "--scenario", "violatesOnce"]), 1, "billing.charges = 2");
-    expectOutcome(await session.run(["--replay", "m.itf.json"]), 1, "all steps are possible, and violate nothing");
+    expectOutcome(await session.run(["--replay", "m.itf.json"]), holds, "all steps are possible, and violate nothing");
   },
 );
 

@@ -75,8 +75,8 @@ describe.each([
   ])("of %s survives %s of the bundled model", async (path, _change, text) => {
     const session = await saved(path);
     upgrade(session, text);
-    expect(await replay(session, "--quiet")).toMatchObject({ code: 0, text: earlierText });
-    expect(await replay(session, "--json", "--strict")).toMatchObject({ code: 0, output: earlierText });
+    expect(await replay(session, "--quiet")).toMatchObject({ code: 12, text: earlierText });
+    expect(await replay(session, "--json", "--strict")).toMatchObject({ code: 12, output: earlierText });
     expect(await session.run(["eval", path, "n", "--trace", "t.json"])).toMatchObject({
       output: "4\n",
       text: earlierText,
@@ -92,35 +92,35 @@ describe.each([
   it("uses the current text if it replays with both", async () => {
     const session = await saved("mine.spec");
     upgrade(session, `${byOne}state other: Bool = True\n`);
-    expect(await replay(session, "--strict")).toMatchObject({ code: 0, text: noEarlierText });
+    expect(await replay(session, "--strict")).toMatchObject({ code: 12, text: noEarlierText });
   });
 
-  it("is stale once the user has fixed the variant", async () => {
+  it("passes once the user has fixed the variant", async () => {
     const session = await saved("mine.spec");
     upgrade(session, `${byOne}// A comment\n`);
     session.files.set("mine.spec", variant("replace define limit = 3"));
-    expect(await replay(session)).toMatchObject({ code: 1, text: noEarlierText });
+    expect(await replay(session)).toMatchObject({ code: 0, text: noEarlierText });
   });
 
   it.each([
     ["a parameter", counter("n < 9 { n += 1 }").replace("param Max = 8", "define Max = 8")],
     ...(hasDigest ? [["nothing", counter("n < 9 { n += 1 }")]] : []),
-  ])("is stale if only an older text, which lacks %s, ignores the fix", async (_lacks, older) => {
+  ])("passes if only an older text, which lacks %s, ignores the fix", async (_lacks, older) => {
     const session = await saved("mine.spec", { [kept()]: older! });
     session.files.set("mine.spec", variant("replace define limit = 3"));
-    expect(await replay(session)).toMatchObject({ code: 1, text: noEarlierText });
+    expect(await replay(session)).toMatchObject({ code: 0, text: noEarlierText });
   });
 
-  it("is stale if other settings stop it with the current text", async () => {
+  it("passes if other settings stop it with the current text", async () => {
     const session = await saved("mine.spec", { [bundled]: counter("n < 9 { n += 1 }") });
     upgrade(session, byOne);
-    expect(await replay(session, "--set", "Max=3")).toMatchObject({ code: 1, text: noEarlierText });
+    expect(await replay(session, "--set", "Max=3")).toMatchObject({ code: 0, text: noEarlierText });
   });
 
   it("takes other settings if its model was removed", async () => {
     const session = await saved(bundled);
     upgrade(session, undefined);
-    expect(await replay(session, "--set", "Max=3")).toMatchObject({ code: 1, text: earlierText });
+    expect(await replay(session, "--set", "Max=3")).toMatchObject({ code: 0, text: earlierText });
   });
 
   it("reports an error in the user's file with the current text", async () => {

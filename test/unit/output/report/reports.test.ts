@@ -182,19 +182,22 @@ describe("a check's reports", () => {
     expect(told).toContain("cannot write `b.sarif`: the disk is full");
   });
 
-  it("are written for a replayed counterexample, whether current or stale", async () => {
+  it("are written for a replay, which fails until the model is fixed or expects the violation", async () => {
     const host = createFakeHost(new Map(models));
-    const options = ["--junit", "junit.xml", "--sarif", "check.sarif", "-q"];
+    const replayed = async (config: string) => {
+      const options = ["--junit", "junit.xml", "--sarif", "check.sarif", "-q"];
+      const exit = await main(["--replay", "bad.itf.json", "--config", config, ...options], host);
+      const { document, schemaErrors } = readSarif(String(host.files.get("check.sarif")));
+      expect(schemaErrors).toEqual([]);
+      const { failures } = readXml(String(host.files.get("junit.xml"))).attributes;
+      return [exit, failures, document.runs[0]?.results.map((item) => item.ruleId)];
+    };
     expect(await main(["lamp.spec", "-q", "--config", "many", "--trace-out", "bad.itf.json"], host)).toBe(12);
-    expect(await main(["--replay", "bad.itf.json", ...options], host)).toBe(0);
-    expect(readXml(String(host.files.get("junit.xml"))).attributes).toMatchObject({ tests: "1", failures: "0" });
+    expect(await replayed("wrong")).toEqual([12, "1", ["safety"]]);
+    expect(await replayed("many")).toEqual([0, "0", []]);
     host.files.set("lamp.spec", lamp.replace("switched < 3", "switched < 9"));
-    expect(await main(["--replay", "bad.itf.json", ...options], host)).toBe(1);
-    const xml = readXml(String(host.files.get("junit.xml")));
-    expect(xml.attributes).toMatchObject({ tests: "1", failures: "1", errors: "0" });
-    const { document, schemaErrors } = readSarif(String(host.files.get("check.sarif")));
-    expect(schemaErrors).toEqual([]);
-    expect(document.runs[0]?.results.map((item) => item.ruleId)).toEqual(["stale"]);
+    expect(await replayed("wrong")).toEqual([0, "0", []]);
+    expect(await replayed("many")).toEqual([1, "1", ["stale"]]);
   });
 });
 
