@@ -25,12 +25,12 @@ import {
   undecidedCheckLines,
   verdictMark,
 } from "../../../output/report/index.ts";
+import { withinLimit } from "../../../runs/within-limit.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
-import { withinLimit } from "../invocation/within-limit.ts";
 import { checksOfCode, lineOf } from "./code-checks.ts";
 import { readCodeFiles } from "./code-files.ts";
 import { loadCodeReader } from "./code-reader.ts";

@@ -7,10 +7,10 @@ import { limitOf, stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { type Failure, readsPast } from "../../../checker/interpreter/index.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { lowerText, qualifiedValues, stateData, valueLine } from "../../../output/view/run/index.ts";
+import { withinLimit } from "../../../runs/within-limit.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
-import { withinLimit } from "../invocation/within-limit.ts";
 import { type LoadedStates, loadStates, type StateOptions } from "./eval-states.ts";
 
 interface EvalOptions extends StateOptions {

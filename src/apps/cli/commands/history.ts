@@ -1,32 +1,17 @@
-/**
- * `history FILE`: checks whether a history of client operations is linearizable. This file has the command and its
- * output; `history-phases.ts` does the work.
- */
+/** `history FILE`: checks whether a history of client operations is linearizable. */
 
-import { warningsForConformance } from "../../../base/source/index.ts";
 import { saveOutput } from "../../../host/outputs.ts";
-import { maskedDiagnostic } from "../../../host/secrets.ts";
-import {
-  allHold,
-  type Checked,
-  createPaint,
-  type ExitCode,
-  exitCodes,
-  judgeWarnings,
-  verdictMark,
-} from "../../../output/report/index.ts";
-import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/traces/index.ts";
-import { maskedHistory } from "../../../runs/masking.ts";
-import { objectWarnings } from "../../../runs/objects.ts";
+import { allHold, createPaint, type ExitCode, exitCodes, verdictMark } from "../../../output/report/index.ts";
+import { historyJson, historyText, historyTimeline } from "../../../output/report/traces/index.ts";
+import { type HistoryRunOptions, runHistory } from "../../../runs/history.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { withProgressLine } from "../invocation/progress-host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
-import { decideHistory, type HistorySettings } from "./history-phases.ts";
 
-interface HistoryRequest extends HistorySettings, ReportRequest, PictureRequest {
-  readonly strict?: boolean;
+interface HistoryRequest extends HistoryRunOptions, ReportRequest, PictureRequest {
   readonly svg?: string;
 }
 
@@ -46,35 +31,17 @@ export const history: Subcommand = {
 
 async function checkFile(path: string, request: HistoryRequest, context: CommandContext): Promise<ExitCode> {
   const { host, paint, width, print, printLine, printDiagnostics } = context;
-  const { stopped, ...decision } = await decideHistory(path, request, host);
-  const mask = context.mask();
-  const masked = decision.explanation && maskedHistory(decision.explanation, mask);
-  const warnings = masked
-    ? [...warningsForConformance(objectWarnings(request.object, host)), ...(masked.warnings ?? [])]
-    : [];
-  const hasFailingWarning = judgeWarnings([], warnings, request).failing.length > 0;
-  const explanation = masked && { ...masked, hasFailingWarning };
-  const diagnostics = decision.diagnostics.map((one) => maskedDiagnostic(one, mask));
+  const environment = withProgressLine(host, path, Boolean(request.quiet || request.json));
+  const run = await runHistory(path, request, { host, environment, mask: () => context.mask() });
+  const { explanation, stopped, diagnostics, checks, warnings } = run;
   printDiagnostics(diagnostics);
   const errors = [...diagnostics];
-  const checks: Checked[] = explanation ? [...historyChecks(explanation)] : [];
-  if (stopped) {
-    const { reason, isInterrupt } = stopped;
-    const cause = isInterrupt ? "interrupt" : undefined;
-    checks.push({
-      suite: path,
-      name: request.isolation ?? "linearizable",
-      file: path,
-      verdict: "undecided",
-      reason,
-      cause,
-    });
-    if (!request.json) printLine(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${reason}`);
-  }
+  if (stopped && !request.json)
+    printLine(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${stopped.reason}`);
   if (explanation) {
     context.warn(warnings, !request.json && !request.quiet);
     context.listener?.({ kind: "history", explanation });
-    if (!request.json && !(request.quiet && allHold(checks) && !hasFailingWarning))
+    if (!request.json && !(request.quiet && allHold(checks) && !explanation.hasFailingWarning))
       print(historyText(explanation, paint, width, request.verbose));
     if (request.svg !== undefined) {
       const failure = saveOutput("svg", historyTimeline(explanation), request.svg, host);

@@ -3,14 +3,13 @@
  * `--max-time` or an interrupt can cancel them at any point.
  */
 
-import type { Diagnostic } from "../../../base/source/index.ts";
-import { assert, Cancelled, isStopping, Supervisor } from "../../../base/support/index.ts";
-import { freeMemory } from "../../../host/free-memory.ts";
-import type { Host } from "../../../host/host.ts";
-import { MemoryGuard } from "../../../host/memory-guard.ts";
-import { openInput } from "../../../host/open-input.ts";
-import { type HistoryReport, moreMemoryAdvice } from "../../../output/report/traces/index.ts";
-import { guessObject, loadObject } from "../../../runs/objects.ts";
+import type { Diagnostic } from "../base/source/index.ts";
+import { assert, Cancelled, type Environment, isStopping, Supervisor } from "../base/support/index.ts";
+import { freeMemory } from "../host/free-memory.ts";
+import type { Host } from "../host/host.ts";
+import { MemoryGuard } from "../host/memory-guard.ts";
+import { openInput } from "../host/open-input.ts";
+import { type HistoryReport, moreMemoryAdvice } from "../output/report/traces/index.ts";
 import {
   type Datum,
   datumOf,
@@ -32,10 +31,10 @@ import {
   withoutOptionalResults,
   withoutRealTime,
   withSessionChains,
-} from "../../../traces/histories/index.ts";
-import { graphCheckOf } from "../../../traces/histories/isolation/index.ts";
-import { type ByteSource, InputError, parseJson, withCheckpoints } from "../../../traces/input/index.ts";
-import { withProgressLine } from "../invocation/progress-host.ts";
+} from "../traces/histories/index.ts";
+import { graphCheckOf } from "../traces/histories/isolation/index.ts";
+import { type ByteSource, InputError, parseJson, withCheckpoints } from "../traces/input/index.ts";
+import { guessObject, loadObject } from "./objects.ts";
 
 export interface HistorySettings
   extends Pick<HistoryOptions, "keyed" | "keyField" | "resultField" | "ignoreNilReads" | "order" | "isolation"> {
@@ -46,11 +45,9 @@ export interface HistorySettings
   readonly maxStates?: number;
   /** The time limit in seconds. */
   readonly maxTime?: number;
-  readonly json?: boolean;
-  readonly quiet?: boolean;
 }
 
-interface Decision {
+export interface Decision {
   /** Absent if errors or a limit prevented a result. */
   readonly explanation?: HistoryReport;
   readonly diagnostics: readonly Diagnostic[];
@@ -84,8 +81,13 @@ const stepsPerSlice = 16_384;
 /** The number of operations between two measurements of the memory. */
 const operationsPerMeasurement = 256;
 
-export async function decideHistory(path: string, settings: HistorySettings, host: Host): Promise<Decision> {
-  const watch = new Supervisor(withProgressLine(host, path, Boolean(settings.quiet || settings.json)), settings);
+export async function decideHistory(
+  path: string,
+  settings: HistorySettings,
+  host: Host,
+  environment: Environment,
+): Promise<Decision> {
+  const watch = new Supervisor(environment, settings);
   const phases = new Phases(path, settings, host, watch);
   try {
     return await phases.run();
