@@ -157,17 +157,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
       const sends = trace && countedSends(trace, machine, finding.label);
       const formattedTrace = trace && formatTrace(trace, machine, sends);
       const extra: readonly Row[] =
-        trace && finding.label
-          ? [
-              failedRow(
-                trace.steps.length + 1,
-                finding.label,
-                lastState(trace),
-                machine,
-                sends?.get(trace.steps.length + 1),
-              ),
-            ]
-          : [];
+        trace && finding.label ? [failedRow(finding.label, trace, machine, sends?.get(trace.steps.length + 1))] : [];
       return {
         title: failure.kind === "assertion" ? "assertion failed" : `model error (${failure.rule})`,
         span: failure.span,

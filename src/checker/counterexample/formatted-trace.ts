@@ -15,19 +15,22 @@ import {
   type Step,
   type Value,
 } from "../interpreter/index.ts";
-import { stateAt, type Trace } from "./behaviours/trace.ts";
+import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";
 import { eventsOf } from "./client-events.ts";
 import { type CountedForgery, forgeriesOfStep, forgeryText } from "./counted-forgeries.ts";
+import { sameEnvelope } from "./match.ts";
 import { sendingSteps } from "./sending-steps.ts";
 import { isVariant, partitionText, stateChanges, timerText } from "./text/changes.ts";
-import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
-import { valueFormatter } from "./text/show.ts";
+import { actionText, actor, arrow, type Dispatch, dispatches, messageText, pickTexts } from "./text/label.ts";
+import { type Show, valueFormatter } from "./text/show.ts";
 
 export interface Row {
   /** The 1-based number of the step, or 0 for the initial state. */
   readonly number: number;
   readonly process: string;
   readonly action: string;
+  /** Such as `picks q = s2`. A table shows them before the changes. */
+  readonly picks?: readonly string[];
   readonly changes: readonly string[];
   readonly messages: readonly Dispatch[];
   /** The forged messages that the step relied on through `sent`. They are also among `messages`. */
@@ -77,11 +80,15 @@ export function formatTrace(
     const before = stateAt(trace, index);
     rows.push({
       number: index + 1,
-      process: actor(step.label),
-      action: actionText(step.label, show),
+      ...labelFields(step.label, show),
       changes: stateChanges(trace.model, before, step.target, step.label.self, show),
       ...messageFields(
-        dispatches(step, show, (envelope) => sentIn(envelope, index + 1)),
+        withRedelivery(
+          dispatches(step, show, (envelope) => sentIn(envelope, index + 1)),
+          step.label,
+          trace,
+          index,
+        ),
         forgeriesOfStep(step.label, before, machine),
         sends?.get(index + 1),
       ),
@@ -92,24 +99,45 @@ export function formatTrace(
   return { rows, final: snapshot(stateAt(trace, trace.steps.length), machine), loop: trace.loop };
 }
 
-/** The row of a step that failed partway, and so changed nothing. */
-export function failedRow(
-  number: number,
-  label: Label,
-  state: State,
-  machine: Machine,
-  sends?: readonly number[],
-): Row {
+/** The row of a step after `trace` that failed partway, and so changed nothing. */
+export function failedRow(label: Label, trace: Trace, machine: Machine, sends?: readonly number[]): Row {
   const show = valueFormatter(machine);
+  const state = lastState(trace);
+  const messages = withRedelivery(dispatches({ label, sent: [] }, show), label, trace, trace.steps.length);
   return {
-    number,
-    process: actor(label),
-    action: actionText(label, show),
+    number: trace.steps.length + 1,
+    ...labelFields(label, show),
     changes: [],
-    ...messageFields(dispatches({ label, sent: [] }, show), forgeriesOfStep(label, state, machine), sends),
+    ...messageFields(messages, forgeriesOfStep(label, state, machine), sends),
     state: snapshot(state, machine),
   };
 }
+
+const labelFields = (label: Label, show: Show): Pick<Row, "process" | "action" | "picks"> => ({
+  process: actor(label),
+  action: actionText({ ...label, picks: [] }, show),
+  ...(label.picks.length > 0 && { picks: pickTexts(label, show).map((text) => `picks ${text}`) }),
+});
+
+/** Says why a step can receive a message that one of the `count` steps before it has received. */
+function withRedelivery(
+  messages: readonly Dispatch[],
+  label: Label,
+  { model, steps }: Trace,
+  count: number,
+): readonly Dispatch[] {
+  const { envelope } = label;
+  const receives = (one: Label): boolean =>
+    one.action.kind === "handler" && !one.forged && sameEnvelope(one.envelope, envelope);
+  if (!envelope || model.networks[envelope.message.network]?.discipline !== "set" || !receives(label)) return messages;
+  const first = steps.slice(0, count).findIndex((step) => receives(step.label));
+  if (first < 0) return messages;
+  const text = `as in step ${first + 1} (a network set keeps messages)`;
+  return afterReceived(messages, [{ kind: "repeated", text }]);
+}
+
+const afterReceived = (messages: readonly Dispatch[], added: readonly Dispatch[]): readonly Dispatch[] =>
+  messages.toSpliced(messages.findLastIndex(({ kind }) => kind === "received" || kind === "repeated") + 1, 0, ...added);
 
 /** Puts the counted forgeries after the message that a step received, and before those that it sent. */
 function messageFields(
@@ -121,10 +149,7 @@ function messageFields(
   const added = counted.map((one): Dispatch => ({ kind: "counted", text: `counts forged ${forgeryText(one)}` }));
   if (sends.length > 0)
     added.push({ kind: "counted", text: `with honest ${sends.map((step) => `#${step}`).join(", ")}` });
-  return {
-    messages: messages.toSpliced(messages.findIndex(({ kind }) => kind === "received") + 1, 0, ...added),
-    counted,
-  };
+  return { messages: afterReceived(messages, added), counted };
 }
 
 /** Lists the choices made in the initial state: variables declared with `in S`, and the Byzantine nodes. */

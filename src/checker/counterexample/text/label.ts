@@ -38,9 +38,12 @@ export function actor(label: Label): string {
 /** Formats an action with its parameters and picks: `passToken(n2)`, `on Vote`, `elect q = s2`. */
 export function actionText(label: Label, show: Show): string {
   const values = parameterTexts(label, show).join(", ");
-  const picks = label.picks.map((pick) => ` ${pick.name} = ${show(pick.value, pick.type)}`).join(",");
-  return `${label.action.name}${values === "" ? "" : `(${values})`}${picks}`;
+  const picks = pickTexts(label, show).join(", ");
+  return `${label.action.name}${values === "" ? "" : `(${values})`}${picks && ` ${picks}`}`;
 }
+
+export const pickTexts = ({ picks }: Label, show: Show): readonly string[] =>
+  picks.map(({ name, value, type }) => `${name} = ${show(value, type)}`);
 
 /** Formats a step of an abstract model with its process: `r1.commit`, `server.on Put{key: k1} from c1`. */
 export function abstractStepText(label: Label, show: Show): string {
@@ -82,7 +85,7 @@ export function arrow(envelope: Envelope, receivers: readonly string[], show: Sh
 
 /** What a step did with one message. */
 export interface Dispatch {
-  readonly kind: "sent" | "dropped" | "received" | "lost" | "duplicated" | "counted";
+  readonly kind: "sent" | "dropped" | "received" | "lost" | "duplicated" | "counted" | "repeated";
   readonly text: string;
   /** For a message of an earlier step: that step, and `text` with a reference to it instead of the fields. */
   readonly brief?: { readonly sentIn: number; readonly text: string };

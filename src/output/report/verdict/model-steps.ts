@@ -38,7 +38,7 @@ export function modelSteps(
       actor: row.process,
       event: { text: row.action, maxWidth: isNarrow ? narrowLabelWidth(row.action) : 60 },
       extra: { pieces: row.history ?? [], stacked: true, maxWidth: isNarrow ? 20 : 40 },
-      changes: { pieces: row.changes, placeholder: "–" },
+      changes: { pieces: [...(row.picks ?? []), ...row.changes], placeholder: "–" },
       messages: row.messages.map(({ text }) => text),
       paragraph: paragraphOf(row, briefly, paint),
     }),

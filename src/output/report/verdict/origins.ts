@@ -41,7 +41,7 @@ export function originRemarks(origins: Origins | undefined, isFull: boolean, ver
 const line = (text: string): OriginLine => ({ label: "", style: "faint", text });
 
 const nameText = ({ name, unchangedSince: since }: LastWrite): string =>
-  since === undefined ? name : `${name} (unchanged since ${since === 0 ? "the start" : `step ${since}`})`;
+  since === undefined ? name : `${name} (the same value as ${since === 0 ? "at the start" : `in step ${since}`})`;
 
 /** The fields `blocked`, `why`, `fairnessAssumptions` and `forged` of a result. Each is absent if it would be empty. */
 export function causeJson(explanation: Explanation): Readonly<Record<string, unknown>> {

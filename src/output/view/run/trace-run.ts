@@ -36,13 +36,13 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, details
   const rows = new Map(formattedTrace.rows.map((row) => [row.number, row]));
   const places = linesOfSteps(whole, model);
   const steps = whole.steps.map(({ label, target }, index): StepData => {
-    const { process, action, changes, messages, history = [] } = rows.get(index + 1)!;
+    const { process, action, picks = [], changes, messages, history = [] } = rows.get(index + 1)!;
     return {
       process,
       action,
       ...laneMark(label, model),
       fails: index === trace.steps.length || undefined,
-      changes,
+      changes: [...picks, ...changes],
       messages: [...history, ...messages.map(({ text }) => text)],
       places: places[index]!,
       state: stateData(target, machine),

@@ -55,7 +55,7 @@ ${claim}`;
   test.each([
     ["invariant I: m[1].a = 0", "a(1) a(2) b(1) copy", "step 1 wrote m[1].a"],
     ["invariant I: m[1] = m[2]", "a(1) b(1)", "step 2 wrote m[1]; initial value: m[2]"],
-    ["invariant I: m[1].a = 0", "a(1) push a(1) push", "step 3 wrote m[1].a (unchanged since step 1)"],
+    ["invariant I: m[1].a = 0", "a(1) push a(1) push", "step 3 wrote m[1].a (the same value as in step 1)"],
     ["invariant I: log[1] = 0", "push push", "step 1 wrote log[1]"],
     ["invariant I: best.value.a = 0", "open edit", "step 1 wrote best.value.a"],
     ["invariant I: best = None or best.value.a = 0", "open", "step 1 wrote best"],

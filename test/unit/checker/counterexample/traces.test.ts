@@ -69,12 +69,13 @@ const property = machine.model.properties[0]!;
 
 test("each step lists its changes", () => {
   const { formattedTrace } = explainFinding({ kind: "violated", property, trace }, machine);
-  expect(formattedTrace?.rows.map((row) => [row.process, row.action, row.changes])).toEqual([
+  expect(formattedTrace?.rows.map((row) => [row.process, row.action, [...(row.picks ?? []), ...row.changes]])).toEqual([
     ["", "start", ["level = 1"]],
     [
       "p1",
-      "paint(Mixed(p2, 3)) q = p2",
+      "paint(Mixed(p2, 3))",
       [
+        "picks q = p2",
         "mood: None → Some(2)",
         "alarm: stopped → 2",
         "board[p1]: Red → Mixed(p2, 3)",

@@ -81,7 +81,7 @@ test.each([
   [
     "a write of an equal value before the condition",
     "x := 2; if x > 1 { z := 1 }",
-    ["if x > 1 is true | x = 2 | step 2 wrote x (unchanged since step 1)"],
+    ["if x > 1 is true | x = 2 | step 2 wrote x (the same value as in step 1)"],
   ],
   ["a write of an equal value after the condition", "if x > 1 { z := 1 }; x := 2", [`if x > 1 is true | ${x}`]],
   [
