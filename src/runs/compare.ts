@@ -61,6 +61,7 @@ export async function runCompare(
   const judge = new MessageJudge(definition, options, syntax);
   const results: ComparisonResult[] = [];
   const warnings: Warning[] = [];
+  const started = environment.now();
   const searched = await runSearches({
     ...comparisonOf(definition, options),
     ...shared,
@@ -76,7 +77,7 @@ export async function runCompare(
     },
   });
   if (!("compared" in searched)) return searched;
-  const total = searchesResult(results, searched.skipped);
+  const total = searchesResult(results, searched.skipped, (environment.now() - started) / 1000);
   const checks = [...results.flatMap(checksWithDetails), ...total.ownChecks];
   return { total, checks, warnings, strict: judge.strict, replaySteps: searched.compared.at(-1)!.replaySteps };
 }

@@ -42,7 +42,7 @@ export default { ...lock, processes: { Server: { ...Server, step } }, searches }
 }
 
 /** With two processes, the command does not go on until the worker has finished a job or exited. */
-async function run(args: readonly string[], workers: 1 | 2, messages = 2) {
+async function runTimed(args: readonly string[], workers: 1 | 2, messages = 2) {
   writeFileSync(marks, "");
   const host = {
     ...createFakeHost(new Map()),
@@ -53,7 +53,11 @@ async function run(args: readonly string[], workers: 1 | 2, messages = 2) {
       while (workers === 2 && readFileSync(marks).length < messages) await sleep(10);
     },
   };
-  const { exit, output } = await observe([...args, "--json", "--workers", `${workers}`], host);
+  return observe([...args, "--json", "--workers", `${workers}`], host);
+}
+
+async function run(...given: Parameters<typeof runTimed>) {
+  const { exit, output } = await runTimed(...given);
   return { exit, output: output.replace(/"seconds": [\d.e-]+| · [\d.]+ s\b/g, "") };
 }
 
@@ -83,6 +87,13 @@ it.each([["compare"], ["simulate", "--seeds", "20"], ["simulate", "--seed", "3",
     expect((await run(args, 2)).output).toContain("Date.now");
   },
 );
+
+it("compare reports the time on its own clock, and does not add that of its workers", async () => {
+  const { lockstep: report } = JSON.parse((await runTimed(["compare", right], 2)).output);
+  // The command's clock is fake, and stands still.
+  expect(report.searches.at(-1).seconds).toBeGreaterThan(0);
+  expect(report.seconds).toBe(0);
+});
 
 it("explore uses a worker's pairs, and reports the same", async () => {
   const file = join(home, "operations.mjs");
