@@ -12,8 +12,31 @@ const moves = [-1, 1, -2, 2];
 /** The part of the remaining time that all these searches may use. */
 const timeShare = 1 / 5;
 
+/** Ends an induction, because a search has violated a claim. */
+export class Refuted extends Error {
+  readonly violation: Violation;
+
+  constructor(violation: Violation) {
+    super("a claim is violated");
+    this.violation = violation;
+  }
+}
+
+/** The search throws `Refuted` if a requested claim is false near the default size. It repeats only with more states. */
+export function neighbourSearchOf(job: ProofJob, first: SearchBudget, seed: number, watch: CheckerSupervisor) {
+  let states = 0;
+  return async (budget = first): Promise<void> => {
+    if (job.actions || budget.states <= states) return;
+    states = budget.states;
+    watch.enter("searching");
+    const violation = await violationAtNeighbours(job, { ...budget, seed }, watch);
+    if (violation) throw new Refuted(violation);
+    watch.enter("proving");
+  };
+}
+
 /** A violation of a requested safety claim. Any other must not end a proof that can succeed. */
-export async function violationAtNeighbours(
+async function violationAtNeighbours(
   job: ProofJob,
   budget: SearchBudget & { readonly seed: number },
   watch: CheckerSupervisor,

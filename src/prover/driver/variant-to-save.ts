@@ -14,7 +14,7 @@ import { parse, print } from "../../language/syntax/index.ts";
 import { provedIn } from "../induction/index.ts";
 import { isAuxiliary } from "./claims.ts";
 import type { ProofJob } from "./job.ts";
-import type { ProofResult } from "./prove-job.ts";
+import type { ProofResult } from "./proof-result.ts";
 import { alike, areSame, namesOf, refused, standaloneText, variantNameOf } from "./variant.ts";
 import { needsNoList, proofDeclaration, type VariantParts } from "./variant-text.ts";
 
