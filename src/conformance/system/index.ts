@@ -1,6 +1,7 @@
 /** Checks a real system against a model, by calling one handler for each action and comparing what the system shows. */
 export { type Binding, bindSystem, requireAnswers, SetupError } from "./binding.ts";
-export { checkSystem, type Method, type SystemOutcome, type Unfinished } from "./check.ts";
+export { checkSystem, type SystemOutcome, type Unfinished } from "./check.ts";
+export type { Method } from "./check-input.ts";
 export { LifecycleError } from "./driver.ts";
 export type { SystemFailure } from "./explanation.ts";
 export type { Finding } from "./findings.ts";
