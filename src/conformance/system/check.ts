@@ -132,7 +132,8 @@ class SystemCheck {
   /** After each failure, the tours begin again, and so does the failed walk. */
   async #searchAll(): Promise<Unfinished | undefined> {
     const { method, positions, knownFailures, continues } = this.#input;
-    const repeat: Repeat = (calls, like) => this.#runner.repeatLike(like, calls, { skipsFirstShows: like.skipsFirstShows });
+    const repeat: Repeat = (calls, like) =>
+      this.#runner.repeatLike(like, calls, { skipsFirstShows: like.skipsFirstShows });
     const { results, unexpected } = await avoidKnownFailures(knownFailures, this.#runner.replays, positions, repeat);
     this.#known = results;
     if (method.kind === "replay" && results[0] && !unexpected) return undefined;

@@ -12,7 +12,12 @@ const shrinkingSeconds = { first: 30, repeat: 3 };
 /** A check that continues spends at most this share of its remaining time on one failure. */
 const shareForShrinking = 0.25;
 
-export async function reportFailure(failed: FailedRun, seed: number, runner: ScriptRunner, findings: Findings): Promise<ShrunkRun> {
+export async function reportFailure(
+  failed: FailedRun,
+  seed: number,
+  runner: ScriptRunner,
+  findings: Findings,
+): Promise<ShrunkRun> {
   const { method, positions, system, accepted, continues, supervisor, onFailure } = runner.input;
   const isReplay = method.kind === "replay";
   const explain = (one: ShrunkRun): SystemFailure =>

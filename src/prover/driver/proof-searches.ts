@@ -42,7 +42,10 @@ export async function refuteEarly({ job, searchNeighbours }: Proof, state: Proof
   return state;
 }
 
-export async function searchOtherSizes({ job, seed, watch, otherSizes }: Proof, state: ProofState): Promise<ProofState> {
+export async function searchOtherSizes(
+  { job, seed, watch, otherSizes }: Proof,
+  state: ProofState,
+): Promise<ProofState> {
   for (const values of provedIn(state.induction).length > 0 ? otherSizesOf(job.model) : []) {
     await watch.pauseOrThrow();
     watch.enter("searching");

@@ -6,7 +6,13 @@ import { searchLemmas } from "./lemma-phase.ts";
 import { neighbourSearchOf } from "./neighbouring-sizes.ts";
 import type { Proof, ProofRequest, ProofState, ProverEnvironment } from "./proof.ts";
 import { type ProofResult, resultAfterError, resultOf } from "./proof-result.ts";
-import { refuteEarly, searchDefaultSize, searchOpenClaims, searchOtherSizes, searchProgress } from "./proof-searches.ts";
+import {
+  refuteEarly,
+  searchDefaultSize,
+  searchOpenClaims,
+  searchOtherSizes,
+  searchProgress,
+} from "./proof-searches.ts";
 import { briefSearch, quickSearch } from "./searches.ts";
 import { supervisedSolver } from "./supervised-solver.ts";
 
