@@ -6,6 +6,10 @@ import { measuredTiersIn, type TestFile, tags, testFilesIn, tierFolders } from "
 const sources = `${import.meta.dirname.replaceAll("\\", "/")}/src`;
 const escaped = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
 
+const laterOptimization = process.version.startsWith("v20.")
+  ? "--interrupt-budget=1000000"
+  : "--invocation-count-for-turbofan=30000";
+
 const shared = defineConfig({
   // Mirrors `paths` in tsconfig.json.
   resolve: {
@@ -23,8 +27,8 @@ const shared = defineConfig({
     // Import packages as Node does, without a proxy.
     deps: { interopDefault: false },
     // Searches and simulations allocate many short-lived objects, which a larger young generation collects cheaply.
-    // Most tests end before aggressive inlining pays for its compile time.
-    execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=100"],
+    // Most tests end before early optimization or aggressive inlining pays for its compile time.
+    execArgv: ["--max-semi-space-size=64", laterOptimization, "--max-inlined-bytecode-size-cumulative=100"],
     // Node loads the sources itself (test/loader.ts), except for the web UI, which imports JSX and style sheets.
     server: { deps: { external: [new RegExp(`^${escaped(sources)}/(?!apps/web/).*\\.ts$`)] } },
     setupFiles: ["./test/loader.ts", "./test/seed.ts", "./test/temporary-folder.ts"],
