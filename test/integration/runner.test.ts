@@ -202,7 +202,8 @@ it("each test that is not slow runs in `npm test` or in the gate", async () => {
 });
 
 it("the report of tiers names a test that has outgrown its tier, until it is moved", { tags: "slow" }, async () => {
-  const work = (seconds) => `for (const from = process.cpuUsage(); process.cpuUsage(from).user < ${seconds}e6; );`;
+  const work = (seconds) =>
+    `for (const from = process.cpuUsage(); Object.values(process.cpuUsage(from)).reduce((a, b) => a + b) < ${seconds}e6; );`;
   const busy = (word, seconds, options = "{}") =>
     `it("${word}", ${options}, () => { log("${word}"); ${work(seconds)} });`;
   commit({
