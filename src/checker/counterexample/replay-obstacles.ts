@@ -5,7 +5,7 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
-import { isFaultKind, type Model, type Type } from "../../language/ir/index.ts";
+import { type Action, isFaultKind, type Model, type Type } from "../../language/ir/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import { decodeValue } from "./itf/values.ts";
 import { actionsOf, choicesOf, type MatchingSteps, type SavedState } from "./replay-steps.ts";
@@ -24,16 +24,25 @@ export function doubtAboutObstacle(
   { refusal }: MatchingSteps,
 ): string | undefined {
   const actions = actionsOf(machine, saved);
-  if (refusal) {
-    const isBySettings = actions.some(
-      ({ kind, conditions }) =>
-        (isFaultKind(kind) || kind === "round") && conditions.some(({ blocked }) => blocked === refusal.reason),
-    );
-    return isBySettings ? "the limits on faults or rounds stop the steps, which is no fix" : undefined;
-  }
-  const name = unknownChoiceOf(saved, actions, machine, state);
+  const { messages, faults } = machine.model;
+  const { message } = (chosenIn(saved, "message") ?? {}) as { readonly message?: string };
+  // The actions of faults, such as `lose`, keep their names when a message is renamed.
+  if (message !== undefined && !messages.some(({ name }) => name === message))
+    return `the trace does not fit the model, which has no message ${message}`;
+  // Only the receiver's own guard rules out a forgery. Otherwise the fault or the message's types have changed.
+  if (chosenIn(saved, "forged") && !refusal?.label.forged)
+    return "the model cannot forge this message, which is no fix";
+  const isBySettings = ({ kind, conditions }: Action): boolean =>
+    (isFaultKind(kind) || kind === "round") &&
+    (conditions.some(({ blocked }) => refusal && blocked === refusal.reason) ||
+      (message !== undefined && faults.some((fault) => fault.kind === kind && !fault.of.includes(message))));
+  if (actions.some(isBySettings)) return "the limits on faults or rounds stop the steps, which is no fix";
+  const name = refusal ? undefined : unknownChoiceOf(saved, actions, machine, state);
   return name && `the trace does not fit the model, which does not have its ${name}`;
 }
+
+const chosenIn = (saved: SavedState, name: string): Json | undefined =>
+  (choicesOf(saved)[name] as { readonly value?: Json })?.value;
 
 /** Names a saved process, argument or pick that its type no longer has. */
 function unknownChoiceOf(
@@ -42,19 +51,21 @@ function unknownChoiceOf(
   machine: Machine,
   state: State,
 ): string | undefined {
-  const chosen = (name: string): Json | undefined => (choicesOf(saved)[name] as { readonly value?: Json })?.value;
+  const chosen = (name: string): Json | undefined => chosenIn(saved, name);
   const { from, to } = (chosen("message") ?? {}) as { readonly from?: Json; readonly to?: Json };
   const members: readonly Json[] = machine.model.processes.flatMap((kind) => kind.members);
   const process = [chosen("self"), from, to].find((name) => name !== undefined && !members.includes(name));
   if (process !== undefined) return `process ${String(process)}`;
   const { steps, failures } = machine.expand(state, actions);
-  const choices: readonly { readonly name: string; readonly type: Type }[] = [
-    ...actions.flatMap(({ parameters }) => parameters.map(({ local }) => local)),
-    ...[...steps, ...failures].flatMap(({ label }) => label.picks),
-  ];
-  const unknown = choices.find(({ name, type }) => {
+  const isUnknown = (name: string, type: Type, mustFit: boolean): boolean => {
     const value = decodeValue(type, chosen(name));
-    return chosen(name) !== undefined && (value === undefined || !machine.isOfType(type, value));
-  });
+    return chosen(name) !== undefined && (value === undefined || (mustFit && !machine.isOfType(type, value)));
+  };
+  // The type of a pick narrows with its set, so `pick v in 1..2` is a fix of `pick v in 1..3`.
+  const unknown =
+    actions
+      .flatMap(({ parameters }) => parameters.map(({ local }) => local))
+      .find(({ name, type }) => isUnknown(name, type, true)) ??
+    [...steps, ...failures].flatMap(({ label }) => label.picks).find(({ name, type }) => isUnknown(name, type, false));
   return unknown && `value of \`${unknown.name}\``;
 }

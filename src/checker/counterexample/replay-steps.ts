@@ -237,7 +237,12 @@ export interface MatchingSteps extends Pick<Expansion, "steps" | "failures"> {
   /** Whether a bound cuts one of them. */
   readonly isCut: boolean;
   /** The false guard, if there is no step. */
-  readonly refusal?: { readonly reason: string; readonly span: Span; readonly values: readonly string[] };
+  readonly refusal?: {
+    readonly label: Label;
+    readonly reason: string;
+    readonly span: Span;
+    readonly values: readonly string[];
+  };
 }
 
 export const actionsOf = ({ model }: Machine, saved: SavedState): Model["actions"] =>

@@ -99,7 +99,7 @@ export function replayJob(
   });
   if (!value) return { diagnostics };
   const { job, machine, result } = value;
-  // As in a search, the expectation is about the file's values. A fix that is tried with `--set` must not pass by it.
+  // A fix that is tried with `--set` must not pass because the violation is expected.
   const isExpected = (property: string | undefined): boolean =>
     !hasGivenValues && property !== undefined && expectsViolationOf(property, job.configuration);
   // That the steps still happen is a fact, which no warning about the model weakens.
@@ -112,7 +112,13 @@ export function replayJob(
     result.kind === "confirmed"
       ? judgeConfirmed(result, replayed, request, isExpected)
       : judgeUnconfirmed(result, job, request, isExpected);
-  return { value: { ...replayed, ...judged }, diagnostics };
+  const name = savedName(origin);
+  const isSetAside = hasGivenValues && name !== undefined && expectsViolationOf(name, job.configuration);
+  const notes = [
+    ...judged.notes,
+    ...(isSetAside ? ["the `expect` clause does not apply with `--set` or `--fault`"] : []),
+  ];
+  return { value: { ...replayed, ...judged, notes }, diagnostics };
 }
 
 type Judgement = Pick<ReplayedJob, "outcome" | "other" | "answer" | "notes">;

@@ -170,7 +170,12 @@ describe("a step is no longer possible", () => {
       ["v in 0..3;", "v in 0..3 where v < 3;", "invariant", "terminal when True\ninvariant"],
       /saved choices/,
     ],
-    [3, picking, ["v in 0..3;", "v in 0..2;"], /does not have its value of `v`/],
+    [
+      3,
+      counter("action go(v in 0..3) { n := v }\ninvariant Small: n < 3"),
+      ["v in 0..3", "v in 0..2"],
+      /its value of `v`/,
+    ],
     [3, stock, ["Buyers = 2", "Buyers = 1"], /does not have its process b2/],
     [3, stock, ["as b[", "as buyer["], /does not have its process b[12]/],
     [3, rising, ["when n < 3", "when n < 1", "Small", "Tiny"], /no longer has a property Small/],
@@ -352,4 +357,45 @@ it("names the step in JSON", async () => {
     replay: { verdict: "stale", impossibleStep: 3 },
     notChecked: [{ name: "other runs" }],
   });
+});
+
+describe("a step with a fault", () => {
+  const lossy = `model Lossy
+message Ping from A to B
+message Other from A to B
+process A as a { durable done: Bool = False
+  action go when not done { done := True; send Ping to b } }
+process B as b { durable got: Bool = False
+  on Ping { got := True }
+  on Other { } }
+fault loss { of: {Ping}, total: 1 }
+terminal when b.got`;
+  const forging = `model Forging
+type Kind = Yes | No
+message Vote { v: Kind } from N to S
+process N as n[1..2] { durable done: Bool = False
+  action go when not done { done := True; send Vote { v: Yes } to s } }
+process S as s { durable got: Kind = Yes
+  on Vote { got := msg.v } }
+fault byzantine { of: N, atOnce: 1 }
+terminal when True
+invariant Ok: s.got = Yes`;
+  const renamed = ["message Ping", "message Hi", "send Ping", "send Hi", "on Ping", "on Hi", "{Ping}", "{Hi}"];
+
+  it.each([
+    ["its lost message is renamed", 3, lossy, renamed, "has no message Ping"],
+    ["the loss excludes its message", 3, lossy, ["{Ping}", "{Other}"], "which is no fix"],
+    ["its forged value is renamed", 3, forging, ["| No", "| Nay"], "cannot forge"],
+    ["no process is Byzantine", 3, forging, ["atOnce: 1", "atOnce: 0"], "is inconclusive"],
+    ["its message cannot be forged", 3, forging, ["atOnce: 1", "atOnce: 1, forges: {}"], "cannot forge"],
+    ["the receiver refuses the forgery", 0, forging, ["on Vote", "on Vote when msg.v = Yes"], "passes on"],
+    ["the receiver's body refuses it", 0, forging, ["got := msg.v", "require msg.v = Yes; got := msg.v"], "passes on"],
+  ])("if %s, exits with %i", async (_, exit, text, edits, answer) => {
+    expect(await replayAfter(text, edits)).toEqual({ exit, text: expect.stringContaining(answer) });
+  });
+});
+
+it.each(["1..2", "{1, 2}", "1..3 where v < 3"])("passes once a pick is narrowed to %s", async (values) => {
+  const text = counter("action go when n = 0 { pick v in 1..3; n := v }\nterminal when True\ninvariant Small: n < 3");
+  expect(await replayAfter(text, ["1..3;", `${values};`])).toMatchObject({ exit: 0 });
 });
