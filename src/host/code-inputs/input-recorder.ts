@@ -197,12 +197,12 @@ export class InputRecorder {
     for (const key of methodsOf(os, /^(?!homedir|tmpdir|uptime)[a-z]/))
       onUse(os, key, () => this.assumed.add(`\`os.${key}()\``));
     for (const key of ["arch", "argv", "execArgv", "pid", "platform", "version", "versions"]) {
-      const read = (real: unknown): unknown => {
+      const read = (readReal: () => unknown): unknown => {
         // The first caller is the getter.
         if (isUser(callersOf(read)[1])) this.assumed.add(`\`process.${key}\``);
-        return real;
+        return readReal();
       };
-      patches.interceptReads(process, key, read);
+      patches.intercept(process, key, read, (_, writeReal) => writeReal());
     }
   }
 

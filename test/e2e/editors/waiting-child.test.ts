@@ -185,6 +185,7 @@ it("leaves to the modules only what a child's script does not support", () => {
     "mutate",
     "queued",
     "snapshot",
+    "stored-searches",
     "watch",
   ]);
 });
