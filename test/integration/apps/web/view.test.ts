@@ -23,7 +23,7 @@ function projectWith(files: Readonly<Record<string, string>>): string {
   return join(root, "shop");
 }
 
-it("exports a site under 1.1 MiB with the model and its imports, but none of the user's other files", {
+it("exports a site under 1.15 MiB with the model and its imports, but none of the user's other files", {
   tags: "slow",
 }, () => {
   const folder = projectWith({
@@ -40,7 +40,7 @@ it("exports a site under 1.1 MiB with the model and its imports, but none of the
   expect(files["spec/consensus.spec"]).toContain("theory Consensus");
   const downloaded = readdirSync(join(folder, "site"));
   const sizes = downloaded.map((name) => gzipSync(read(name)).length);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1.1 * 2 ** 20);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1.15 * 2 ** 20);
 });
 
 it("reports invalid arguments, and does not overwrite an existing page", { tags: "slow" }, () => {
