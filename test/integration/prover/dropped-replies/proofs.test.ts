@@ -36,7 +36,7 @@ describe("the search for lemmas", { tags: "slow" }, () => {
   });
 
   it("says if a define hides `incarnation`", async () => {
-    const { lemmaSearch } = await proveModel(`${fromManual("Replies")}define incarnation = 1`, { findLemmas });
+    const { lemmaSearch } = await proveModel(`${fromManual("Replies")}define incarnation(n: 0..1) = n`, { findLemmas });
     expect(lemmaSearch.leftOut).toEqual([expect.stringContaining("hides the built-in `incarnation`")]);
   });
 
