@@ -1,16 +1,14 @@
 /** Turns an explored system into the result or the error of the library's `explore`. */
 
 import { fileURLToPath } from "node:url";
-import type { SystemOutcome } from "../explore/operations/index.ts";
 import { isOwnSource } from "../host/own-modules.ts";
-import { explorationText } from "../output/report/explore/index.ts";
-import { acceptedField, allHold, jsonText } from "../output/report/index.ts";
+import { wholeEvidence } from "../output/report/explore/index.ts";
+import { jsonText } from "../output/report/index.ts";
 import { type ExplorationHost, type ExploredSystem, showPath } from "../runs/exploration.ts";
 import type { Caller } from "./caller.ts";
-import { type WithChecks, withChecks } from "./code-checks.ts";
-import { failureOf } from "./conclude.ts";
-import { paint, width } from "./model-file.ts";
-import { emitAdvice, unlistedTexts } from "./warnings.ts";
+import { concludeCall, reportOf } from "./conclude.ts";
+import { style } from "./model-file.ts";
+import { emitAdvice } from "./warnings.ts";
 
 /** How the report of a library call names the system, and says to run a failure again. */
 export const libraryWording = (caller: Caller, name = "the code"): Pick<ExplorationHost, "subject" | "again"> => ({
@@ -28,28 +26,21 @@ export const libraryWording = (caller: Caller, name = "the code"): Pick<Explorat
   },
 });
 
-export const explorationResult = ({ outcome, warnings, checks }: ExploredSystem): SystemOutcome & WithChecks =>
-  withChecks({ ...outcome, ...acceptedField(warnings) }, checks);
-
 /** Returns the result if the system passes, and otherwise throws an `ExploreError`. */
-export function concludeExploration(explored: ExploredSystem, caller: Caller): SystemOutcome & WithChecks {
-  const { outcome, checks, warnings, failing, saved, thrown } = explored;
-  const result = explorationResult(explored);
-  if (allHold(checks)) {
-    emitAdvice(warnings);
-    return result;
-  }
-  const report = [
-    explorationText(explored, paint, width),
-    ...unlistedTexts(failing),
-    ...saved.map(({ kind, path, error }) => `  ${error?.message ?? `${kind} saved to ${showPath(path)}`}`),
-  ];
-  const error = failureOf(caller, checks, result, report.join("\n"));
-  const verdict = outcome.verdict !== "holds" ? outcome.verdict : failing.length > 0 ? "inconclusive" : "error";
-  const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
-  for (const [key, value] of Object.entries({ verdict, replay, cause: withoutOwnFrames(thrown) }))
-    if (value !== undefined) Object.defineProperty(error, key, { value, configurable: true, writable: true });
-  throw error;
+export function concludeExploration(explored: ExploredSystem, caller: Caller): ExploredSystem["record"] {
+  const { record, saved, thrown } = explored;
+  const report = reportOf(record, explored, () => {
+    const { messages = [], ...evidence } = wholeEvidence(explored, style);
+    const files = saved.map(({ kind, path, error }) => `  ${error?.message ?? `${kind} saved to ${showPath(path)}`}`);
+    return { ...evidence, messages: [...messages, ...files] };
+  });
+  const passed = concludeCall(caller, record, report, ({ verdict }) => ({
+    verdict,
+    replay: record.verdict === "violated" ? record.counterexample.replay : undefined,
+    cause: withoutOwnFrames(thrown),
+  }));
+  emitAdvice(explored.warnings);
+  return passed;
 }
 
 /** Removes the frames of Lockstep and Node from the stack of a thrown error, because test runners print a `cause` in full. */

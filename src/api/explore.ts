@@ -5,15 +5,16 @@ import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
 import type { OperationResult, OperationsOutcome } from "../explore/operations/index.ts";
 import { preloadFetchClasses } from "../host/fetch-classes.ts";
 import { disk } from "../host/host.ts";
-import { printableLines } from "../output/report/index.ts";
+import { printableLines, type WithSummary } from "../output/report/index.ts";
 import { runExploration } from "../runs/exploration.ts";
 import { exploreHandler } from "../runs/explore-calls.ts";
 import type { ModelOptions } from "../runs/jobs.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
+import { concludeCall } from "./conclude.ts";
 import type { ServerStore } from "./database-stores.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { concludeExploration, explorationResult, libraryWording } from "./exploration-report.ts";
+import { concludeExploration, libraryWording } from "./exploration-report.ts";
 import { diagnosticsError, files, type ModelText } from "./model-file.ts";
 import { recordingCall } from "./recording.ts";
 import type { WithAcceptedWarnings } from "./warnings.ts";
@@ -427,6 +428,7 @@ export interface ExploreOptions<
 /** The result of {@link explore}. */
 export type ExploreResult = Extract<ExploreOutcome, { readonly verdict: "holds" }> &
   WithChecks &
+  WithSummary &
   WithAcceptedWarnings & {
     /** Set with `operations`. The other fields then sum up its cases. */
     readonly operations?: OperationsOutcome;
@@ -437,7 +439,7 @@ export interface ExploreError extends Error, WithChecks {
   /** A search that fails only because of a warning is `inconclusive`. */
   readonly verdict: "violated" | "inconclusive" | "error";
   /** With `operations`, it has the first failure, and all cases in its field `operations`. */
-  readonly result: ExploreOutcome & { readonly operations?: OperationsOutcome };
+  readonly result: ExploreOutcome & WithChecks & WithSummary & { readonly operations?: OperationsOutcome };
   /** Set for a violation. It can be passed back as an option. */
   readonly replay?: SavedFailure;
 }
@@ -472,7 +474,7 @@ export async function explore<
   const signal = typeof options?.signal?.throwIfAborted === "function" ? options.signal : undefined;
   signal?.throwIfAborted();
   const handler = exploreHandler();
-  if (handler) return explorationResult(await handler(options, caller.file)) as ExploreResult;
+  if (handler) return concludeCall(caller, (await handler(options, caller.file)).record, "") as ExploreResult;
   return recordingCall([options], async () => {
     const explored = await runExploration(options, {
       ...libraryWording(caller, options?.name),

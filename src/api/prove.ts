@@ -7,23 +7,23 @@ import { disk } from "../host/host.ts";
 import { configOf } from "../host/model-path.ts";
 import { refusedOutputs } from "../host/outputs.ts";
 import {
-  allHold,
-  checkFields,
-  diagnosticText,
+  judgedRecord,
   judgeWarnings,
   printableLines,
   type WithCheckLists,
+  type WithSummary,
 } from "../output/report/index.ts";
-import { counterexampleOf, type ProofSummary, proofText, savingLines } from "../output/report/prover/index.ts";
+import { counterexampleOf, type ProofSummary, proofEvidence, savingSteps } from "../output/report/prover/index.ts";
 import type { ModelOptions } from "../runs/jobs.ts";
+import type { ProveEnvironment } from "../runs/prove.ts";
 import { callerOf } from "./caller.ts";
-import { concludeCall } from "./conclude.ts";
+import { concludeCall, reportOf } from "./conclude.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { diagnosticsError, locateModel, type ModelText, paint, refuseIgnoredProperties, width } from "./model-file.ts";
+import { diagnosticsError, locateModel, type ModelText, refuseIgnoredProperties, style } from "./model-file.ts";
 import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
-import { acceptedProperty, type WithAcceptedWarnings, warningData } from "./warnings.ts";
+import type { WithAcceptedWarnings } from "./warnings.ts";
 
 /** Options of {@link prove}. They mirror the command line. */
 export interface ProveOptions extends Omit<ModelOptions, "set"> {
@@ -61,8 +61,8 @@ export interface ProveOptions extends Omit<ModelOptions, "set"> {
   readonly signal?: AbortSignal;
 }
 
-/** The result of one proof. Field names match those of `prove --json`. */
-export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithCheckLists {
+/** The result of one proof. `prove --json` prints the same fields. */
+export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithCheckLists, WithSummary {
   /** The warnings, advice and notes about the model and its settings. Absent if there are none. */
   readonly warnings?: readonly Diagnostic[];
   /** With `save`: the path of the complete proof. */
@@ -97,12 +97,18 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   const { path, files } = locateModel(model, caller);
   const config = configOf({ ...given, model });
   const request = { only: [], action: [], ...given, ...settingTexts(set), config, paths: [path], isSingle: true };
-  const [{ runProve }, { nextRoundOptions, savedFields }] = await Promise.all([
+  const [{ runProve }, { nextRoundOptions }] = await Promise.all([
     import("../runs/prove.ts"),
     import("../runs/save-proof.ts"),
   ]);
   const watch = new Supervisor(libraryEnvironment(signal));
-  const environment = { files: { ...disk, ...files }, host: disk, variables: process.env, watch };
+  const nextRound = (file: string) =>
+    `prove(${valueText(file)}, ${valueText({ ...nextRoundOptions(request), save: true })})`;
+  const savingOptions = { option: "`save: true`", noSearch: "`search: false`", nextRound };
+  const environment: ProveEnvironment = {
+    ...{ files: { ...disk, ...files }, host: disk, variables: process.env, watch },
+    wordingOf: ({ result, summary, saving }) => ({ saving: savingSteps(result, summary, saving, savingOptions) }),
+  };
   const run = await runProve(request, environment)
     .catch((error: unknown) => {
       const limit = limitOf(error);
@@ -116,27 +122,13 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   if (run.errors[0])
     throw diagnosticsError(caller, [{ ...run.errors[0], hint: `the verdict was "${summary.verdict}"` }]);
 
-  const { checks, warnings, failing } = judgeWarnings(run.checks, run.warnings, request);
-  const nextOptions = valueText({ ...nextRoundOptions(request), save: true });
-  const nextRound = (file: string) => `prove(${valueText(file)}, ${nextOptions})`;
-  const reportLines = () => [
-    proofText(result, summary, checks, { width, paint, check: check?.result }),
-    ...failing.map((one) => diagnosticText(one, paint, width, "warning")),
-    ...savingLines(result, summary, saving, { option: "`save: true`", noSearch: "`search: false`", nextRound }),
-    ...(saving?.diagnostics ?? []).map(({ message }) => message),
-  ];
-  const report = allHold(checks) ? "" : printableLines(reportLines().join("\n"));
-  const listed = warningData(warnings);
+  const judged = judgeWarnings(run.checks, run.warnings, request);
+  const record = judgedRecord(proof.record, judged, "not proved");
+  const report = reportOf(record, judged, () => ({
+    ...proofEvidence(result, summary, { ...proof.wording, ...style }),
+    messages: (saving?.diagnostics ?? []).map(({ message }) => printableLines(message)),
+  }));
   const { finding, machine } = result.violation ?? (check && counterexampleOf(check)) ?? {};
-  const data: ProveResult = {
-    ...summary,
-    verdict: proof.verdict,
-    ...savedFields(saving?.value),
-    ...(listed.length > 0 && { warnings: listed }),
-    ...acceptedProperty(warnings),
-    ...(finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) }),
-    ...checkFields(checks),
-    report,
-  };
-  return concludeCall(caller, checks, data);
+  const trace = finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) };
+  return concludeCall(caller, { ...record, ...trace, report } as ProveResult, report);
 }

@@ -1,14 +1,7 @@
 /** How a library call reports the warnings that it has collected. */
 
 import { severityOf } from "../base/source/index.ts";
-import {
-  acceptedField,
-  diagnosticText,
-  jsonWarning,
-  openWarnings,
-  printableLines,
-  type Warning,
-} from "../output/report/index.ts";
+import { diagnosticText, openWarnings, printableLines, type Warning } from "../output/report/index.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { paint, width } from "./model-file.ts";
 
@@ -17,15 +10,6 @@ export interface WithAcceptedWarnings {
   /** The warnings that `// lockstep-ignore` comments accept, each with its reason. Absent if there are none. */
   readonly acceptedWarnings?: readonly (Diagnostic & { readonly reason: string })[];
 }
-
-export const acceptedProperty = (warnings: readonly Warning[]) => acceptedField(warnings) as WithAcceptedWarnings;
-
-export const warningData = (warnings: readonly Warning[]): readonly Diagnostic[] =>
-  openWarnings(warnings).map((warning) => jsonWarning(warning) as unknown as Diagnostic);
-
-/** Formats the warnings that the report on code or logs does not list itself. */
-export const unlistedTexts = (warnings: readonly Warning[]): readonly string[] =>
-  warnings.filter(({ listedIn }) => !listedIn).map((one) => diagnosticText(one, paint, width, "warning"));
 
 const emittedTexts = new Set<string>();
 

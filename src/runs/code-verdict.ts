@@ -6,14 +6,27 @@ import type { ProtocolWarning } from "../conformance/compare/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { bundledOriginalOf } from "../host/model-path.ts";
 import { collectedCodeWarnings } from "../output/report/conformance/index.ts";
-import { type Checked, judgeWarnings, type Warning } from "../output/report/index.ts";
+import {
+  type Checked,
+  type JudgedWarnings,
+  type judgedFields,
+  judgedRecord,
+  judgeWarnings,
+  type ResultRecord,
+  type Verbosity,
+  type Warning,
+  WarningCollector,
+} from "../output/report/index.ts";
 import { type Definition, settingsOf } from "./definition.ts";
 import { usesFlags } from "./inherited-settings.ts";
 
-export type VerdictOptions = Pick<Options, "strict" | "accept">;
+export type VerdictOptions = Pick<Options, "strict" | "accept"> & Verbosity;
 
 /** What an entry point needs to conclude a check of code. */
-export interface CodeVerdict {
+export interface CodeVerdict<Result extends ResultRecord = ResultRecord> {
+  /** The result as plain data. */
+  readonly record: Result & ReturnType<typeof judgedFields>;
+  readonly judged: JudgedWarnings;
   /** Without those that `judgeWarnings` adds. */
   readonly checks: readonly Checked[];
   readonly warnings: readonly Warning[];
@@ -66,6 +79,17 @@ export class MessageJudge {
     const ofModel = [...ofText, ...selection.map(withLine)];
     const warnings = [...ofModel, ...collectedCodeWarnings(ofCode, suite)];
     return { ofCode, ofModel, warnings, failing: judgeWarnings([], warnings, this).failing };
+  }
+
+  /** Completes the result of the run. */
+  verdict<Result extends ResultRecord>(
+    record: Result,
+    checks: readonly Checked[],
+    found: readonly Warning[],
+  ): CodeVerdict<Result> {
+    const warnings = new WarningCollector().add(found);
+    const judged = judgeWarnings(checks, warnings, this);
+    return { record: judgedRecord(record, judged, "inconclusive"), judged, checks, warnings, strict: this.strict };
   }
 
   #withKind<One extends Message>(message: One): One {

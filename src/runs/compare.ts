@@ -5,8 +5,10 @@ import { type CheckerEnvironment, memoryFor } from "../checker/driver/index.ts";
 import { allSearches, type Options, selectSearches } from "../conformance/protocol/definition/index.ts";
 import { isAdaptedFromBundled } from "../host/model-path.ts";
 import {
+  type ComparisonRecord,
   type ComparisonResult,
   checksWithDetails,
+  comparisonRecord,
   type SearchesResult,
   searchesResult,
   withCodeWarnings,
@@ -33,7 +35,7 @@ export interface CompareContext extends Pick<SearchesRequest, "files" | "runner"
   readonly onResult?: (compared: ComparedFile, question: ComparisonRequest) => void;
 }
 
-export interface CompareRun extends CodeVerdict {
+export interface CompareRun extends CodeVerdict<ComparisonRecord> {
   readonly total: SearchesResult;
   /** The trace to a violation, in the format of `replay`. */
   readonly replaySteps: readonly string[] | undefined;
@@ -79,7 +81,8 @@ export async function runCompare(
   if (!("compared" in searched)) return searched;
   const total = searchesResult(results, searched.skipped, (environment.now() - started) / 1000);
   const checks = [...results.flatMap(checksWithDetails), ...total.ownChecks];
-  return { total, checks, warnings, strict: judge.strict, replaySteps: searched.compared.at(-1)!.replaySteps };
+  const verdict = judge.verdict(comparisonRecord(total, options), checks, warnings);
+  return { ...verdict, total, replaySteps: searched.compared.at(-1)!.replaySteps };
 }
 
 /** An option that changes the model or its bounds, or a trace, asks for one search with the definition's own settings. */

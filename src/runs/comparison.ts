@@ -13,6 +13,7 @@ import { type SharedSettings, withSearch } from "../conformance/protocol/definit
 import { ImplementationError } from "../conformance/protocol/runtime/index.ts";
 import { configOf } from "../host/model-path.ts";
 import { replayMask, secretMask } from "../host/secrets.ts";
+import { settingName } from "../language/ir/index.ts";
 import { comparisonResult } from "../output/report/conformance/index.ts";
 import { growProblem } from "../traces/logs/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
@@ -146,6 +147,7 @@ async function compare(
       file: path,
       search,
       configuration: job.configuration.name,
+      settings: job.settings.map(settingName),
       statistics: outcome,
       explanation,
       empty,

@@ -4,12 +4,26 @@ import { isAbsolute, relative } from "node:path";
 import { warningsForConformance } from "../base/source/index.ts";
 import type { SystemOutcome } from "../explore/operations/index.ts";
 import { refusedOutputs } from "../host/outputs.ts";
-import { type Exploration, explorationChecks } from "../output/report/explore/index.ts";
-import { type Checked, checkedDiagnostic, exitCodes, judgeWarnings, type Warning } from "../output/report/index.ts";
+import {
+  type Exploration,
+  type ExplorationRecord,
+  explorationChecks,
+  explorationRecord,
+} from "../output/report/explore/index.ts";
+import {
+  type Checked,
+  checkedDiagnostic,
+  exitCodes,
+  judgedRecord,
+  judgeWarnings,
+  type Verbosity,
+  type Warning,
+  type WithCheckLists,
+} from "../output/report/index.ts";
 import { type SavedFile, saveFailure, savePage, type WritableFiles } from "./exploration-files.ts";
 import { type Invalid, type SearchHost, searchSystem } from "./exploration-search.ts";
 
-export interface ExplorationHost extends SearchHost {
+export interface ExplorationHost extends SearchHost, Verbosity {
   readonly files: WritableFiles;
   /** How reports name the system, and repeat one of its cases. */
   readonly subject: Omit<Exploration, "outcome">;
@@ -18,6 +32,8 @@ export interface ExplorationHost extends SearchHost {
 }
 
 export interface ExploredSystem extends Exploration {
+  /** The result as plain data. */
+  readonly record: ExplorationRecord & WithCheckLists;
   /** The system passes exactly if all of these hold. They include the `failing` warnings and the unwritten files. */
   readonly checks: readonly Checked[];
   /** The messages about the model, followed by the outcome's `remarks`. */
@@ -65,5 +81,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   const exploration = { ...subject, outcome, model, failing, again };
   const saved = [trace ?? [], html === undefined ? [] : savePage(exploration, warnings, html, files)].flat();
   const unwritten = saved.flatMap(({ error }) => (error ? checkedDiagnostic(error, exitCodes.usage) : []));
-  return { ...exploration, checks: [...checks, ...unwritten], warnings, saved, thrown };
+  const judged = { checks: [...checks, ...unwritten], warnings, failing };
+  const record = judgedRecord(explorationRecord({ ...exploration, isVerbose: host.verbose }), judged, "error");
+  return { ...exploration, ...judged, record, saved, thrown };
 }

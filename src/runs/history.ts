@@ -4,13 +4,16 @@ import { warningsForConformance } from "../base/source/index.ts";
 import type { Environment, SecretMask } from "../base/support/index.ts";
 import type { Host } from "../host/host.ts";
 import { maskedDiagnostic } from "../host/secrets.ts";
-import { type Checked, judgeWarnings, type Strictness, type Warning } from "../output/report/index.ts";
-import { historyChecks } from "../output/report/traces/index.ts";
+import { type Checked, judgeWarnings, type Strictness, type Verbosity, type Warning } from "../output/report/index.ts";
+import { type HistoryRecord, historyChecks, historyRecord } from "../output/report/traces/index.ts";
 import { type Decision, decideHistory, type HistorySettings } from "./history-phases.ts";
 import { maskedHistory } from "./masking.ts";
 import { objectWarnings } from "./objects.ts";
 
-export interface HistoryRunOptions extends HistorySettings, Strictness {}
+export interface HistoryRunOptions extends HistorySettings, Strictness, Verbosity {
+  /** The command that repeats the check. */
+  readonly again?: string;
+}
 
 interface HistoryContext {
   readonly host: Host;
@@ -20,6 +23,8 @@ interface HistoryContext {
 }
 
 interface HistoryRun extends Decision {
+  /** The result as plain data. Absent without an `explanation`. */
+  readonly record?: HistoryRecord;
   /** They leave out `diagnostics` and `warnings`. */
   readonly checks: readonly Checked[];
   readonly warnings: readonly Warning[];
@@ -43,6 +48,12 @@ export async function runHistory(
   if (!decision.explanation) return { diagnostics, checks: [], warnings: [] };
   const masked = maskedHistory(decision.explanation, mask);
   const warnings = [...warningsForConformance(objectWarnings(options.object, host)), ...(masked.warnings ?? [])];
-  const explanation = { ...masked, hasFailingWarning: judgeWarnings([], warnings, options).failing.length > 0 };
-  return { explanation, diagnostics, checks: historyChecks(explanation), warnings };
+  const explanation = { ...masked, failing: judgeWarnings([], warnings, options).failing };
+  return {
+    explanation,
+    record: historyRecord(explanation, options),
+    diagnostics,
+    checks: historyChecks(explanation),
+    warnings,
+  };
 }

@@ -6,10 +6,11 @@ import type { SearchesResult, SimulatedRuns } from "../output/report/conformance
 import type { Exploration } from "../output/report/explore/index.ts";
 import type { Checked, Conclusion, FamilySummary } from "../output/report/index.ts";
 import type { MutationResult } from "../output/report/mutation/index.ts";
-import type { ProofFile, ProofSummary } from "../output/report/prover/index.ts";
+import type { ProofFile } from "../output/report/prover/index.ts";
 import type { ConformanceReport, HistoryReport, KeysReport } from "../output/report/traces/index.ts";
 import type { liveResult } from "../output/view/index.ts";
 import type { ComparedFile, ComparisonRequest } from "./comparison.ts";
+import type { JudgedProof } from "./prove.ts";
 
 export interface ModelResultEvent {
   readonly kind: "model";
@@ -21,7 +22,7 @@ export interface ModelResultEvent {
 
 export interface ProofEvent {
   readonly kind: "proof";
-  readonly summary: ProofSummary;
+  readonly record: JudgedProof["record"];
   /** The file that keeps the proof, whether or not it has been written. */
   readonly file?: ProofFile;
   /** The options for a run on that file. */

@@ -16,10 +16,13 @@ import {
   checkedDiagnostic,
   createPaint,
   type JudgedWarnings,
+  judgedRecord,
   judgeWarnings,
+  rounded,
   type WarningCollector,
+  type WithCheckLists,
 } from "../output/report/index.ts";
-import { type LogReport, type LogSummary, logSummary } from "../output/report/traces/index.ts";
+import { type LogRecord, type LogReport, type LogSummary, logSummary, logText } from "../output/report/traces/index.ts";
 import { InputError } from "../traces/input/index.ts";
 import {
   type ConformanceRequest,
@@ -63,6 +66,7 @@ interface LogRequest extends LogOptions {
   /** Whether the user has no mapping in which to write `grow`. */
   readonly usesFlags?: boolean | undefined;
   readonly movesToKeep?: number | undefined;
+  readonly wording?: Parameters<LogSummary["record"]>[0];
 }
 
 /** Nothing could be checked. `isInFile` is set for errors in the text of the model. */
@@ -78,6 +82,8 @@ interface LogRun {
   /** With secrets masked. */
   readonly summary: LogSummary;
   readonly judged: JudgedWarnings;
+  /** The result as plain data. */
+  readonly record: LogRecord & WithCheckLists & { readonly seconds: number };
 }
 
 /** Adds the messages about the model and the logs to `warnings`, and judges them together with those that it has. */
@@ -95,11 +101,12 @@ export async function runConform(
   if (outcome.kind === "refused") return outcome;
   const report = { ...outcome, failing: judgeWarnings([], warnings.all, request).failing };
   const summary = maskedSummary(logSummary(report), maskOfLogs(report));
-  const details = () => summary.text(createPaint(false), 100);
+  const details = () => logText(summary, { paint: createPaint(false), width: 100 });
   warnings.add(summary.warnings.map((warning) => ({ ...warning, details })));
   const errors = summary.errors.map((error) => checkedDiagnostic(error, summary.errorCode));
   const judged = judgeWarnings([...errors, ...summary.checks], warnings.all, request);
-  return { kind: "checked", report, summary, judged };
+  const fields = { ...summary.record(request.wording), seconds: rounded((host.now() - started) / 1000) };
+  return { kind: "checked", report, summary, judged, record: judgedRecord(fields, judged, "unknown") };
 }
 
 const pathsOf = ({ logs }: LogRequest): readonly string[] =>

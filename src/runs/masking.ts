@@ -94,7 +94,11 @@ export function maskedSummary(summary: LogSummary, mask: SecretMask): LogSummary
     checks: summary.checks.map(masked),
     warnings: summary.warnings.map(masked),
     errors: summary.errors.map((one) => maskedDiagnostic(one, mask)),
-    text: (...given) => mask.report(summary.text(...given)),
-    json: () => mask.data(summary.json()),
+    evidence(...given) {
+      const { details = [], messages = [] } = summary.evidence(...given);
+      const masked = (lines: readonly string[]) => (lines.length > 0 ? [mask.report(lines.join("\n"))] : []);
+      return { details: masked(details), messages: masked(messages) };
+    },
+    record: (wording) => mask.data(summary.record(wording)),
   };
 }

@@ -25,10 +25,13 @@ import {
   allHold,
   type Checked,
   type JudgedWarnings,
+  judgedFields,
   judgeWarnings,
   type Strictness,
   undecidedByStop,
   type Warning,
+  type WithCheckLists,
+  type WithSummary,
 } from "../output/report/index.ts";
 import {
   checksOfDefaultCheck,
@@ -37,6 +40,8 @@ import {
   leavesUsesOpen,
   type ProofFile,
   type ProofSummary,
+  type ProofTextOptions,
+  summarizeProof,
   summaryOf,
 } from "../output/report/prover/index.ts";
 import {
@@ -52,7 +57,7 @@ import {
 import { checkOfSkipped } from "./check/index.ts";
 import { notSingleError } from "./jobs.ts";
 import { findLemmas, queryWriter, solverFor } from "./proofs.ts";
-import { saveProof } from "./save-proof.ts";
+import { savedFields, saveProof } from "./save-proof.ts";
 
 export interface ProveRequest extends TimeLimit, ProofRequest, Strictness, Pick<RequestedNames, "model" | "config"> {
   readonly paths: readonly string[];
@@ -81,6 +86,8 @@ export interface ProveEnvironment {
   onErrors?(errors: readonly Diagnostic[]): void;
   onOnlyCapacity?(job: ProofJob): void;
   onProof?(proof: JudgedProof): void;
+  /** The commands or calls that the verdict of a proof offers. */
+  wordingOf(proof: Pick<JudgedProof, "result" | "check" | "summary" | "saving">): ProofTextOptions;
 }
 
 export interface ProofSelection {
@@ -100,8 +107,9 @@ export interface JudgedProof extends JudgedWarnings {
   /** Absent after a violation of a claim, which comes first. */
   readonly check?: DefaultCheck;
   readonly summary: ProofSummary;
-  /** The verdict to publish. Unlike that of `summary`, it is not `proved` if a warning or the check fails the proof. */
-  readonly verdict: ProofSummary["verdict"];
+  /** The result as plain data. Unlike that of `summary`, its verdict is not `proved` if a warning or the check fails the proof. */
+  readonly record: ProofSummary & WithSummary & WithCheckLists & { readonly file: string };
+  readonly wording: ProofTextOptions;
   /** Present with `save`. */
   readonly saving?: Phase<ProofFile>;
 }
@@ -162,7 +170,7 @@ export async function runProve(request: ProveRequest, environment: ProveEnvironm
         fail(invalid.filter((one) => !errors.some((known) => diagnosticKey(known) === diagnosticKey(one))));
         continue;
       }
-      const proof = await proveAndJudge(job, check, request, prover, host);
+      const proof = await proveAndJudge(job, check, request, prover, environment);
       checks.push(...proof.unjudged);
       proofs.push(proof);
       environment.onProof?.(proof);
@@ -191,7 +199,7 @@ async function proveAndJudge(
   check: DefaultCheck | undefined,
   request: ProveRequest,
   prover: ProverEnvironment,
-  host: ProveEnvironment["host"],
+  { host, wordingOf }: ProveEnvironment,
 ): Promise<JudgedProof> {
   const ofCheck = check ? checksOfDefaultCheck(check, job) : [];
   const failsCheck = ofCheck.some(({ verdict }) => verdict === "violated");
@@ -212,15 +220,15 @@ async function proveAndJudge(
   const judged = judgeWarnings(unjudged, warnings, request);
   const isProved = summary.verdict === "proved";
   const ofProof = isProved && !allHold(judged.checks) ? "not proved" : summary.verdict;
-  return {
-    ...judged,
-    unjudged,
-    result,
-    check: shown,
-    summary,
-    verdict: (shown && counterexampleOf(shown)?.verdict) ?? ofProof,
-    ...(request.save && { saving: saveProof(result, isProved, host) }),
+  const proof = { result, check: shown, summary, ...(request.save && { saving: saveProof(result, isProved, host) }) };
+  const wording = { ...wordingOf(proof), check: searched, saves: request.save };
+  const record = {
+    ...{ file: job.path, ...summary, verdict: (shown && counterexampleOf(shown)?.verdict) ?? ofProof },
+    ...savedFields(proof.saving?.value),
+    ...judgedFields(judged),
+    summary: summarizeProof(result, summary, judged.checks, wording),
   };
+  return { ...judged, ...proof, unjudged, record, wording };
 }
 
 type Selected = { readonly value: ProofSelection; readonly diagnostics: readonly Diagnostic[] };

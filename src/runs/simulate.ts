@@ -17,9 +17,11 @@ import type { Files } from "../host/files.ts";
 import { settingName } from "../language/ir/index.ts";
 import {
   checksWithDetails,
+  runsRecord,
   type SimulatedRuns,
   simulatedChecks,
   simulatedRunsText,
+  walksRecord,
 } from "../output/report/conformance/index.ts";
 import { createPaint } from "../output/report/index.ts";
 import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
@@ -63,17 +65,15 @@ export interface SimulateContext extends Pick<ComparisonRequest, "onFailure"> {
   ) => Promise<CampaignResult | { readonly diagnostics: readonly Diagnostic[] }>;
 }
 
-export interface ProtocolRuns extends CodeVerdict {
+export interface ProtocolRuns extends CodeVerdict<ReturnType<typeof runsRecord>> {
   readonly kind: "protocol";
   readonly runs: SimulatedRuns;
   /** With `traceOut`, the lines of the run's log. A run that was stopped has none. */
   readonly trace: readonly string[];
 }
 
-export interface SystemWalks extends CodeVerdict {
+export interface SystemWalks extends CodeVerdict<ReturnType<typeof walksRecord>> {
   readonly kind: "system";
-  /** The first seed. */
-  readonly from: number;
   readonly walked: readonly ComparedSize[];
 }
 
@@ -128,7 +128,7 @@ async function walkSystem(
   });
   const checks = walked.flatMap(({ result }) => checksWithDetails(result));
   const warnings = walked.flatMap(({ all }) => all);
-  return { kind: "system", from: extent.from, walked, checks, warnings, strict: judge.strict };
+  return { kind: "system", walked, ...judge.verdict(walksRecord(walked, extent.from, options), checks, warnings) };
 }
 
 async function simulateProtocol(
@@ -176,10 +176,10 @@ async function simulateProtocol(
     seconds: (runner.environment.now() - began) / 1000,
     again: context.again({ seed: failure?.seed ?? from, size: failure?.size?.set ?? {} }),
   };
-  const details = () => simulatedRunsText(runs, createPaint(false), 100);
+  const details = () => simulatedRunsText(runs, { paint: createPaint(false), width: 100 });
+  const detailed = checks.map((check, at) => ({ ...check, details, ...(at === 0 && { seconds: runs.seconds }) }));
   return {
-    ...{ kind: "protocol", runs, warnings, strict: judge.strict },
-    checks: checks.map((check, at) => ({ ...check, details, ...(at === 0 && { seconds: runs.seconds }) })),
+    ...{ kind: "protocol", runs, ...judge.verdict(runsRecord(runs, options), detailed, warnings) },
     // The first line is the header, which has nothing from the code.
     trace: (failure?.trace ?? lines).map((line, at) => (at === 0 ? line : maskedLogLine(line, mask))),
   };

@@ -24,7 +24,7 @@ import { NodeCallGuard } from "../host/call-guard.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import { secretMask } from "../host/secrets.ts";
 import { ServerRunner } from "../host/server/server-runner.ts";
-import { link } from "../language/ir/index.ts";
+import { link, settingName } from "../language/ir/index.ts";
 import { comparisonResult } from "../output/report/conformance/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
 import type { LoadedSystem } from "./definition.ts";
@@ -135,6 +135,7 @@ async function compare(
     maskedComparison({
       ...{ code: definition.name, model: job.model, name: job.name, file: path, search },
       configuration: job.configuration.name,
+      settings: job.settings.map(settingName),
       statistics,
       system: outcome,
       explanation: outcome.failure?.explanation,

@@ -6,35 +6,33 @@ import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { SystemOutcome } from "../../conformance/system/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import {
-  type ComparisonResult,
-  extentOf,
-  failureTitle,
+  type ComparisonRecord,
+  comparisonRecord,
   firstUndecidedReason,
-  reportedKind,
   runName,
+  runsRecord,
+  type SearchExtent,
+  searchAlone,
   simulatedChecks,
-  sizeText,
-  validatedRuns,
 } from "../../output/report/conformance/index.ts";
-import { type Exploration, explorationContent, exploredTrace } from "../../output/report/explore/index.ts";
+import { type Exploration, explorationRecord, exploredTrace } from "../../output/report/explore/index.ts";
 import {
   allHold,
+  checkFields,
   checkItems,
-  compactBoundsText,
-  growthFields,
+  checksOfReplay,
   isProblem,
   jsonDiagnostic,
   plural,
-  quorumFields,
-  resultVerdict,
-  uncheckedItems,
+  type ResultRecord,
+  resultRecord,
+  summarizeReplay,
   verdictTone,
   warningsField,
 } from "../../output/report/index.ts";
 import type { MutationResult } from "../../output/report/mutation/index.ts";
-import { historyVerdict, verdictName } from "../../output/report/traces/histories/history-outcome.ts";
-import { keysVerdict, logsName, logVerdict } from "../../output/report/traces/index.ts";
-import type { CommandEvent, ProofEvent } from "../../runs/listener.ts";
+import { historyRecord, type LogRecord, logSummary, logsName } from "../../output/report/traces/index.ts";
+import type { CodeResultEvent, CommandEvent, ModelResultEvent, ProofEvent } from "../../runs/listener.ts";
 import { answerLocation, fitsWhole, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 
@@ -42,10 +40,33 @@ import { suspectsOf } from "./repair/index.ts";
  * `next` is the advice to give if this part is the first failure. If `verdict` is `holds` or `inconclusive`, the advice
  * applies only if the whole call has that verdict.
  */
-export type AnswerPart = Partial<ToolAnswer> & {
+export type AnswerPart = Partial<Omit<ToolAnswer, "results">> & {
+  readonly results?: readonly AnswerResult[];
   /** Whether `next` asks for more work, although the check passes. */
   readonly needsReview?: boolean;
 };
+
+/** An entry of `results`. The answer does not have its `summary`. */
+export type AnswerResult = ResultRecord & { readonly name: string };
+
+/** Selects the fields of a result that an agent needs. `more` has those that only an answer has. */
+function entryOf<Result extends ResultRecord>(
+  name: string,
+  record: Result,
+  fields: readonly (keyof Result)[],
+  more: object = {},
+): AnswerResult {
+  const { verdict, summary } = record;
+  const within = ("within" in record ? record.within : summary.within.join(", ")) || "the sizes in the model";
+  return {
+    ...{ name, verdict, strength: summary.strength, why: summary.cause, within, summary },
+    ...Object.fromEntries(fields.map((field) => [field, record[field]])),
+    ...more,
+  };
+}
+
+/** A sample passes, but an agent must not report more than that. */
+const afterSample = (next: string): AnswerPart => ({ verdict: "holds", needsReview: true, next });
 
 const adviceFor = {
   violated:
@@ -62,12 +83,12 @@ const adviceFor = {
 };
 
 /** The server writes no files, so the agent gets the text to save. */
-function savingOf({ file, nextOptions, summary }: ProofEvent): { readonly fields?: object; readonly advice: string } {
+function savingOf({ file, nextOptions, record }: ProofEvent): { readonly fields?: object; readonly advice: string } {
   if (!file) return { advice: "" };
   const { path, text, isComplete, change } = file;
   const nextCall = { path, ...nextOptions };
   const round =
-    summary.verdict === "proved"
+    record.verdict === "proved"
       ? "To prove the other claims of `file`, call `prove` with `nextCall`."
       : "Add your lemmas to `file`, and call `prove` with `nextCall`.";
   if (!isComplete && change === "none") return { fields: { file: path, nextCall }, advice: ` ${round}` };
@@ -99,11 +120,13 @@ const expectedViolation: AnswerPart = {
 
 const afterReplay = "A replay tries only the saved steps. Call `check` without `replay` to rule out other violations.";
 
-function partOfReplay({ job, origin, result, outcome, answer }: ReplayedJob): AnswerPart {
+function partOfReplay(file: string, replayed: ReplayedJob): AnswerPart {
+  const { job, origin, result, outcome, answer } = replayed;
+  const summary = summarizeReplay(file, replayed, checksOfReplay(file, replayed), {});
   const span = result.kind === "impossible" ? result.span : undefined;
-  const part = (verdict: ToolAnswer["verdict"], next: string): AnswerPart => ({
+  const part = (verdict: NonNullable<ToolAnswer["verdict"]>, next: string, more = {}): AnswerPart => ({
     verdict,
-    results: [{ name: job.name, verdict, why: answer }],
+    results: [{ name: job.name, verdict, summary, ...{ why: answer, ...more } }],
     places: span ? [answerLocation({ role: "stops the trace", span })] : [],
     next,
   });
@@ -125,8 +148,8 @@ function partOfReplay({ job, origin, result, outcome, answer }: ReplayedJob): An
       return part("inconclusive", "The replay decides nothing (see `report`). Call `check` without `replay`.");
     case "passed": {
       const isExpected = result.kind === "confirmed" && origin.kind !== "witness";
-      const results = [{ name: job.name, verdict: "violated", asExpected: true, why: answer }];
-      return { ...part("holds", afterReplay), needsReview: true, ...(isExpected && { ...expectedViolation, results }) };
+      const passed = part("holds", afterReplay, isExpected ? { search: "violated", asExpected: true } : {});
+      return { ...passed, needsReview: true, ...(isExpected && expectedViolation) };
     }
   }
 }
@@ -170,68 +193,24 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     case "conclusion":
       return {
         checks: checkItems(event.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
-        notChecked: verdictTone(event.conclusion.checks) === "bad" ? [] : uncheckedItems(event.conclusion.checks),
+        notChecked:
+          verdictTone(event.conclusion.checks) === "bad" ? [] : checkFields(event.conclusion.checks).notChecked,
         ...warningsField(event.conclusion.warnings ?? []),
       };
     case "family":
     case "scenario":
       return {};
     case "replay":
-      return partOfReplay(event.replayed);
+      return partOfReplay(event.file, event.replayed);
     case "mutation":
       return partOfMutation(event.result);
     case "errors":
       return { diagnostics: event.diagnostics.map(jsonDiagnostic) };
-    case "model": {
-      const { job, verdict, expectation, simulation, runs } = event.result;
-      const {
-        findings: [finding],
-        statistics,
-        limit,
-      } = verdict;
-      const isFine = allHold(event.checks);
-      const passFields = finding ? expectedViolation : {};
-      // The report already summarizes the members of a family.
-      if (isFine && job.member.length > 0) return passFields;
-      const others = job.otherConfigurations.map(({ name }) => name);
-      const result = {
-        name: job.name,
-        verdict: resultVerdict(verdict, event.checks),
-        property: finding && "property" in finding ? finding.property?.name : undefined,
-        within: compactBoundsText(job.model, statistics) || "the sizes in the model",
-        only: job.wanted,
-        cutBy:
-          finding || !statistics.cutBy?.length
-            ? undefined
-            : statistics.cutBy.map(({ bound, steps }) => ({ bound, steps })),
-        fullNetworks:
-          finding || !statistics.fullNetworks?.length
-            ? undefined
-            : statistics.fullNetworks.map(({ bound, overflow }) => ({ bound, overflow })),
-        otherConfigurations: finding || others.length === 0 ? undefined : others,
-        proofsNotRun: job.proofsNotRun,
-        cannotFail: event.result.cannotFail,
-        ...quorumFields(job.model),
-        asExpected: expectation?.met,
-        states: statistics.states,
-        partialOrder: verdict.partialOrder,
-        partialOrderUnused: verdict.partialOrderUnused,
-        queue: statistics.queue,
-        limit,
-        ...growthFields(event.result),
-      };
-      const part = { results: [result] };
-      if (isFine) return { ...part, ...passFields };
-      if (result.verdict === "warning") return part;
-      if (result.growth && result.verdict === "inconclusive")
-        return { ...part, verdict: "inconclusive", next: adviceOnGrowth };
-      if (simulation && !finding && !runs.some(({ failure }) => failure))
-        return { ...part, verdict: "inconclusive", next: nothingFound };
-      const places = suspectsOf(event.result).map(answerLocation);
-      return { ...part, places, next: finding && adviceOn(finding, job.model) };
-    }
+    case "model":
+      return modelPart(event);
     case "proof": {
-      const { model, config, verdict, scope, claims, obstacles } = event.summary;
+      const { record } = event;
+      const { model, verdict, scope, claims } = record;
       const { fields, advice } = savingOf(event);
       const proved = claims.filter(({ status }) => status === "proved").map(({ name }) => name);
       const gaps = claims.flatMap(({ name, missing }) => (missing ? [[name, missing]] : []));
@@ -239,88 +218,38 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const caveat = verdict === "proved" && scope.caveat ? ` Also report that ${scope.caveat}.` : "";
       return {
         verdict: verdict === "proved" ? "holds" : verdict === "not proved" ? "inconclusive" : undefined,
-        results: [{ name: model, config, verdict, proved, missing, obstacles, within: scope, ...fields }],
+        results: [entryOf(model, record, ["config", "obstacles"], { proved, missing, within: scope, ...fields })],
         next: `${adviceOnProof[verdict]}${caveat}${advice}`,
       };
     }
-    case "code": {
-      if (event.result.system) return systemPart(event.result, event.result.system);
-      const { code, name, model, statistics, limit, explanation, search, design } = event.result;
-      const kind = reportedKind(event.result);
-      const bounds = compactBoundsText(model, statistics) || "the sizes in the model";
-      const { repairs } = explanation ?? {};
-      const { cutBy, fullNetworks, reachable } = extentOf([statistics]);
-      return {
-        results: [
-          {
-            name: `${code} against ${name}`,
-            search: search?.name,
-            verdict: kind === "error" ? "rejected" : kind,
-            why: (explanation ?? design?.violation)?.title,
-            within: bounds,
-            pairs: statistics.pairs,
-            neverTaken: search?.isOneOfSeveral ? undefined : explanation ? [] : statistics.never,
-            cutBy: explanation ? undefined : cutBy.map(({ bound, steps }) => ({ bound, steps })),
-            fullNetworks: explanation ? undefined : fullNetworks?.map(({ bound, overflow }) => ({ bound, overflow })),
-            neverReached: search?.isOneOfSeveral || explanation ? undefined : reachable?.unreached,
-            limit,
-          },
-        ],
-        differences: differencesOf(explanation),
-        places: event.divergenceContext?.places.map(answerLocation),
-        next:
-          kind === "error"
-            ? fixProblem
-            : repairs
-              ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
-              : explanation &&
-                (explanation.rows.length > 0 ? "Fix the code at the last step of `report`." : startupAdvice),
-      };
-    }
+    case "code":
+      return searchPart(event);
     case "searches": {
-      const { decisive, totals, extent, skipped, limit } = event.total;
-      const kind = reportedKind(event.total);
-      const result = {
-        name: `${decisive.code} against ${decisive.model.name}, all searches`,
-        verdict: kind === "error" ? "rejected" : kind,
-        pairs: totals.pairs,
-        neverTaken: kind === "violated" || kind === "error" ? [] : totals.never,
-        neverReached: kind === "violated" || kind === "error" ? undefined : extent.reachable?.unreached,
-        notRun: skipped.length > 0 ? skipped.map(({ name }) => name) : undefined,
-        limit,
+      const { decisive, skipped } = event.total;
+      const record = comparisonRecord(event.total);
+      const more = { ...unusedFields(record), within: undefined, notRun: skipped.map(({ name }) => name) };
+      return {
+        results: [entryOf(`${decisive.code} against ${record.model}, all searches`, record, ["pairs", "limit"], more)],
       };
-      return { results: [result] };
     }
     case "runs": {
-      const { code, from, result } = event.runs;
-      const { failure, runs } = result;
-      const others = result.sizes.filter((size) => size.runs > 0);
-      const validated = validatedRuns(result);
-      const verdict = !failure ? "inconclusive" : failure.violation.isUncheckable ? "rejected" : "violated";
+      const record = runsRecord(event.runs);
+      const { violation, summary, verdict } = record;
+      const { failure } = event.runs.result;
+      const within = [...summary.within, ...summary.sampled].join("; ");
+      const more = { why: violation?.title, seed: violation?.seed, set: failure?.size?.set, within };
+      const results = [
+        entryOf(record.code, record, [], { ...more, limit: firstUndecidedReason(simulatedChecks(event.runs)) }),
+      ];
+      if (!failure)
+        return { results, ...afterSample(nothingFound), ...(verdict !== "holds" && { verdict: "inconclusive" }) };
       return {
-        verdict,
-        results: [
-          {
-            name: code,
-            verdict,
-            why: failure && failureTitle(failure),
-            seed: failure?.seed,
-            set: failure?.size?.set,
-            within: [
-              `${plural(runs, "seed")} from ${from}`,
-              ...others.map((size) => `${size.runs} with ${sizeText(size)}`),
-              ...(validated > 0 ? [`${validated} validated against the model`] : []),
-            ].join("; "),
-            limit: firstUndecidedReason(simulatedChecks(event.runs)),
-          },
-        ],
-        differences: differencesOf(failure?.explanation.kind === "walk" ? failure.explanation.walk : undefined),
+        results,
+        differences: differencesOf(failure.explanation.kind === "walk" ? failure.explanation.walk : undefined),
         next:
-          verdict === "rejected"
+          verdict === "error"
             ? fixProblem
-            : failure
-              ? `Fix the code at the last step of \`report\`, and rerun ${runName(failure.seed, failure.size)}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
-              : nothingFound,
+            : `Fix the code at the last step of \`report\`, and rerun ${runName(failure.seed, failure.size)}. The \`lockstep\` tool may find a shorter trace and suggest edits.`,
       };
     }
     case "exploration":
@@ -328,22 +257,14 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
     case "log": {
       const { conformance, path: file } = event;
       const {
-        fitted,
-        survey,
         rejection,
         path: { broken },
       } = conformance;
       const blocked = rejection?.prefixes[0]?.blocked ?? [];
-      const verdict = logVerdict(event);
+      const record = logSummary(event).record();
+      const { verdict } = record;
       return {
-        results: [
-          {
-            name: `${file} against ${fitted.whole.name}`,
-            verdict,
-            property: broken?.property.name,
-            within: `this log of ${plural(survey.events, "event")}`,
-          },
-        ],
+        results: [logEntry(file, record)],
         places: [
           ...(broken
             ? [
@@ -361,10 +282,9 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       };
     }
     case "keys": {
-      const { fitted, log, results } = event.conformance;
-      const name = `${logsName(event.paths)} against ${fitted.whole.name}`;
+      const { results } = event.conformance;
       return {
-        results: [{ name, verdict: keysVerdict(event), within: `this log of ${plural(log.events, "event")}` }],
+        results: [logEntry(logsName(event.paths), logSummary(event).record())],
         places: results.failures.flatMap(({ cause: { span }, example: { failure } }) => [
           { role: "not explained", file: failure.event.file.path, line: failure.event.line },
           ...(span ? [answerLocation({ role: "blocking condition", span })] : []),
@@ -373,7 +293,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       };
     }
     case "history": {
-      const { path: file, object, events, result, limit } = event.explanation;
+      const { path: file, object, events, result } = event.explanation;
       const places = result.partitions.flatMap(({ violation, anomaly }) =>
         anomaly
           ? anomaly.transactions.map(({ name, operation, text }) => ({
@@ -393,12 +313,9 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       );
       return {
         results: [
-          {
-            name: `${file} as ${object}`,
-            verdict: verdictName(historyVerdict(event.explanation), event.explanation),
+          entryOf(`${file} as ${object}`, historyRecord(event.explanation), ["limit"], {
             within: `this history of ${plural(events, "event")}`,
-            limit,
-          },
+          }),
         ],
         places,
         next:
@@ -412,15 +329,77 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
 
 const fixProblem = "Fix the problem shown in `report` and call again.";
 
-function systemPart(result: ComparisonResult, { coverage, failure }: SystemOutcome): AnswerPart {
-  const { code, name, model, statistics, limit, search, design } = result;
-  const kind = reportedKind(result);
-  const isSample = kind === "holds" && coverage.method === "walks";
-  const verdict = isSample ? "inconclusive" : kind;
-  const within = compactBoundsText(model, statistics) || "the sizes in the model";
-  const why = (failure?.explanation ?? design?.violation)?.title;
-  const results = [{ name: `${code} against ${name}`, search: search?.name, verdict, why, within, coverage, limit }];
-  if (!failure) return isSample ? { verdict, results, next: nothingFound } : { results };
+const logEntry = (logs: string, record: LogRecord): AnswerResult =>
+  entryOf(`${logs} against ${record.model}`, record, ["property"], {
+    within: `this log of ${plural(record.events, "event")}`,
+  });
+
+type Cuts = Pick<SearchExtent, "fullNetworks"> & Partial<Pick<SearchExtent, "cutBy">>;
+
+const cutFields = ({ cutBy, fullNetworks }: Cuts): object => ({
+  cutBy: cutBy?.map(({ bound, steps }) => ({ bound, steps })),
+  fullNetworks: fullNetworks?.map(({ bound, overflow }) => ({ bound, overflow })),
+});
+
+const unusedFields = ({
+  verdict,
+  never,
+  reachable,
+}: Pick<ComparisonRecord, "verdict" | "never"> & Pick<SearchExtent, "reachable">): object =>
+  verdict === "violated" || verdict === "error" ? {} : { neverTaken: never, neverReached: reachable?.unreached };
+
+function modelPart({ result, checks }: ModelResultEvent): AnswerPart {
+  const { job, simulation, runs, growth } = result;
+  const [finding] = result.verdict.findings;
+  const isFine = allHold(checks);
+  const passFields = finding ? expectedViolation : {};
+  // The report already summarizes the members of a family.
+  if (isFine && job.member.length > 0) return passFields;
+  const record = resultRecord(result, { checks, warnings: [], failing: [] });
+  const entry = entryOf(
+    job.name,
+    record,
+    [
+      ...(["property", "proofsNotRun", "cannotFail", "inferredQuorums", "states", "queue", "limit"] as const),
+      ...(["partialOrder", "partialOrderUnused", "growth", "beyondBounds"] as const),
+      finding ? "search" : "otherConfigurations",
+    ],
+    { only: job.wanted, asExpected: result.expectation?.met, ...(!finding && cutFields(record)) },
+  );
+  const part = { results: [entry] };
+  if (isFine) return { ...part, ...passFields };
+  if (record.verdict === "warning") return part;
+  if (growth && record.verdict === "inconclusive") return { ...part, verdict: "inconclusive", next: adviceOnGrowth };
+  if (simulation && !finding && !runs.some(({ failure }) => failure))
+    return { ...part, verdict: "inconclusive", next: nothingFound };
+  return { ...part, places: suspectsOf(result).map(answerLocation), next: finding && adviceOn(finding, job.model) };
+}
+
+function searchPart({ result, divergenceContext }: CodeResultEvent): AnswerPart {
+  const { code, name, explanation, search, design, system } = result;
+  const record = comparisonRecord(searchAlone(result));
+  const more = { search: search?.name, why: (explanation ?? design?.violation)?.title };
+  const entry = (fields: readonly (keyof ComparisonRecord)[], own: object) =>
+    entryOf(`${code} against ${name}`, record, fields, { ...more, ...own });
+  if (system) return systemPart([entry(["limit"], { coverage: system.coverage })], system);
+  const { repairs } = explanation ?? {};
+  const extent = { ...(!explanation && cutFields(record)), ...(!search?.isOneOfSeveral && unusedFields(record)) };
+  return {
+    results: [entry(["pairs", "limit"], extent)],
+    differences: differencesOf(explanation),
+    places: divergenceContext?.places.map(answerLocation),
+    next:
+      record.verdict === "error"
+        ? fixProblem
+        : repairs
+          ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
+          : explanation && (explanation.rows.length > 0 ? "Fix the code at the last step of `report`." : startupAdvice),
+  };
+}
+
+function systemPart(results: readonly AnswerResult[], { coverage, failure }: SystemOutcome): AnswerPart {
+  const isSample = results[0]!.verdict === "holds" && coverage.method === "walks";
+  if (!failure) return { results, ...(isSample && afterSample(nothingFound)) };
   return {
     results,
     differences: differencesOf(failure.explanation),
@@ -437,35 +416,29 @@ function systemPart(result: ComparisonResult, { coverage, failure }: SystemOutco
 }
 
 function explorationPart(exploration: Exploration): AnswerPart {
-  const { name, outcome, showPath, failing = [] } = exploration;
+  const { name, outcome, showPath } = exploration;
   const trace = exploredTrace(outcome, showPath);
-  const isSample = outcome.verdict === "holds" && outcome.mode === "random";
-  const verdict = isSample ? "inconclusive" : outcome.verdict === "error" ? "rejected" : outcome.verdict;
-  const result = {
-    name,
-    verdict: verdict === "holds" && failing.length > 0 ? "inconclusive" : verdict,
+  const entry = entryOf(name, explorationRecord(exploration), [], {
     why: trace?.title,
     seed: outcome.verdict === "violated" ? outcome.counterexample.seed : undefined,
-    within: explorationContent(exploration).bounds,
     assumes: outcome.assumptions,
     states: outcome.statistics.states,
     limit: outcome.verdict === "inconclusive" ? outcome.reason : undefined,
-  };
-  const advice = {
-    holds: undefined,
-    violated:
-      "Find the first step in `report` that the code does not handle correctly, and fix it. Do not weaken the condition or remove a fault.",
-    rejected: fixProblem,
-    inconclusive:
-      "No violation was found, which proves nothing. Explore fewer nodes or faults without `seeds`, or raise the limit named in `report`.",
+  });
+  const unproved =
+    "No violation was found, which proves nothing. Explore fewer nodes or faults without `seeds`, or raise the limit named in `report`.";
+  const parts: Readonly<Record<typeof outcome.verdict, AnswerPart>> = {
+    holds: outcome.mode === "random" ? afterSample(unproved) : {},
+    violated: {
+      verdict: "violated",
+      next: "Find the first step in `report` that the code does not handle correctly, and fix it. Do not weaken the condition or remove a fault.",
+    },
+    error: { verdict: "rejected", next: fixProblem },
+    inconclusive: { verdict: "inconclusive", next: unproved },
   };
   const source = trace?.source;
-  return {
-    verdict: verdict === "holds" ? undefined : verdict,
-    results: [result],
-    places: source ? [{ role: "throws", file: showPath(source.file), line: source.line }] : [],
-    next: advice[verdict],
-  };
+  const places = source ? [{ role: "throws", file: showPath(source.file), line: source.line }] : [];
+  return { ...parts[outcome.verdict], results: [entry], places };
 }
 
 const nothingFound =

@@ -8,6 +8,8 @@ import { Supervisor } from "../../base/support/index.ts";
 import type { Host } from "../../host/host.ts";
 import { pathsIn, secretMask } from "../../host/secrets.ts";
 import {
+  agreeingWith,
+  type Checked,
   createProgressLine,
   type ExitCode,
   exitCodeOf,
@@ -82,7 +84,7 @@ export async function answerCall(
 async function runCommand({ args, seconds, errors }: ToolCall, main: Main, host: Host) {
   const written = { output: "", errors: "" };
   const parts: AnswerPart[] = [];
-  const codes: ExitCode[] = [exitCodes.inconclusive];
+  let checks: readonly Checked[] = [];
   let failure: CommandEvent | undefined;
   const deadline = host.now() + (seconds + 1) * 1000;
   const listening: Host = {
@@ -103,8 +105,7 @@ async function runCommand({ args, seconds, errors }: ToolCall, main: Main, host:
   };
   const listener: CommandListener = (event) => {
     const part = answerPartOf(event);
-    if (event.kind === "conclusion")
-      codes.push(...event.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
+    if (event.kind === "conclusion") checks = event.conclusion.checks;
     const isProblem = mayBeFailure(part) && (part.next || part.places?.length || part.diagnostics?.length);
     if (!failure && isProblem) {
       failure = event;
@@ -112,30 +113,24 @@ async function runCommand({ args, seconds, errors }: ToolCall, main: Main, host:
     } else parts.push({ ...part, places: [] });
   };
   const exit = await main(args, listening, listener, errors);
-  const code = exit === exitCodes.interrupted ? worstExitCode(codes) : exit;
+  const others = checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted);
+  const code = exit === exitCodes.interrupted ? worstExitCode([exitCodes.inconclusive, ...others]) : exit;
   const lists: AnswerPart = Object.fromEntries(
     listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),
   );
-  // Random runs exit with 0 if they pass, although they prove nothing.
-  const isSample = code === exitCodes.holds && parts.some((part) => part.verdict === "inconclusive");
-  const verdict = isSample ? "inconclusive" : (verdicts[code] ?? "violated");
+  const verdict = verdicts[code] ?? "violated";
   const first = parts.find((part) => part.verdict === verdict) ?? parts.find(mayBeFailure);
   const text = written.output + (verdict === "failed" ? written.errors : "");
   // Remove underlines, which would be misaligned once the padding is collapsed.
   const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
   const advice = verdict === "holds" ? nextAfterPass(parts, lists) : (first?.next ?? nextAfter(verdict, lists));
   const next = verdict === "warning" ? afterWarning : advice;
-  // No result may read as a pass if a warning fails the call, whichever part of the run has found it.
-  const results = lists.results?.map((one) =>
-    verdict === "warning" && "verdict" in one && passes.includes(one.verdict) ? { ...one, verdict } : one,
-  );
+  const results = agreeingWith(checks, lists.results ?? [], verdict).map(({ summary: _, ...fields }) => fields);
   const answer: ToolAnswer = { verdict, next, ...lists, results, report };
   return { answer, wrong: failure };
 }
 
 const mayBeFailure = ({ verdict }: AnswerPart): boolean => verdict !== "holds" && verdict !== "inconclusive";
-
-const passes: readonly unknown[] = ["holds", "proved", "conforms", "linearizable"];
 
 const afterWarning =
   "Nothing is violated, but the check does not pass: see `warnings`. Fix the cause of each. Only if one is intended, paste its `accept` line, with a true reason, and tell the user. Then call again.";

@@ -182,7 +182,7 @@ export const explore = {
   ...shared.pictures,
   html: { ...shared.pictures.html, library: types.path },
   ...shared.reports,
-  verbose: shared.verbose("list the standard assumptions instead of counting them"),
+  verbose: shared.verbose,
   coverage: shared.coverage("branches of the code that no schedule took"),
   signal: { library: types.signal },
   name: { library: types.text },

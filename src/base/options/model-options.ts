@@ -212,7 +212,7 @@ export const check = {
   ...shared.pictures,
   ...shared.reports,
   ...group("Output", {
-    verbose: shared.verbose("in a pass, list all parameters, properties, bounds, statistics and other configurations"),
+    verbose: shared.verbose,
     profile: {
       flag: "--profile",
       help: "report how often each action is enabled and fires, the sizes of variables, and where time is spent",
@@ -299,7 +299,7 @@ export const prove = {
     },
   }),
   ...shared.reports,
-  verbose: shared.verbose("also print the sizes at which searches tested the proof, and counterexamples in full"),
+  verbose: shared.verbose,
   signal: shared.signal,
 };
 

@@ -96,11 +96,11 @@ export const coverage = (what: string): OptionSpec => ({
   group: "Output",
 });
 
-export const verbose = (help: string): OptionSpec => ({
+export const verbose: OptionSpec = {
   flag: "--verbose",
-  help,
+  help: "also print the statistics of the search, and shorten no list",
   group: "Output",
-});
+};
 
 export const pictures = group("Counterexamples", {
   html: {

@@ -1,8 +1,9 @@
 /** Explains a liveness counterexample like a deadlock: what blocks each fair action that its loop never takes. */
 import { distinct } from "../../base/support/index.ts";
-import { isFixed, type StepPattern } from "../../language/ir/index.ts";
+import { type Action, type Expr, isFixed, type StepPattern } from "../../language/ir/index.ts";
 import { type Blocked, is, type Machine, type State } from "../interpreter/index.ts";
 import { loopStart } from "./behaviours/behaviour.ts";
+import { actionsAffecting } from "./behaviours/influence.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { sameEnvelope } from "./match.ts";
@@ -14,15 +15,18 @@ const limits = { examined: 5000, kept: 400, states: 50 };
 
 /**
  * Explains an action in the last state if it is blocked there, and otherwise in the first state of the loop that blocks
- * it. Actions of the second kind come first, since they are the nearest to being taken.
+ * it. Actions of the second kind come first, since they are the nearest to being taken. Without a `formula`, the cause involves all actions.
  */
 export function blockedFairActions(
   trace: Trace,
   machine: Machine,
+  formula: Expr | undefined,
 ): { readonly blocked: readonly BlockedAction[]; readonly origins: Origins } {
   const [start, end] = [loopStart(trace), trace.steps.length];
   const patterns = trace.model.behaviours.fairness.flatMap((one) => one.patterns);
   const accounted: Instance[] = trace.steps.slice(start).map(({ label }) => label);
+  const involved = formula && actionsAffecting(trace.model, formula);
+  const isInvolved = (action: Action): boolean => involved?.has(action) ?? true;
   const explainAfter = (step: number) => {
     const state = stateAt(trace, step);
     const items = machine
@@ -31,10 +35,12 @@ export function blockedFairActions(
       .filter((item) => !accounted.some((other) => overlaps(item, other)))
       .slice(0, limits.kept);
     accounted.push(...items);
-    const blocked = blockedActions(state, machine, items).map((one) =>
-      step === end ? one : { ...one, reason: `after step ${step}, ${one.reason}` },
-    );
-    return { blocked, writes: originsOfBlocked(trace, step, machine, items).writes };
+    const [near, far] = [true, false].map((wanted) => items.filter(({ action }) => isInvolved(action) === wanted));
+    const blocked = [
+      ...blockedActions(state, machine, near),
+      ...blockedActions(state, machine, far).map((one) => ({ ...one, isUninvolved: true as const })),
+    ].map((one) => (step === end ? one : { ...one, reason: `after step ${step}, ${one.reason}` }));
+    return { blocked, writes: originsOfBlocked(trace, step, machine, near!).writes };
   };
   const last = explainAfter(end);
   const length = Math.min(end - start - 1, limits.states);

@@ -29,6 +29,8 @@ export interface BlockedAction {
   readonly span: Span;
   /** Whether the action begins or ends a fault. */
   readonly isFault: boolean;
+  /** For a lasso: set if the action cannot affect what the violated formula reads. */
+  readonly isUninvolved?: true;
 }
 
 const ordinaryKinds: readonly Action["kind"][] = ["action", "step", "handler", "round", "tick"];

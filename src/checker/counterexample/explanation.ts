@@ -241,7 +241,9 @@ function explainBehaviour(
     advice: lasso && blockingDuplicatesAdvice(trace, machine),
     timedReasons: whyViolated(property, trace, machine),
     missingFairness: lacksProgress ? missingFairness(trace, machine, cutBy) : undefined,
-    ...(lasso && (lacksProgress || unmetFairness) && blockedFairActions(trace, machine)),
+    ...(lasso &&
+      (lacksProgress || unmetFairness) &&
+      blockedFairActions(trace, machine, unmetFairness ? undefined : property.written?.())),
   };
 }
 

@@ -268,6 +268,8 @@ export type InconclusiveCause =
   | "maxTime"
   | "maxMemory"
   | "interrupted"
+  /** The search has found no failure, but there is a warning. */
+  | "warning"
   /** No node made a call, set a timer or returned a value. */
   | "nothingHappened"
   /** No run came to an end, so `atEnd` was never evaluated. */

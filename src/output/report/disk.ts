@@ -64,7 +64,7 @@ const fallbackReasons = {
 } as const;
 
 export const fallbackNotes = ({ verdict: { fallback } }: JobResult): readonly string[] =>
-  fallback ? [`checked with the slower interpreter, because ${fallbackReasons[fallback]}`] : [];
+  fallback ? [`by the slower interpreter, because ${fallbackReasons[fallback]}`] : [];
 
 /** Says what to do about a search that ran out of memory. */
 export function memoryAdvice(

@@ -7,18 +7,21 @@ import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "..
 import { countsRepresentatives, verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import type { Checked } from "./checks/checked.ts";
-import { omissionNotes, outcomeCell, verdictMark } from "./checks/conclusion.ts";
+import { allHold, outcomeCell, type Tone } from "./checks/conclusion.ts";
 import { openWarnings, untestedText, type Warning } from "./checks/warnings.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
-import { type Footnote, footnoteLines, listNote, partialOrderNotes, untestedNotes } from "./notes.ts";
+import { omissionFacts, propertiesFact, stepsBeyondFact } from "./summary/facts.ts";
+import { type VerdictSummary, verdictSummary } from "./summary/summary.ts";
+import { markOf, type TextStyle } from "./summary/text.ts";
 import { count, duration, plural } from "./text/numbers.ts";
-import type { Paint } from "./text/paint.ts";
-import { collisionRiskTexts, cutText, statesText } from "./text/statistics.ts";
+import { collisionRiskText, cutText, notableRiskText, statesText } from "./text/statistics.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { conditionalClaims } from "./verdict/conditions.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
 import { jsonWarning } from "./verdict/json.ts";
-import { heldProperties } from "./verdict/pass-scope.ts";
+import { boundNames, environmentTexts, heldProperties, mainParameters } from "./verdict/pass-scope.ts";
+import { cannotFailFact, type ResultWording } from "./verdict/result-summary.ts";
+import { partialOrderNotes } from "./verdict/search-notes.ts";
 import { omissionsOfResult } from "./verdict/search-omissions.ts";
 import { boundTexts, limitTexts } from "./verdict/verdict-line.ts";
 
@@ -44,11 +47,14 @@ const needsEveryMember = (warning: Diagnostic): boolean =>
 const isAmong = (one: Diagnostic, others: readonly Diagnostic[]): boolean =>
   others.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
 
+export const toneOfExpectation = (met: Expectation["met"]): Tone => (met === true ? "good" : met ? "open" : "bad");
+
 export class FamilySummary {
   /** The limit that left some family members unchecked, if any. */
   limit: "time" | "memory" | "interrupted" | undefined;
   /** The warnings of the members, each once. One about an unused part is kept only if every member has it. */
   warnings: readonly Diagnostic[] = [];
+  hasRepresentatives = false;
   readonly #family: Family;
   readonly #rows: Row[] = [];
   readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, audited: 0, walked: 0, seconds: 0 };
@@ -61,10 +67,11 @@ export class FamilySummary {
   /** What any member leaves out, by name and reason. */
   readonly #omissions = new Map<string, Checked>();
   #withoutCheckpoint = 0;
-  #hasRepresentatives = false;
   #first: JobResult | undefined;
   /** The bounds common to all members. */
   #bounds: readonly string[] = [];
+  /** Those of them that a verdict lists. */
+  #limits: readonly string[] = [];
   /** The invariants that cannot fail in any member so far. */
   #cannotFail: readonly string[] = [];
 
@@ -83,10 +90,10 @@ export class FamilySummary {
     this.#rows.push({ member: job.member.join(", "), found: verdictText(verdict, expectation?.outcomes ?? []), met });
     for (const statistic of ["states", "cut", "collision"] as const)
       this.#total[statistic] += verdict.statistics[statistic] ?? 0;
-    this.#hasRepresentatives ||= countsRepresentatives(verdict);
+    this.hasRepresentatives ||= countsRepresentatives(verdict);
     // The value of a parameter may differ between members.
     const { cutBy = [], fullNetworks = [] } = verdict.statistics;
-    for (const { bound, parameters } of [...cutBy, ...fullNetworks]) this.#cutBy.add(parameters.join(" and ") || bound);
+    for (const name of [...cutBy, ...fullNetworks].flatMap(boundNames)) this.#cutBy.add(name);
     const held = kind === "holds" ? heldProperties({ ...result, cannotFail: [] }).properties : [];
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
     this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));
@@ -96,8 +103,7 @@ export class FamilySummary {
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...partialOrderNotes(result)]) this.#notes.add(note);
     for (const item of omissionsOfResult(result)) this.#omissions.set(`${item.name} ${outcomeCell(item)}`, item);
-    for (const claim of conditionalClaims(verdict)) this.#notes.add(`holds ${claim}`);
-    if (verdict.partialOrder) this.#notes.add("large family members were checked with partial-order reduction");
+    for (const claim of conditionalClaims(verdict)) this.#notes.add(claim);
     if (result.disk?.isRestarted)
       this.#notes.add(`some family members started again: the checkpoint of each ${restartReason}`);
     const keptIn = result.disk?.keptFolder?.replace(/[\\/][^\\/]*$/, "");
@@ -105,6 +111,8 @@ export class FamilySummary {
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;
+    const limits = [...mainParameters(job, [], {}), ...environmentTexts(job.model)];
+    this.#limits = this.#first ? this.#limits.filter((one) => limits.includes(one)) : limits;
     const kept = this.warnings.filter((one) => !needsEveryMember(one) || isAmong(one, warnings));
     const added = warnings.filter((one) => !this.#first || !(needsEveryMember(one) || isAmong(one, kept)));
     this.warnings = [...kept, ...added];
@@ -122,7 +130,7 @@ export class FamilySummary {
     return this.#family.members.length - this.#rows.length;
   }
 
-  get #met(): Row["met"] {
+  get met(): Row["met"] {
     if (this.#rows.some(({ met }) => met === false)) return false;
     return this.#left > 0 || this.#rows.some(({ met }) => met !== true) ? "unchecked" : true;
   }
@@ -132,7 +140,7 @@ export class FamilySummary {
   }
 
   get #leftText(): string {
-    return `${plural(this.#left, "family member")} not checked: ${this.limit ? limitTexts[this.limit] : "the run ended early"}`;
+    return `${plural(this.#left, "family member")}: ${this.limit ? limitTexts[this.limit] : "the run ended early"}`;
   }
 
   get #groups(): readonly (readonly [Row, ...Row[]])[] {
@@ -145,94 +153,101 @@ export class FamilySummary {
     return [...groups.values()];
   }
 
-  /** `checks` are those of the family, including its warnings that fail. */
-  text(checks: readonly Checked[], paint: Paint, width: number, isVerbose = false): string {
-    const mark = (met: Row["met"]) => (met === true ? paint.good("✓") : met ? paint.warning("?") : paint.bad("✗"));
-    const indented = (text: string, by: string) => wrap(text, width - by.length, "  ").map((line) => by + line);
-    const untested = this.#met === true && untestedText(checks);
-    const headline = untested ? `${this.#family.name} is not fully tested: ${untested}` : this.#headline();
-    const lines = [
-      `${this.#met === true ? verdictMark(checks, paint) : mark(this.#met)} ${wrap(headline, width - 2).join("\n  ")}`,
-    ];
+  /** The members by verdict, to print below the headline. */
+  memberLines({ paint, width }: TextStyle): readonly string[] {
+    const mark = (met: Row["met"]) => markOf(toneOfExpectation(met), paint);
     if (this.listsEach) {
       const column = Math.max(...this.#rows.map(({ found }) => displayWidth(found)));
-      for (const { member, found, met } of this.#rows)
-        lines.push(
+      return this.#rows.map(
+        ({ member, found, met }) =>
           `  ${mark(met)} ${pad(found, column)}  ${wrap(member, Math.max(20, width - column - 6)).join(`\n${" ".repeat(column + 6)}`)}`,
-        );
-    } else {
-      for (const rows of this.#groups) {
-        const [{ found, met }] = rows;
-        const named = rows.slice(0, met === true ? 1 : listLimits.unexpected);
-        lines.push(
-          `  ${mark(met)} ${found}: ${plural(rows.length, "member")}${named.length < rows.length ? ", such as" : ""}`,
-        );
-        lines.push(...named.flatMap(({ member }) => indented(member, "      ")));
-      }
+      );
     }
-    const { left, size, notes } = this.content(isVerbose);
-    if (left) lines.push(`  ${mark("unchecked")} ${left}`);
-    const { audited } = this.#total;
-    const audit = isVerbose && audited > 0 ? ` · ${plural(audited, "state")} audited` : "";
-    lines.push(...indented(size + audit, "  ").map((line) => paint.faint(line)), ...footnoteLines(notes, paint, width));
-    return lines.join("\n");
+    return this.#groups.flatMap((rows) => {
+      const [{ found, met }] = rows;
+      const named = rows.slice(0, met === true ? 1 : listLimits.unexpected);
+      return [
+        `  ${mark(met)} ${found}: ${plural(rows.length, "member")}${named.length < rows.length ? ", such as" : ""}`,
+        ...named.flatMap(({ member }) => wrap(member, width - 6, "  ").map((line) => `      ${line}`)),
+      ];
+    });
   }
 
-  /** The wording of the summary without layout, shared by the terminal and the web UI. */
-  content(isVerbose = false) {
-    const { states, cut, seconds, retraced } = this.#total;
-    const cuts = cut > 0 ? ` (within bounds: ${cutText(cut)})` : "";
-    const allViolated = this.#rows.every(({ found }) => found.startsWith("violates"));
-    const size = [
-      `${statesText(states, this.#hasRepresentatives)} in total${cuts}`,
-      ...(retraced > 0 ? [`${count(retraced)} refuted by another member's counterexample`] : []),
-      duration(seconds),
-      ...(allViolated ? [] : collisionRiskTexts(this.#total, isVerbose)),
-    ].join(" · ");
-    const omitted = omissionNotes([...this.#omissions.values()], isVerbose ? "full" : "reasons");
-    const notes: readonly Footnote[] = [
-      ...(allViolated ? [] : this.#scopeNotes),
-      ...this.#searchNotes,
-      ...omitted.map((text): Footnote => ({ text, style: "warning" })),
-    ];
-    const left = this.#left > 0 ? this.#leftText : undefined;
-    return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
-  }
-
-  get hasRepresentatives(): boolean {
-    return this.#hasRepresentatives;
-  }
-
-  get #scopeNotes(): readonly Footnote[] {
-    const held = this.#left === 0 ? this.#held.filter((name) => !this.#cannotFail.includes(name)) : [];
-    const members = `${count(this.#total.walked)} of ${plural(this.#family.members.length, "member")}`;
-    const except = this.#unwalked.size > 0 ? ` (not for ${[...this.#unwalked].join(", ")})` : "";
-    return [
-      ...listNote(`${plural(held.length, "property holds", "properties hold")}:`, held),
-      ...listNote("cut by", [...this.#cutBy]),
-      ...(this.#total.walked > 0 ? listNote("walks went beyond the bounds of", [members + except]) : []),
-    ];
-  }
-
-  get #searchNotes(): readonly Footnote[] {
+  /** `checks` are those of the family, with its failing warnings. `again` repeats the first member that has failed. */
+  summary(checks: readonly Checked[], wording: Pick<ResultWording, "verbose" | "again" | "afterPass">): VerdictSummary {
+    const { states, cut, seconds, retraced, audited, walked } = this.#total;
+    const { name, members } = this.#family;
+    const isWhole = this.#left === 0;
+    const isSearched = !this.#rows.every(({ found }) => found.startsWith("violates"));
+    const untested = this.met === true && untestedText(checks);
+    const isPass = this.met === true && this.#rows.every(({ found }) => found.startsWith("holds"));
+    const failed = this.#rows.find(({ met }) => met === false);
     const started = `${plural(this.#withoutCheckpoint, "family member")} had no checkpoint to resume, and started from the beginning`;
-    const texts = [...this.#notes, ...(this.#withoutCheckpoint > 0 ? [started] : [])];
-    return [
-      ...texts.map((text): Footnote => ({ text, style: "warning" })),
-      ...untestedNotes(this.#left === 0 ? this.#cannotFail : []),
+    const statistics = [
+      cut > 0 && cutText(cut),
+      retraced > 0 && `${count(retraced)} refuted by another member's counterexample`,
+      isSearched && collisionRiskText(this.#total),
+      audited > 0 && `${plural(audited, "state")} audited`,
     ];
+    return verdictSummary(checks, {
+      headline: untested
+        ? `${name} is not fully tested: ${untested}`
+        : this.headline + (isPass ? ", in every state" : ""),
+      ...(isPass && { strength: "every state" }),
+      figures: [
+        `${statesText(states, wording.verbose && this.hasRepresentatives)} in total`,
+        duration(seconds),
+        ...(wording.verbose ? statistics : []),
+      ],
+      checked: [
+        isWhole &&
+          propertiesFact(
+            this.#held.filter((one) => !this.#cannotFail.includes(one)),
+            wording,
+          ),
+        ...this.#notes,
+        this.#withoutCheckpoint > 0 && started,
+      ],
+      within: [this.#limits.join(", ")],
+      sampled: [
+        walked > 0 &&
+          `random walks beyond the bounds of ${count(walked)} of ${plural(members.length, "member")}: no violation`,
+      ],
+      leftOut: [
+        !isWhole && this.#leftText,
+        isSearched && stepsBeyondFact([...this.#cutBy]),
+        this.#unwalked.size > 0 && `${[...this.#unwalked].join(", ")} in the random walks`,
+        isSearched && notableRiskText(this.#total),
+        isWhole && cannotFailFact(this.#cannotFail, wording),
+        ...omissionFacts(checks, wording),
+      ],
+      cause: failed && `${failed.found} for ${failed.member}`,
+      next: allHold(checks) ? wording.afterPass : [],
+      again: failed && wording.again,
+    });
   }
 
-  #headline(): string {
+  get family(): Family {
+    return this.#family;
+  }
+
+  get rows(): readonly Row[] {
+    return this.#rows;
+  }
+
+  /** The bounds that all members have, if all were checked. */
+  get bounds(): readonly string[] {
+    return this.#left === 0 ? this.#bounds : [];
+  }
+
+  get headline(): string {
     const { name, members } = this.#family;
     const all = plural(members.length, "family member");
-    const bounds = this.#bounds.length > 0 && this.#left === 0 ? `, with ${this.#bounds.join(", ")}` : "";
-    if (this.#met === true)
-      return `${name} ${this.#expected} for ${members.length > 1 ? "all" : "its"} ${all}${bounds}`;
-    const others = this.#rows.filter(({ met }) => met === this.#met).length;
-    return this.#met === false
-      ? `${name}: \`${this.#expected}\` is false for ${count(others)} of ${all}${bounds}`
-      : `${name} is inconclusive for ${count(others + this.#left)} of ${all}${bounds}`;
+    if (this.met === true) return `${name} ${this.#expected} for ${members.length > 1 ? "all" : "its"} ${all}`;
+    const others = this.#rows.filter(({ met }) => met === this.met).length;
+    return this.met === false
+      ? `${name}: \`${this.#expected}\` is false for ${count(others)} of ${all}`
+      : `${name} is inconclusive for ${count(others + this.#left)} of ${all}`;
   }
 
   /** Builds an item of `families` in the JSON document. The members themselves are listed in `results`. */
@@ -246,7 +261,7 @@ export class FamilySummary {
       source: `${source.path}:${positionAt(source, start).line}`,
       members: members.length,
       checked: this.#rows.length,
-      met: this.#met,
+      met: this.met,
       limit: this.limit,
       verdicts: this.#groups.map((rows) => ({ found: rows[0].found, met: rows[0].met, members: rows.length })),
       warnings: openWarnings(warnings).map(jsonWarning),

@@ -7,7 +7,8 @@
 import type { AxiomVerdict } from "../../checker/driver/index.ts";
 import type { Citation } from "../../language/ir/index.ts";
 import { type Checked, type Omission, omissions } from "./checks/checked.ts";
-import { omissionNotes, outcomeCell } from "./checks/conclusion.ts";
+import { outcomeCell } from "./checks/conclusion.ts";
+import { omissionFacts } from "./summary/facts.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
@@ -74,7 +75,7 @@ export function omissionsOfTheory({
 export function exampleLines(theory: TracedTheory): readonly string[] {
   const text = (example: Example | undefined) =>
     !example ? "no model yet" : "because" in example ? `no model: ${example.because}` : nameOf(example);
-  const others = omissionNotes(omissionsOfTheory(theory), "full");
+  const others = omissionFacts(omissionsOfTheory(theory), { verbose: true }).map((fact) => `left out: ${fact}`);
   return [`satisfied by ${text(theory.satisfiedBy)}`, `violated by ${text(theory.violatedBy)}`, ...others];
 }
 

@@ -1,11 +1,6 @@
 /** Words the command that continues the unfinished searches of `--disk`. */
 import { shellQuote } from "../../../base/options/index.ts";
-
-/** The command that continues unfinished searches, alone and as text for the user. */
-export interface Continuation {
-  readonly command: string;
-  readonly note: string;
-}
+import type { NextStep } from "../../../output/report/index.ts";
 
 /** `limits` are those that were reached. */
 export function continuationOf(
@@ -13,12 +8,12 @@ export function continuationOf(
   args: readonly string[],
   limits: ReadonlySet<string>,
   hasDamagedFile: boolean,
-): Continuation | undefined {
+): Required<NextStep> | undefined {
   // The same command would only run out of memory again.
   if ([...limits].every((limit) => limit === "memory")) return undefined;
   const command = resumeCommand(program, args, limits);
   const remedy = hasDamagedFile ? "check the disk for faults" : "free some disk space";
-  return { command, note: `To continue, ${limits.has("disk") ? `${remedy} and run` : "run"}:\n  ${command}` };
+  return { text: `to continue, ${limits.has("disk") ? `${remedy} and run` : "run"}`, paste: command };
 }
 
 /** Returns the command line with `--resume`, and without the limits that were reached, except that on memory. */

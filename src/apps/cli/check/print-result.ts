@@ -1,10 +1,9 @@
 /** Formats the result of one configuration as text or JSON. */
 
 import { againLine, type OptionValues } from "../../../base/options/index.ts";
-import { explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
+import type { Finding } from "../../../checker/counterexample/index.ts";
 import {
   type Family,
-  type GrowthTrial,
   isJob,
   type Job,
   type JobResult,
@@ -15,40 +14,21 @@ import {
 } from "../../../checker/driver/index.ts";
 import { defaultSampleAbove, withSampling } from "../../../language/ir/index.ts";
 import {
-  againLines,
-  allHold,
-  type Checked,
-  causeJson,
-  checksAfterSearch,
-  coverageJson,
   coverageText,
   diagnosticText,
-  diskJson,
-  expectationOf,
   fixedHeadline,
-  footnoteLines,
-  footnotesOf,
-  formatCounterexample,
-  growthFields,
-  growthLines,
-  imageJson,
-  type JsonResult,
-  jsonResult,
-  memoryAdvice,
-  otherConfigurationLines,
-  type PassOptions,
-  passLines,
-  profileJson,
+  type JudgedWarnings,
+  type ModelRecord,
+  markOf,
+  type NextStep,
+  omitsTraces,
   profileText,
-  scenarioJson,
-  shortestOption,
-  simulationJson,
+  type ResultWording,
+  resultEvidence,
+  resultRecord,
   sizesToGrow,
-  smallerViolationOf,
-  statisticsText,
-  undecidedCheckLines,
-  verdictLine,
-  verdictMark,
+  summarizeResult,
+  unselectedConfigurations,
 } from "../../../output/report/index.ts";
 import { checksAll } from "../../../runs/check/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -57,157 +37,101 @@ import { requestOfTrial } from "./grow.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
 
-export function jsonOfResult(result: JobResult, request: CheckRequest, command: string): JsonResult {
-  const { job, machine, verdict, runs } = result;
-  const [first] = verdict.findings;
-  const isRefinement = first !== undefined && "property" in first && first.property?.kind === "refinement";
-  // Omit expected traces of family members: hundreds of them would bury an unexpected one.
-  const isBrief = job.member.length > 0 && result.expectation?.met === true;
+/** The result with its traces in ITF. */
+export function jsonOfResult(
+  result: JobResult,
+  judged: JudgedWarnings,
+  request: CheckRequest,
+  command: string,
+): ModelRecord {
   const documents = (findings: readonly Finding[]) =>
-    isBrief ? [] : findings.flatMap((finding) => traceDocument(finding, job, request));
-  const traces = documents(verdict.findings);
-  const explanation = first && (isRefinement || !isBrief) ? explainFinding(first, machine) : undefined;
-  const smaller = smallerCommand(result, request, command);
-  const json = jsonResult(job.model, verdict, {
-    file: job.path,
-    config: job.configuration.name,
-    member: job.member,
-    otherConfigurations: job.otherConfigurations.map(({ name }) => name),
-    proofsNotRun: job.proofsNotRun,
-    cannotFail: result.cannotFail,
-    trace: traces[0],
-    again: traces.slice(1),
-    witnesses: documents(witnessesOf(result)),
-    expected: expectationOf(result),
-    profile: result.profile && profileJson(job.model, result.profile),
-    coverage: result.coverage && coverageJson(result.coverage),
-    simulation: result.simulation && simulationJson(job.model, result.simulation, smaller),
-    guidedWalks: result.guidedWalks && simulationJson(job.model, result.guidedWalks, smaller),
-    disk: result.disk && diskJson(result.disk),
-    hint: verdict.limit === "memory" ? memoryAdvice(result, request) : undefined,
-    image: explanation && imageJson(explanation),
-    cause: explanation && causeJson(explanation),
-    runs: runs.map(scenarioJson),
-  });
-  return { ...json, ...growthFields(result) };
+    omitsTraces(result) ? [] : findings.flatMap((finding) => traceDocument(finding, result.job, request));
+  const [[trace, ...furtherTraces], witnesses] = [documents(result.verdict.findings), documents(witnessesOf(result))];
+  return {
+    ...resultRecord(result, withUnselected(judged, result.job, request), wordingOf(result, request, command, false)),
+    ...(trace && { trace }),
+    ...(witnesses.length > 0 && { witnesses }),
+    ...(furtherTraces.length > 0 && { furtherTraces }),
+  };
 }
 
 /** Prints a result as text. `saves` is true if `--trace-out` saves this result's first counterexample. */
 export function printResult(
   result: JobResult,
-  checks: readonly Checked[],
+  judged: JudgedWarnings,
   request: CheckRequest,
   context: CommandContext,
   saves: boolean,
   printedRuns: Set<string>,
 ): void {
-  const { job, machine, verdict, runs, expectation } = result;
-  const { paint, print, width } = context;
-  const asExpected = expectation?.met === true;
+  const { job, machine, verdict, runs, expectation, profile, coverage } = result;
+  const { paint, print, width, verdicts } = context;
+  const measurements = [
+    profile && profileText(job.model, profile, paint, width),
+    coverage && coverageText(coverage, paint, width),
+  ].flatMap((text) => text ?? []);
+  const wording = wordingOf(
+    result,
+    request,
+    context.host.command,
+    saves && verdict.findings.some((one) => "trace" in one && one.trace),
+  );
+  const summary = summarizeResult(result, withUnselected(judged, job, request).checks, wording);
   const fixed = fixedHeadline(result);
-  if (fixed && !request.asRun)
-    print(`${fixed.tone === "good" ? paint.good("✓") : paint.warning("?")} ${fixed.title}\n`);
+  if (fixed && !request.asRun) print(`${markOf(fixed.tone, paint)} ${fixed.title}\n`);
   if (request.asRun) {
     const named = job.isNarrowedByUser ? witnessesOf(result) : [];
     for (const finding of [...verdict.findings, ...named]) printAsRun(finding, job, machine, printedRuns, context);
     if (verdict.findings.length > 0) {
       context.printDiagnostics(runs.flatMap(({ failure }) => failure ?? []));
       context.printWarnings(result.warnings);
-      for (const text of [...measurementTexts(result, context), ...growthTexts(result, request, context)]) print(text);
+      for (const text of measurements) print(text);
+      if (result.growth) verdicts.print(context, summary);
       return;
     }
-  } else if (!asExpected) {
-    const kept = saves ? verdict.findings.find((finding) => "trace" in finding && finding.trace) : undefined;
-    for (const finding of [...verdict.findings, ...(request.quiet ? [] : witnessesOf(result))])
-      print(`${formatFinding(finding, result, request, context, finding === kept)}\n`);
   }
-  for (const { failure } of runs) if (failure) print(diagnosticText(failure, paint, width));
-  const comparison = expectationOf(result);
-  const missed = asExpected ? undefined : comparison;
-  const violated = verdict.findings.length > 0;
-  const isPass = verdictKind(verdict) === "holds";
-  if (!request.quiet || !allHold(checks)) {
-    if (asExpected && violated)
-      print(
-        `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict))}`,
-      );
-    else if (isPass) {
-      const options = {
-        ...passOptions(request, context),
-        growCommand: growCommand(result, request, context.host.command),
-      };
-      for (const line of passLines(result, checks, options)) print(line);
-    } else print(verdictLine(job.name, job.model, verdict, checks, paint, width, request.verbose));
-    const { detail } = passOptions(request, context);
-    for (const line of footnoteLines(footnotesOf(result, request, detail, isPass), paint, width)) print(line);
-    if (smallerViolationOf(result))
-      for (const line of againLines(smallerCommand(result, request, context.host.command), paint)) print(line);
-    for (const line of undecidedCheckLines(checksAfterSearch(result), paint, width)) print(line);
-    if (isPass && job.member.length === 0) printOtherConfigurations(job, request, context);
-  }
-  for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));
-  if (missed) {
-    const word = missed.met === "unchecked" ? paint.warning("undecided") : paint.bad("mismatch");
-    print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(locationOf(job))}`);
-  }
-  for (const text of measurementTexts(result, context)) print(`\n${text}`);
-  if (!request.quiet || !allHold(checks)) for (const line of growthTexts(result, request, context)) print(line);
+  const messages = result.warnings.map((warning) => diagnosticText(warning, paint, width, "warning"));
+  const shown =
+    request.asRun || expectation?.met === true
+      ? []
+      : [...verdict.findings, ...(request.quiet ? [] : witnessesOf(result))];
+  if (request.quiet && summary.tone === "good") for (const text of messages) print(text);
+  else verdicts.print(context, summary, { ...resultEvidence(result, shown, { ...request, paint, width }), messages });
+  for (const text of measurements) print(`\n${text}`);
 }
 
-function growthTexts(
-  result: JobResult,
+/** Adds the configurations that were not selected. With `--all`, the total of the run lists those. */
+export const withUnselected = (judged: JudgedWarnings, check: Job | Family, request: CheckRequest): JudgedWarnings =>
+  checksAll(request) || (isJob(check) && check.member.length > 0)
+    ? judged
+    : { ...judged, checks: [...judged.checks, ...unselectedConfigurations(check)] };
+
+function wordingOf(result: JobResult, request: CheckRequest, command: string, saved: boolean): ResultWording {
+  const { job } = result;
+  const grow = checksAll(request) ? undefined : growCommand(result, request, command);
+  return {
+    ...request,
+    again: reproduceCommand(result, request, command, saved),
+    smaller: smallerCommand(result, request, command),
+    ofTrial: (trial) => commandOfJob(trial.job ?? job, requestOfTrial(trial, request), command),
+    afterPass: [
+      ...(job.member.length === 0 ? otherConfigurationSteps(job, request, command) : []),
+      ...(grow ? [{ text: "check larger sizes", paste: grow }] : []),
+    ],
+  };
+}
+
+/** Says how to check the configurations that were not selected. */
+export function otherConfigurationSteps(
+  check: Job | Family,
   request: CheckRequest,
-  { host, paint, width }: CommandContext,
-): readonly string[] {
-  const again = (trial: GrowthTrial): string =>
-    commandOfJob(trial.job ?? result.job, requestOfTrial(trial, request), host.command);
-  return growthLines(result, { paint, width, again, withoutWalks: '--grow ""' });
-}
-
-const measurementTexts = (
-  { job, profile, coverage }: JobResult,
-  { paint, width }: CommandContext,
-): readonly string[] => [
-  ...(profile ? [profileText(job.model, profile, paint, width)] : []),
-  ...(coverage ? [coverageText(coverage, paint, width)] : []),
-];
-
-const passOptions = (request: CheckRequest, { paint, width }: CommandContext): PassOptions => ({
-  paint,
-  width,
-  detail: request.verbose ? "full" : checksAll(request) ? "brief" : "normal",
-});
-
-/**
- * Prints the configurations that were not checked, and how to check them. With `--all`, the final summary does that.
- */
-export function printOtherConfigurations(check: Job | Family, request: CheckRequest, context: CommandContext): void {
-  if (checksAll(request)) return;
-  const command = againLine(context.host.command, "check", [check.path], { model: modelOf(check, request) });
-  for (const line of otherConfigurationLines(check, command, passOptions(request, context))) context.print(line);
-}
-
-const locationOf = (job: Job) => {
-  const { source, start } = job.configuration.span;
-  return `${source.path}:${source.text.slice(0, start).split("\n").length}`;
-};
-
-function formatFinding(
-  finding: Finding,
-  result: JobResult,
-  request: CheckRequest,
-  { host, paint, width }: CommandContext,
-  saved: boolean,
-): string {
-  const { job, machine } = result;
-  return formatCounterexample(explainFinding(finding, machine), {
-    width,
-    paint,
-    trace: request.trace,
-    shortest: shortestOption(result),
-    path: job.path,
-    again: reproduceCommand(result, request, host.command, saved),
-  });
+  program: string,
+): readonly NextStep[] {
+  const others = check.otherConfigurations;
+  if (checksAll(request) || others.length === 0) return [];
+  const quick = others.filter(({ isDeep }) => !isDeep).length;
+  const command = againLine(program, "check", [check.path], { model: modelOf(check, request) });
+  return [{ text: "check more configurations", paste: `${command} ${quick > 0 ? "--all" : "--config deep"}` }];
 }
 
 const withoutWalks = { simulate: false, guided: undefined, walks: undefined, depth: undefined, sampleAbove: undefined };

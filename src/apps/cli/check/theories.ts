@@ -15,7 +15,7 @@ import {
   exitCodes,
   isProblem,
   jsonDocument,
-  omissionNotes,
+  omissionFacts,
   omissions,
   omissionsOfTheory,
   type TracedTheory,
@@ -99,8 +99,8 @@ function printTable(
   if (format === "md") print(traceabilityMarkdown(theories));
   else if (format === "html") host.output.write(traceabilityHtml(theories));
   else if (shown.length > 0 || !quiet) print(traceabilityText(shown, paint, width));
-  for (const note of quiet ? [] : omissionNotes(unaudited({ audit })))
-    (format === "html" ? host.errors : host.output).write(`\n${note}\n`);
+  for (const note of quiet ? [] : omissionFacts(unaudited({ audit })))
+    (format === "html" ? host.errors : host.output).write(`\nleft out: ${note}\n`);
 }
 
 const unaudited = ({ audit }: Pick<CheckRequest, "audit">): readonly Checked[] =>

@@ -35,7 +35,7 @@ export function traceDocument(
     set: withSettings(job.member, request.set),
     fault: request.fault,
   });
-  return encoded ? [encoded.document] : [];
+  return encoded ? [storedDocument(encoded.document)] : [];
 }
 
 /** Writes the file of `--trace-out`, and says what has happened. Returns the error, if there is one. */
@@ -54,7 +54,7 @@ export function saveFirstTrace(
 }
 
 export function saveTrace(trace: ItfDocument, path: string, host: Host): Diagnostic | undefined {
-  return saveOutput("counterexample", `${formatTrace(storedDocument(trace))}\n`, path, host);
+  return saveOutput("counterexample", `${formatTrace(trace)}\n`, path, host);
 }
 
 /** Formats a trace with one line per state, so that changes to a saved trace give readable diffs. */

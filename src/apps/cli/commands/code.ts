@@ -3,7 +3,7 @@
  * sends. The analyzer is loaded only here, so that other commands do not pay for loading a compiler.
  */
 
-import { optionNamer } from "../../../base/options/index.ts";
+import { againLine, optionNamer } from "../../../base/options/index.ts";
 import { type Diagnostic, warningsForConformance } from "../../../base/source/index.ts";
 import { parseSettings, selectJobs } from "../../../checker/driver/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
@@ -12,6 +12,8 @@ import { type CodeNames, defaultNames } from "../../../conformance/static/names.
 import { createLibrary } from "../../../host/files.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
+  agreeingWith,
+  type Checked,
   type Conclusion,
   conclusionOf,
   diagnosticText,
@@ -21,9 +23,13 @@ import {
   jsonDiagnostic,
   jsonDocument,
   judgeWarnings,
+  omissionFacts,
   plural,
-  undecidedCheckLines,
-  verdictMark,
+  rounded,
+  undecidedFacts,
+  type VerdictSummary,
+  verdictSummary,
+  verdictTone,
 } from "../../../output/report/index.ts";
 import { withinLimit } from "../../../runs/within-limit.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
@@ -64,7 +70,7 @@ export const code: Subcommand = {
 };
 
 async function checkCodeOf(request: CodeRequest, context: CommandContext): Promise<ExitCode> {
-  const { host, print, printLine, paint, width } = context;
+  const { host, paint, width } = context;
   const variables = parseVariables(request.variable);
   if (variables.diagnostics.length > 0)
     return concludeWithErrors(request, context, variables.diagnostics, exitCodes.usage);
@@ -101,27 +107,23 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   const judged = judgeWarnings(checks, context.warnings.all, request);
   const found = conclusionOf(checks).verdict;
   const verdict = found === "holds" && judged.failing.length > 0 ? "undecided" : found;
-  if (!request.json) {
-    for (const finding of report.findings) print(`${diagnosticText(finding, paint, width)}\n`);
-    if (verdict !== "holds" || !request.quiet) {
-      const summary =
-        verdict === "violated"
-          ? `does not conform to ${name}: ${plural(report.findings.length, "finding")}`
-          : verdict === "holds"
-            ? `conforms to ${name}, as far as static analysis can tell`
-            : `was only partly checked against ${name}`;
-      printLine(`${verdictMark(judged.checks, paint)} ${request.paths.join(", ")} ${summary}`);
-      for (const line of notes(report, files.filter((file) => file.isChecked).length))
-        printLine(`  ${paint.faint(line)}`);
-      for (const line of suppressionLines(report)) printLine(`  ${paint.warning(line)}`);
-      for (const line of undecidedCheckLines(checks, paint, width)) print(line);
-    }
-  }
-  const result = jsonResult(request, report, model, seconds, verdict);
+  const summary = summarize(
+    request,
+    report,
+    judged.checks,
+    name,
+    files.filter((file) => file.isChecked).length,
+    host.command,
+  );
+  if (!request.json && (verdict !== "holds" || !request.quiet))
+    context.verdicts.print(context, summary, {
+      details: report.findings.map((one) => diagnosticText(one, paint, width)),
+    });
+  const record = { ...jsonResult(request, report, model, seconds, verdict), summary };
   return conclude(request, context, {
     strict: request.strict,
     checks: checks.map((check, at) => (at === 0 ? { ...check, seconds } : check)),
-    json: (conclusion) => jsonDocument([result], [], conclusion),
+    json: (conclusion) => jsonDocument(agreeingWith(conclusion.checks, [record], "unknown"), [], conclusion),
   });
 }
 
@@ -199,18 +201,39 @@ function unknownVariables(names: readonly string[], model: Model): readonly Diag
     }));
 }
 
-/** Summarizes what was analyzed, so that a run that found nothing to check does not look like a pass. */
-function notes({ actions, points, durability }: CodeReport, files: number): readonly string[] {
-  const { changed, sends, persists } = durability;
-  return [
-    `${plural(files, "file")} · ${plural(actions, "action")} · ${plural(points, "trace point")} · ${plural(sends, "send")} · ${plural(persists, "write")}`,
-    ...(actions > 0 && points === 0 ? ["pure `step` functions need no trace points: check them with `compare`"] : []),
-    ...(changed.length > 0 ? [`persistence checked for: ${changed.join(", ")}`] : []),
-  ];
+/** It counts what was analyzed, so that a run that found nothing to check does not look like a pass. */
+function summarize(
+  request: CodeRequest,
+  report: CodeReport,
+  checks: readonly Checked[],
+  name: string,
+  files: number,
+  command: string,
+): VerdictSummary {
+  const { actions, points, findings, durability } = report;
+  const { changed, sends, persists, excuses } = durability;
+  const outcome = {
+    bad: `does not conform to ${name} (${plural(findings.length, "finding")})`,
+    good: `conforms to ${name}, as far as static analysis can tell`,
+    open: `was only partly checked against ${name}`,
+  }[verdictTone(checks)];
+  return verdictSummary(checks, {
+    headline: `${request.paths.join(", ")} ${outcome}`,
+    figures: [plural(files, "file")],
+    checked: [
+      `${plural(points, "trace point")} against ${plural(actions, "action")}`,
+      `the order of ${plural(sends, "send")} and ${plural(persists, "write")}`,
+      changed.length > 0 && `persistence of ${changed.join(", ")}`,
+    ],
+    leftOut: [
+      ...excuses.map(({ span, reason }) => `marked as not durable at ${lineOf(span)}: ${reason}`),
+      ...undecidedFacts(checks),
+      ...omissionFacts(checks),
+    ],
+    next: [actions > 0 && points === 0 && "pure `step` functions need no trace points: check them with `compare`"],
+    again: findings.length > 0 ? againLine(command, "code", request.paths, request) : undefined,
+  });
 }
-
-const suppressionLines = ({ durability }: CodeReport): readonly string[] =>
-  durability.excuses.map(({ span, reason }) => `marked as not durable at ${lineOf(span)}: ${reason}`);
 
 function jsonResult(
   request: CodeRequest,
@@ -235,6 +258,6 @@ function jsonResult(
     notFollowed: unfollowed.map(({ variable, span, reason }) => ({ variable, place: lineOf(span), reason })),
     excuses: excuses.map(({ span, reason }) => ({ place: lineOf(span), reason })),
     findings: report.findings.map(jsonDiagnostic),
-    seconds: Math.round(seconds * 1000) / 1000,
+    seconds: rounded(seconds),
   };
 }

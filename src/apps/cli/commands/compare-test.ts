@@ -12,8 +12,7 @@ import type { Host } from "../../../host/host.ts";
 import { pathOfProtocolModel } from "../../../host/model-path.ts";
 import { saveOutput } from "../../../host/outputs.ts";
 import { ownProtocols } from "../../../host/own-modules.ts";
-import { type ComparisonResult, comparisonText } from "../../../output/report/conformance/index.ts";
-import { createPaint } from "../../../output/report/index.ts";
+import { type ComparisonResult, searchDetails } from "../../../output/report/conformance/index.ts";
 import { type Definition, settingsOf } from "../../../runs/definition.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { LockstepRequest } from "./compare-request.ts";
@@ -68,7 +67,7 @@ function testText(
   const protocol = definition.kind === "protocol" ? definition.protocol : undefined;
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",
-    report: comparisonText(result, createPaint(false), 100),
+    report: searchDetails(result),
     code: wanted.endsWith(".spec")
       ? { model: relativeToTest(definition.model) }
       : { definition: isBundled ? `lockstep/protocols/${wanted}` : relativeToTest(definition.file), ...other },

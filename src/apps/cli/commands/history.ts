@@ -1,8 +1,9 @@
 /** `history FILE`: checks whether a history of client operations is linearizable. */
 
+import { againLine } from "../../../base/options/index.ts";
 import { saveOutput } from "../../../host/outputs.ts";
-import { allHold, createPaint, type ExitCode, exitCodes, verdictMark } from "../../../output/report/index.ts";
-import { historyJson, historyText, historyTimeline } from "../../../output/report/traces/index.ts";
+import { agreeingWith, type ExitCode, exitCodes, jsonDocument, verdictSummary } from "../../../output/report/index.ts";
+import { historyEvidence, historyTimeline } from "../../../output/report/traces/index.ts";
 import { type HistoryRunOptions, runHistory } from "../../../runs/history.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -30,19 +31,26 @@ export const history: Subcommand = {
 };
 
 async function checkFile(path: string, request: HistoryRequest, context: CommandContext): Promise<ExitCode> {
-  const { host, paint, width, print, printLine, printDiagnostics } = context;
+  const { host, paint, print, printDiagnostics, verdicts } = context;
   const environment = withProgressLine(host, path, Boolean(request.quiet || request.json));
-  const run = await runHistory(path, request, { host, environment, mask: () => context.mask() });
-  const { explanation, stopped, diagnostics, checks, warnings } = run;
+  const run = await runHistory(
+    path,
+    { ...request, again: againLine(host.command, "history", [path], { ...request, noKeyed: request.keyed === false }) },
+    { host, environment, mask: () => context.mask() },
+  );
+  const { explanation, record, stopped, diagnostics, checks, warnings } = run;
   printDiagnostics(diagnostics);
   const errors = [...diagnostics];
   if (stopped && !request.json)
-    printLine(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${stopped.reason}`);
+    verdicts.print(
+      context,
+      verdictSummary(checks, { headline: `the check of ${path} is inconclusive: ${stopped.reason}` }),
+    );
   if (explanation) {
     context.warn(warnings, !request.json && !request.quiet);
     context.listener?.({ kind: "history", explanation });
-    if (!request.json && !(request.quiet && allHold(checks) && !explanation.hasFailingWarning))
-      print(historyText(explanation, paint, width, request.verbose));
+    if (!request.json && !(request.quiet && record!.summary.tone === "good"))
+      verdicts.print(context, record!.summary, historyEvidence(explanation, context));
     if (request.svg !== undefined) {
       const failure = saveOutput("svg", historyTimeline(explanation), request.svg, host);
       if (failure) {
@@ -56,6 +64,9 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     checks,
     errors,
     errorCode: exitCodes.usage,
-    json: (conclusion) => historyJson(explanation, diagnostics, conclusion),
+    json: (conclusion) =>
+      jsonDocument(agreeingWith(conclusion.checks, record ? [record] : [], "unknown"), diagnostics, conclusion, {
+        schema: "lockstep/history/2",
+      }),
   });
 }

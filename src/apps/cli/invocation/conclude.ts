@@ -6,18 +6,17 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { maskedDiagnostic } from "../../../host/secrets.ts";
 import {
-  acceptedText,
   type Checked,
   type Conclusion,
   checkedDiagnostic,
   conclusionOf,
   type ExitCode,
   exitCodes,
-  footnoteLines,
   jsonDocument,
   judgeWarnings,
   type Strictness,
-  warningFailureLine,
+  verdictText,
+  warningFailureSummary,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "./context.ts";
 import { exitCodeOfError } from "./error-codes.ts";
@@ -52,23 +51,12 @@ export function conclude(request: ReportRequest, context: CommandContext, result
   const conclusion = conclusionWith([...unwrittenHtml, ...unwritten]);
   context.listener?.({ kind: "conclusion", conclusion });
   if (request.json) context.host.output.write(json(conclusion));
-  else
-    for (const line of closingLines(conclusion, request, context))
-      if (result.isOutputData) context.host.errors.write(`${line}\n`);
-      else context.print(line);
+  else {
+    const print = result.isOutputData ? (text: string) => context.host.errors.write(`${text}\n`) : context.print;
+    context.verdicts.close({ ...context, print }, Boolean(request.quiet));
+    if (conclusion.exit === exitCodes.warning) print(verdictText(warningFailureSummary(judged.failing), {}, context));
+  }
   return conclusion.exit;
-}
-
-function closingLines(
-  { warnings = [], failing = [], exit }: Conclusion,
-  { quiet }: ReportRequest,
-  { paint, width }: CommandContext,
-): readonly string[] {
-  const accepted = quiet ? undefined : acceptedText(warnings);
-  return [
-    ...footnoteLines(accepted ? [{ text: accepted, style: "faint" }] : [], paint, width),
-    ...(exit === exitCodes.warning ? [warningFailureLine({ failing }, paint)] : []),
-  ];
 }
 
 /** Ends a command that cannot check anything: prints `errors`, and concludes with them alone. */

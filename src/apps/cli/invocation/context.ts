@@ -21,6 +21,7 @@ import {
   wantsColor,
 } from "../../../output/report/index.ts";
 import type { CommandListener } from "../../../runs/listener.ts";
+import { VerdictPrinter } from "./verdict-printer.ts";
 
 export interface CommandContext {
   /** Its output streams escape terminal control sequences in untrusted text. */
@@ -46,6 +47,7 @@ export interface CommandContext {
   printDiagnostics(diagnostics: readonly Diagnostic[], severity?: "error" | "warning"): void;
   /** All warnings of the invocation, which `conclude` judges and reports. Add directly those that a result prints. */
   readonly warnings: WarningCollector;
+  readonly verdicts: VerdictPrinter;
   /** Adds warnings to `warnings`, and prints them if `isShown` (the default). `conclude` prints any that fail the run. */
   warn(warnings: readonly Warning[], isShown?: boolean, origin?: WarningOrigin): void;
   /** Writes to stderr the warnings that are not accepted, and that it has not written before. */
@@ -87,6 +89,7 @@ export function createContext(
     listener,
     mask,
     warnings,
+    verdicts: new VerdictPrinter(warnings),
     warn(all, isShown = true, origin = {}) {
       warnings.add(all, origin);
       if (isShown) context.printWarnings(all);

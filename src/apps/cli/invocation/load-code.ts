@@ -10,7 +10,7 @@ import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts"
 import type { Host } from "../../../host/host.ts";
 import { programIn } from "../../../host/program.ts";
 import { stoppedWhileLoading } from "../../../output/report/conformance/index.ts";
-import { type Checked, type ExitCode, exitCodes, printable, verdictMark } from "../../../output/report/index.ts";
+import { type Checked, type ExitCode, exitCodes, verdictSummary } from "../../../output/report/index.ts";
 import type { NotCompared } from "../../../runs/comparison.ts";
 import { type LoadedProtocol, type LoadedSystem, loadDefinition, withSettings } from "../../../runs/definition.ts";
 import { knownFailureFiles } from "../../../runs/known-failures.ts";
@@ -86,7 +86,10 @@ export function concludeWhileLoading(
 ): ExitCode {
   const check = stoppedWhileLoading(`${command} ${wanted}`, wanted, stop);
   if (!request.json)
-    context.print(`${verdictMark([check], context.paint)} ${printable(wanted)} is inconclusive\n  ${check.reason}`);
+    context.verdicts.print(
+      context,
+      verdictSummary([check], { headline: `${wanted} is inconclusive: ${check.reason}` }),
+    );
   return conclude(request, context, { checks: [check] });
 }
 

@@ -26,6 +26,7 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     const saveHtml = (judged?: JudgedWarnings) => {
       if (html !== undefined && !pictures.isEmpty)
         saved = { failure: saveOutput("html", pictures.html(host, judged), html, host) };
+      if (saved && !saved.failure && !json && !quiet) print(`  ${paint.faint(`HTML report saved to ${html}`)}`);
       return saved?.failure;
     };
     const code = await work({
@@ -44,7 +45,6 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     if (html === undefined) return code;
     const failure = saved ? saved.failure : saveHtml();
     if (failure) printDiagnostics([failure]);
-    else if (!json && !quiet) print(`  ${paint.faint(`HTML report saved to ${html}`)}`);
     return failure ? worstExitCode([code, exitCodes.usage]) : code;
   };
 }

@@ -1,6 +1,5 @@
 /** Lists the targets of a file: the configurations, families and scenarios of its models. */
 
-import { notCheckedText } from "../../../base/support/index.ts";
 import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import type { ResultData, TextLibrary } from "../../../output/view/index.ts";
@@ -25,7 +24,7 @@ function targetsOf(unit: Unit): readonly Target[] {
 export function notesOnOthers({ targets, chosen }: FileSurvey): ResultData["notes"] {
   if (chosen?.kind === "trace") return [];
   const others = [...new Set(targets.map(({ model }) => model))].filter((model) => model !== chosen?.model);
-  const text = notCheckedText(others.join(", "), "also in this file; select from the menu of checks");
+  const text = `left out: ${others.join(", ")}: also in this file; select from the menu of checks`;
   return others.length > 0 ? [{ text, tone: "open" }] : [];
 }
 

@@ -1,8 +1,9 @@
-/** Finds what the steps beyond a bound could change, so that a claim about the states within it can extend to them. */
+/** Finds what the steps of some actions can affect, also by way of other actions. */
 import {
   type Action,
   accessesOf,
   allCodeIn,
+  type Expr,
   type Message,
   type Model,
   type Variable,
@@ -72,4 +73,29 @@ export function mayAffectEnabling(
     return one.kind === "require" || one.kind === "pick" || network?.overflow === "block" || network?.handshake;
   });
   return mayBlock || isAffected(codeOf({ ...target, body: [] }));
+}
+
+/** The actions that can affect what `formula` reads. Undefined if it is about steps, or about which actions are enabled. */
+export function actionsAffecting(model: Model, formula: Expr): ReadonlySet<Action> | undefined {
+  const { reads, queried, runsActions } = accessesOf(formula);
+  if (runsActions || allCodeIn(formula).some(({ kind }) => kind === "taken")) return undefined;
+  const [variables, messages] = [new Set(reads), new Set(queried)];
+  const found = new Set<Action>();
+  // Any message of a network may take the room or the turn of another, unless the network is a set.
+  const isAwaited = (one: Message): boolean =>
+    messages.has(one) ||
+    (model.networks[one.network]!.discipline !== "set" && [...messages].some(({ network }) => network === one.network));
+  for (let size = -1; size < found.size; ) {
+    size = found.size;
+    for (const action of model.actions) {
+      const own = accessesOf([codeOf(action), action.bound]);
+      const received = action.receives ? [action.receives.message] : [];
+      if (![...own.writes].some((one) => variables.has(one)) && ![...own.sent, ...received].some(isAwaited)) continue;
+      if (own.runsActions) return undefined;
+      found.add(action);
+      for (const variable of own.reads) variables.add(variable);
+      for (const message of [...own.queried, ...received]) messages.add(message);
+    }
+  }
+  return found;
 }

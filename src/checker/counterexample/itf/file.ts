@@ -2,7 +2,7 @@
  * The versions of a saved ITF file. Version 3 adds the `digest` of the model's files, and encodes a choice like the same
  * value in a state. From version 2, every field of `#meta` is a string, as the Rust `itf` crate requires; structured fields
  * hold JSON text. Version 1 has no `format-version`, and holds those fields as JSON values.
- * `ItfDocument` has the layout of version 1, which is also what `--json` embeds.
+ * `ItfDocument` has the layout of version 1.
  */
 import type { Json } from "../../../base/log/index.ts";
 import { isFaultKind, settingsOfFaults } from "../../../language/ir/index.ts";

@@ -23,12 +23,12 @@ export interface CheckSubject {
 
 type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;
 
-/** How text for people words an omission, where that is not `not checked: NAME: REASON`. */
+/** How text for people words an omission, where that is not `NAME: REASON`. */
 interface OmissionWording {
   /** Replaces the name: `Agreement` for `invariant Agreement`. */
   readonly label?: string;
-  /** Replaces both in a short verdict that has too many items of this kind to give the reason for each. */
-  readonly summary?: { readonly label: string; readonly reason: string };
+  /** Replaces both if the items of this kind do not fit on a line. `--verbose` turns that off. */
+  readonly summary?: { readonly label?: string; readonly reason: string; readonly isNote?: true };
   /** Set if the reason is a whole note, which needs no name before it. */
   readonly isNote?: true;
 }

@@ -4,10 +4,8 @@
  */
 
 import { type Severity, severityOf } from "../../../base/source/index.ts";
-import { distinct, groupBy, notCheckedText } from "../../../base/support/index.ts";
-import { firstItems, noteLines } from "../text/lists.ts";
+import { distinct, notCheckedText } from "../../../base/support/index.ts";
 import { plural } from "../text/numbers.ts";
-import type { Paint } from "../text/paint.ts";
 import { type Checked, type CheckOutcome, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "./exit-codes.ts";
 import { checkOfWarning, type JudgedWarnings } from "./warnings.ts";
@@ -48,14 +46,6 @@ const nothingChecked: Checked = {
 /** Whether everything that was asked for holds. */
 export const allHold = (checks: readonly Checked[]): boolean => conclusionOf(checks).exit === exitCodes.holds;
 
-/** The symbol in front of a verdict line. */
-export const verdictMark = (checks: readonly Checked[], paint: Paint): string =>
-  ({ good: paint.good("✓"), bad: paint.bad("✗"), open: paint.warning("?") })[verdictTone(checks)];
-
-/** The last line of a check that fails only because of its warnings, or of advice in a strict check. */
-export const warningFailureLine = ({ failing }: Pick<JudgedWarnings, "failing">, paint: Paint): string =>
-  `${paint.warning("?")} not passed: ${failureCauses(failing)}`;
-
 /** Counts the messages that fail a run: `2 warnings to fix or accept`. */
 export function failureCauses(failing: JudgedWarnings["failing"]): string {
   const count = (severity: Severity): number =>
@@ -71,34 +61,12 @@ export function failureCauses(failing: JudgedWarnings["failing"]): string {
   return causes.join(", and ");
 }
 
-/** The colour of a verdict in the web UI. */
-export function verdictTone(checks: readonly Checked[]): "good" | "bad" | "open" {
+/** Shown as ✓, ✗ and ?. */
+export type Tone = "good" | "bad" | "open";
+
+export function verdictTone(checks: readonly Checked[]): Tone {
   if (conclusionOf(checks).verdict === "holds") return "good";
   return checks.some((one) => one.verdict === "violated" && exitCodeOf(one) !== exitCodes.warning) ? "bad" : "open";
-}
-
-/** The most items of one kind that get their own reason, and the most names in a note. */
-const noteLimits = {
-  brief: { reasons: 0, names: 5 },
-  normal: { reasons: 2, names: 8 },
-  reasons: { reasons: Number.POSITIVE_INFINITY, names: 8 },
-  full: { reasons: Number.POSITIVE_INFINITY, names: Number.POSITIVE_INFINITY },
-} as const;
-
-/** `brief` and `normal` refer to `--verbose`, so the default is for the commands without it. */
-export type NoteDetail = keyof typeof noteLimits;
-
-/** Words the items that were left out. Those with one reason share a note: `not checked: A, B: REASON`. */
-export function omissionNotes(checks: readonly Checked[], detail: NoteDetail = "reasons"): readonly string[] {
-  const { reasons, names } = noteLimits[detail];
-  const omitted = checks.filter(isOmitted);
-  const kinds = groupBy(omitted, ({ summary }) => summary?.reason);
-  const isSummarized = (reason?: string): boolean => kinds.get(reason)!.length > reasons;
-  const worded = omitted.map((one) => (isSummarized(one.summary?.reason) ? { ...one, ...one.summary } : one));
-  return [...groupBy(worded, ({ reason }) => reason)].map(([reason, items]) => {
-    const labels = new Set(items.map(({ name, label = name }) => label));
-    return items[0]!.isNote ? reason : notCheckedText(firstItems([...labels], names).join(" "), reason);
-  });
 }
 
 /** The verdict of an item in a table of checks. A violation has its reason in the counterexample. */
@@ -109,16 +77,6 @@ export function outcomeCell(check: CheckOutcome): string {
     ? check.verdict
     : `${check.verdict}: ${check.reason}`;
 }
-
-/** The indented notes on the items that are undecided or omitted, to print under a verdict line. */
-export const undecidedCheckLines = (checks: readonly Checked[], paint: Paint, width: number): readonly string[] => [
-  ...checks.flatMap((check) =>
-    check.verdict === "undecided" && check.cause !== "violation"
-      ? noteLines(`undecided: ${check.name}: ${check.reason}`, paint.warning, width)
-      : [],
-  ),
-  ...omissionNotes(checks).flatMap((note) => noteLines(note, paint.faint, width)),
-];
 
 /** One thing that a run was asked to decide, and its verdict. */
 export interface CheckItem {
@@ -143,21 +101,21 @@ export interface UncheckedItem extends Pick<CheckItem, "suite" | "name"> {
   readonly reason: string;
 }
 
-export const uncheckedItems = (checks: readonly Checked[]): readonly UncheckedItem[] =>
+const uncheckedItems = (checks: readonly Checked[]): readonly UncheckedItem[] =>
   checks.filter(isOmitted).map(({ suite, name, reason }) => ({ suite, name, reason }));
 
-/** The two lists of a JSON document or of a library function's result. The second is absent if it is empty. */
-export function checkFields(checks: readonly Checked[]): WithCheckLists {
-  const notChecked = uncheckedItems(checks);
-  return { checks: checkItems(checks), ...(notChecked.length > 0 && { notChecked }) };
-}
+/** The two lists of a JSON document or of a result. */
+export const checkFields = (checks: readonly Checked[]): WithCheckLists => ({
+  checks: checkItems(checks),
+  notChecked: uncheckedItems(checks),
+});
 
 /** The lists of what a call decided, and of what it left out. */
 export interface WithCheckLists {
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
-  /** What the verdict does not include, such as a property that a variant removes. It may be absent if there is nothing. */
-  readonly notChecked?: readonly UncheckedItem[];
+  /** What the verdict does not include, such as a property that a variant removes. */
+  readonly notChecked: readonly UncheckedItem[];
 }
 
 /** The requested checks, as plain data for JSON, MCP and the library. */

@@ -1,18 +1,22 @@
 /** Reports of `explore`. This is a separate entry point so that checking a model does not load them. */
 
 export {
-  type Exploration,
-  explorationContent,
   explorationDetails,
-  explorationJson,
+  explorationEvidence,
   explorationText,
-  failingCases,
   failureText,
-  isSample,
   traceRemarks,
-  verdictText,
+  wholeEvidence,
 } from "./exploration.ts";
 export { explorationChecks, judgedChecks } from "./exploration-checks.ts";
+export {
+  type Exploration,
+  type ExplorationRecord,
+  explorationRecord,
+  failingCases,
+  isSample,
+  summarizeExploration,
+} from "./exploration-summary.ts";
 export {
   answerText,
   type ExploredTrace,

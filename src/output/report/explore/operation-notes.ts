@@ -2,7 +2,8 @@
 import { valueText } from "../../../base/options/index.ts";
 import type { IgnoredData, OperationsOutcome } from "../../../explore/operations/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { verdictMark } from "../checks/conclusion.ts";
+import { verdictTone } from "../checks/conclusion.ts";
+import { markOf } from "../summary/text.ts";
 import { count, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
@@ -29,7 +30,7 @@ export function casesText({ cases, unexplored }: OperationsOutcome): string {
   ].join(" and ");
 }
 
-export function comparisonNotes({ ignored, ignore, accept }: OperationsOutcome): readonly string[] {
+export function ignoredFacts({ ignored, ignore, accept }: OperationsOutcome): readonly string[] {
   const found = Object.entries(ignoredLabels).flatMap(([reason, label]) => {
     const paths = ignored.flatMap((one) => (one.reason === reason ? one.path : []));
     return paths.length > 0 ? `ignored, ${label}: ${paths.join(", ")}` : [];
@@ -45,7 +46,7 @@ export function comparisonNotes({ ignored, ignore, accept }: OperationsOutcome):
 /** A line for each check, with the reason unless it holds. */
 export const caseLines = (checks: readonly Checked[], paint: Paint, width: number): readonly string[] =>
   checks.flatMap((check) => {
-    const mark = verdictMark([check], paint);
+    const mark = markOf(verdictTone([check]), paint);
     const text = check.verdict === "holds" ? check.name : `${check.name}: ${check.reason}`;
     return wrap(text, width - 4, "  ").map((line, at) => `  ${at === 0 ? mark : " "} ${line}`);
   });

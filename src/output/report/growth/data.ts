@@ -1,6 +1,8 @@
 /** The result of `--grow` as plain data, for JSON, MCP and the library. */
+
 import { verdictKind } from "../../../checker/counterexample/index.ts";
 import type { GrowthTrial, JobResult, Size } from "../../../checker/driver/index.ts";
+import { rounded } from "../text/numbers.ts";
 import { reasonOf } from "../verdict/growth-checks.ts";
 import { blocksOf } from "./blocks.ts";
 
@@ -32,7 +34,7 @@ export interface GrowthResult {
 export const sizeValues = (sizes: readonly Size[]): Readonly<Record<string, number>> =>
   Object.fromEntries(sizes.map(({ name, value }) => [name, value]));
 
-/** The fields about larger sizes. A pass with an undecided larger size becomes inconclusive. */
+/** The fields about larger sizes. A pass has the `limit` that has left a larger size undecided. */
 export function growthFields({ job, verdict, growth, beyondBounds }: JobResult): {
   readonly growth?: GrowthResult;
   readonly beyondBounds?: {
@@ -40,7 +42,6 @@ export function growthFields({ job, verdict, growth, beyondBounds }: JobResult):
     readonly walks: number;
     readonly except?: readonly string[];
   };
-  readonly verdict?: "inconclusive";
   readonly limit?: string;
 } {
   if (beyondBounds) {
@@ -65,12 +66,11 @@ export function growthFields({ job, verdict, growth, beyondBounds }: JobResult):
   const undecided = growth.trials.filter(({ outcome }) => outcome === "unfinished" || outcome === "error");
   const limit = undecided.findLast((trial) => trial.limit)?.limit;
   return {
-    ...(verdictKind(verdict) === "holds" &&
-      undecided.length > 0 && { verdict: "inconclusive", ...(limit && { limit }) }),
+    ...(verdictKind(verdict) === "holds" && limit && { limit }),
     growth: {
       sizes: sizeValues(growth.sizes),
       trials: growth.trials.map(dataOf),
-      seconds: Math.round(growth.seconds * 1000) / 1000,
+      seconds: rounded(growth.seconds),
     },
   };
 }

@@ -1,13 +1,13 @@
 /** Reports the check that a proof includes: its items in the list of checks, its data and its text. */
-import { explainFinding } from "../../../checker/counterexample/index.ts";
+
 import { checksProperty, type JobResult } from "../../../checker/driver/index.ts";
 import { type DefaultCheck, isFullNetwork, type ProofJob } from "../../../prover/index.ts";
 import { type Checked, omissions } from "../checks/checked.ts";
 import { isOmitted } from "../checks/conclusion.ts";
-import { diagnosticText } from "../text/diagnostics.ts";
+import type { Evidence } from "../summary/text.ts";
+import { plural } from "../text/numbers.ts";
 import { checksOfResult } from "../verdict/checks.ts";
-import { formatCounterexample } from "../verdict/counterexample.ts";
-import { shortestOption } from "../verdict/counterexample-options.ts";
+import { resultEvidence } from "../verdict/result-evidence.ts";
 import { boundsPhrase, limitTexts, undecidedByStop, visitedText } from "../verdict/verdict-line.ts";
 import type { FailureOptions } from "./failures.ts";
 
@@ -57,20 +57,15 @@ export function onlyChecked({ job }: JobResult, { notRequested }: ProofJob): rea
 }
 
 export const checkPassText = ({ job, verdict }: JobResult): string =>
-  `passes${boundsPhrase(job.model, { cut: 0 })} (${visitedText(verdict)})`;
+  `a search of every state${boundsPhrase(job.model, { cut: 0 })} passes (${plural(verdict.statistics.states, "state")})`;
 
-/** The counterexamples and failed scenarios. `again` is the command that repeats the check. */
-export function checkFailureTexts(result: JobResult, options: FailureOptions, again?: string): readonly string[] {
-  const { job, machine, verdict, runs } = result;
-  const { width, paint, isVerbose = false } = options;
-  const shown = { width, paint, trace: { full: isVerbose }, shortest: shortestOption(result), path: job.path, again };
-  return [
-    ...verdict.findings
-      .filter((finding) => !isFullNetwork(finding))
-      .map((finding) => formatCounterexample(explainFinding(finding, machine), shown)),
-    ...runs.flatMap(({ failure }) => (failure ? diagnosticText(failure, paint, width) : [])),
-  ].map((text) => `${text}\n`);
-}
+/** The counterexamples and failed scenarios. */
+export const checkEvidence = (result: JobResult, { width, paint, isVerbose = false }: FailureOptions): Evidence =>
+  resultEvidence(
+    result,
+    result.verdict.findings.filter((finding) => !isFullNetwork(finding)),
+    { width, paint, trace: { full: isVerbose } },
+  );
 
 /** The check's counterexample, with the verdict that it gives the proof. */
 export function counterexampleOf({ result }: DefaultCheck) {

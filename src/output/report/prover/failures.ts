@@ -1,17 +1,9 @@
 /** Explains why one claim is not proved, and what to do about it. */
 import { explainFinding, formatTrace } from "../../../checker/counterexample/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
-import {
-  actionName,
-  type Claim,
-  type ClaimResult,
-  type ProofResult,
-  type UndecidedClaim,
-  type Values,
-  type Violation,
-} from "../../../prover/index.ts";
-import type { Paint } from "../text/paint.ts";
-import { againLines, labelled } from "../text/table.ts";
+import type { Claim, ClaimResult, ProofResult, UndecidedClaim, Values, Violation } from "../../../prover/index.ts";
+import type { TextStyle } from "../summary/text.ts";
+import { labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 import { formatCounterexample } from "../verdict/counterexample.ts";
 import { boundTexts } from "../verdict/verdict-line.ts";
@@ -19,17 +11,17 @@ import { overtakingHint, placeText } from "./obstacles.ts";
 import { exampleLines, exclusionHint, gapText } from "./progress.ts";
 import { sizeText, undecidedOf } from "./summary.ts";
 
-export interface FailureOptions {
+export interface ProofWording {
   readonly isVerbose?: boolean;
-  readonly width: number;
-  readonly paint: Paint;
   /** Returns the command line that repeats this proof with these options. Absent in the library. */
   proveCommand?(options: { readonly only: readonly string[]; readonly action: readonly string[] }): string;
   /** Returns the command line that reproduces a violation. */
   checkCommand?(violation: Violation): string;
 }
 
-const titleOf = ({ kind, name }: Claim): string =>
+export type FailureOptions = ProofWording & TextStyle;
+
+export const titleOf = ({ kind, name }: Claim): string =>
   kind === "no model error" || kind === "no deadlock" ? name : `${kind} ${name}`;
 
 /** Empty if the claim has no failure of its own. */
@@ -38,7 +30,7 @@ export function failureText(name: string, result: ProofResult, options: FailureO
   const claim = result.induction?.claims.find((one) => one.name === name);
   if (claim) return outcomeLines(claim, result, options).join("\n");
   const undecided = undecidedOf(result).find((one) => one.name === name && one.hasFailedAttempt);
-  return undecided ? undecidedLines(undecided, result, options).join("\n") : "";
+  return undecided ? undecidedLines(undecided, options).join("\n") : "";
 }
 
 const headingOf = (claim: Claim, text: string, { width, paint }: FailureOptions): readonly string[] =>
@@ -49,17 +41,15 @@ const triedLines = (tried: readonly Values[], { width, paint }: FailureOptions):
     ? labelled("tried", `no counterexample for ${tried.map(sizeText).join("; ")}`, width, paint.faint)
     : [];
 
-export const maxTimeOption = ({ proveCommand }: FailureOptions): string =>
-  proveCommand ? "`--max-time`" : "`maxTime`";
+export const maxTimeOption = ({ proveCommand }: ProofWording): string => (proveCommand ? "`--max-time`" : "`maxTime`");
 
-function undecidedLines(claim: UndecidedClaim, { job }: ProofResult, options: FailureOptions): readonly string[] {
+function undecidedLines(claim: UndecidedClaim, options: FailureOptions): readonly string[] {
   const line = (label: string, text: string) => labelled(label, text, options.width, options.paint.faint);
   return [
     ...headingOf(claim, `is open for ${claim.steps.join(", ")}`, options),
     ...line("why", "the first attempts found no proof, and the others were cut short"),
     ...triedLines(claim.tried, options),
     ...line("hint", "try this step alone, name the lemmas that it needs with `using`, or split it into smaller lemmas"),
-    ...againAtStep(claim.name, claim.steps[0]!, job, options),
   ];
 }
 
@@ -79,7 +69,6 @@ function violationLines(violation: Violation, { job }: ProofResult, options: Fai
         trace: { full: options.isVerbose === true },
         shortest: isShortest,
         path: job.path,
-        again: options.checkCommand?.(violation),
       },
     ),
     ...(enlarged.length > 0 ? labelled("note", note, width, paint.warning) : []),
@@ -91,17 +80,6 @@ function violationLines(violation: Violation, { job }: ProofResult, options: Fai
   ];
 }
 
-/** The command that repeats the proof of one claim for one step. */
-export function againAtStep(
-  claim: string,
-  step: string,
-  job: ProofResult["job"],
-  options: FailureOptions,
-): readonly string[] {
-  const action = job.model.actions.some((one) => actionName(one) === step) ? [step] : [];
-  return againLines(options.proveCommand?.({ only: [claim], action }), options.paint);
-}
-
 function outcomeLines(
   claim: ClaimResult,
   { job, lemmaSearch, orderedMessages }: ProofResult,
@@ -110,7 +88,6 @@ function outcomeLines(
   const { width, paint } = options;
   const line = (label: string, text: string) => labelled(label, text, width, paint.faint);
   const heading = (text: string) => headingOf(claim, text, options);
-  const again = (step: string) => againAtStep(claim.name, step, job, options);
   if (
     lemmaSearch?.outdatedFailures?.includes(claim.name) &&
     (claim.status === "not inductive" || (claim.status === "unknown" && claim.gap))
@@ -123,12 +100,7 @@ function outcomeLines(
   if (claim.status === "unknown" && claim.gap) {
     const { missing, problem, hints } = gapText(claim.gap, claim);
     const shown = "example" in claim.gap ? exampleLines(claim.gap.example, job.path, options) : [];
-    return [
-      ...heading(`needs a ${missing}: ${problem}`),
-      ...shown,
-      ...hints.flatMap((hint) => line("hint", hint)),
-      ...again(claim.step),
-    ];
+    return [...heading(`needs a ${missing}: ${problem}`), ...shown, ...hints.flatMap((hint) => line("hint", hint))];
   }
   if (claim.status === "unknown") {
     const loops = claim.approximatedLoops.map(placeText);
@@ -143,7 +115,6 @@ function outcomeLines(
         line("hint", `the \`loop invariant\` may say too little about the loop (${placeText(loop)})`),
       ),
       ...line("hint", hint),
-      ...again(claim.step),
     ];
     if (loops.length > 0)
       return explained(
@@ -207,6 +178,5 @@ function outcomeLines(
     ...(sizes === "" ? [] : line("sizes", sizes)),
     ...line("hint", exclusionHint(omitted)),
     ...(ordered && !lemmaSearch ? line("hint", overtakingHint(ordered)) : []),
-    ...again(claim.step),
   ];
 }

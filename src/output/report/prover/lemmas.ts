@@ -3,15 +3,15 @@ import { formatDeclarations } from "../../../prover/index.ts";
 import { plural } from "../text/numbers.ts";
 import { labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
-import type { FailureOptions } from "./failures.ts";
+import type { FailureOptions, ProofWording } from "./failures.ts";
 import { type ProofSummary, sizeText } from "./summary.ts";
 
-export interface LemmaTextOptions extends FailureOptions {
+export interface LemmaWording extends ProofWording {
   /** Whether the user has asked to save the lemmas. */
   readonly saves?: boolean;
 }
 
-/** The sections before the verdict. Each ends with a newline. */
+/** The lemmas to paste, each section with a heading. */
 export function lemmaSections({ lemmaSearch, verdict }: ProofSummary, { width, paint }: FailureOptions): string[] {
   if (!lemmaSearch) return [];
   const { lemmas, declarations, guess } = lemmaSearch;
@@ -29,7 +29,7 @@ export function lemmaSections({ lemmaSearch, verdict }: ProofSummary, { width, p
       ...labelled("open", `${guess.claim}: its proof for all sizes fails at ${guess.step}`, width, paint.faint),
     ]);
   }
-  return sections.map((lines) => `${lines.join("\n")}\n`);
+  return sections.map((lines) => lines.join("\n"));
 }
 
 const indented = (declarations: string, width: number): string =>
@@ -43,7 +43,7 @@ export function lemmaEndTexts({ lemmaSearch }: ProofSummary): string[] {
 }
 
 /** What to do after the search. */
-export function lemmaHints({ lemmaSearch, verdict, limit }: ProofSummary, options: LemmaTextOptions): string[] {
+export function lemmaHints({ lemmaSearch, verdict, limit }: ProofSummary, options: LemmaWording): string[] {
   if (!lemmaSearch) return [];
   const named = (flag: string, option: string) => `\`${options.proveCommand ? flag : option}\``;
   if (verdict === "proved")

@@ -1,6 +1,7 @@
 /** Reports where a proof was saved, and how to continue a partial one. */
 import { isPartialProof, type Phase } from "../../../base/source/index.ts";
 import type { ProofResult } from "../../../prover/index.ts";
+import type { NextStep } from "../summary/summary.ts";
 import type { ProofSummary } from "./summary.ts";
 
 /** The file that keeps a proof. */
@@ -25,24 +26,26 @@ export interface SavingTextOptions {
   nextRound(path: string): string;
 }
 
-/** The lines after the verdict. They are not wrapped, so that they can be pasted. `saving` is absent unless requested. */
-export function savingLines(
+/** For the verdict's `next`. `saving` is absent unless requested. */
+export function savingSteps(
   { job, searches, violation, failsCheck, limit }: ProofResult,
   { verdict, lemmaSearch }: ProofSummary,
   saving: Phase<ProofFile> | undefined,
   { option, noSearch, nextRound }: SavingTextOptions,
-): readonly string[] {
+): readonly (string | NextStep)[] {
   const isProved = verdict === "proved";
-  const next = (path: string): readonly string[] => [
+  const next = (path: string): readonly (string | NextStep)[] => [
     ...(limit && lemmaSearch?.end === "stopped"
       ? [`to continue the search, leave ${noSearch} out of the next run`]
       : []),
-    isProved
-      ? "to prove and save all its claims, run:"
-      : limit
-        ? `to see whether ${path} needs more lemmas, run:`
-        : `add lemmas to ${path}, and then run:`,
-    `  ${nextRound(path)}`,
+    {
+      text: isProved
+        ? "to prove and save all its claims, run"
+        : limit
+          ? `to see whether ${path} needs more lemmas, run`
+          : `add lemmas to ${path}, and then run`,
+      paste: nextRound(path),
+    },
   ];
   if (!saving) {
     if (violation || failsCheck || job.isEmpty || job.refused.length > 0 || (isProved && lemmaSearch?.variant))

@@ -1,30 +1,32 @@
-/** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
+/** Words the verdict of a proof, which says exactly what is proved, and selects the failures to show. */
 
 import type { JobResult } from "../../../checker/driver/index.ts";
 import { allCodeIn, isAboutAllBehaviours, type Model } from "../../../language/ir/index.ts";
-import { isProgress, type ProofResult, type Search } from "../../../prover/index.ts";
+import { actionName, isProgress, type ProofResult, type Search } from "../../../prover/index.ts";
 import { type Checked, exitCodeOf } from "../checks/checked.ts";
-import { allHold, isProblem, omissionNotes, verdictMark } from "../checks/conclusion.ts";
+import { allHold, isProblem } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { untestedText } from "../checks/warnings.ts";
-import { footnoteLines } from "../notes.ts";
+import { omissionFacts } from "../summary/facts.ts";
+import { type NextStep, type VerdictSummary, verdictSummary } from "../summary/summary.ts";
+import type { Evidence, TextStyle } from "../summary/text.ts";
 import { duration, plural } from "../text/numbers.ts";
-import { statesText } from "../text/statistics.ts";
-import { labelled } from "../text/table.ts";
-import { displayWidth, wrap } from "../text/width.ts";
+import { limitFacts, parameterText, usedParameters } from "../verdict/pass-scope.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
-import { checkFailureTexts, checkPassText, onlyChecked } from "./default-check.ts";
-import { againAtStep, failureText, maxTimeOption } from "./failures.ts";
-import { type LemmaTextOptions, lemmaEndTexts, lemmaHints, lemmaSections } from "./lemmas.ts";
+import { checkEvidence, checkPassText, onlyChecked } from "./default-check.ts";
+import { failureText, maxTimeOption, titleOf } from "./failures.ts";
+import { type LemmaWording, lemmaEndTexts, lemmaHints, lemmaSections } from "./lemmas.ts";
 import { obstacleHints, obstacleText } from "./obstacles.ts";
 import type { ProofScope } from "./scope.ts";
 import { nothingToProve, type ProofClaim, type ProofSummary, sizeText, undecidedOf } from "./summary.ts";
 
-export interface ProofTextOptions extends LemmaTextOptions {
+export interface ProofTextOptions extends LemmaWording {
   /** The check that the proof has included. */
-  readonly check?: JobResult;
+  readonly check?: JobResult | undefined;
   /** The command line that repeats it. */
-  readonly checkAgain?: string;
+  readonly checkAgain?: string | undefined;
+  /** From `savingSteps`. */
+  readonly saving?: readonly (string | NextStep)[];
 }
 
 /** Further failures are only listed. */
@@ -34,117 +36,136 @@ const maxNamed = 8;
 const withdrawal =
   "the induction had proved a claim that this run violates, so the whole proof is withdrawn. That is a bug in Lockstep; please report it with the model";
 
-export function proofText(
+/** The claims whose failures are shown. */
+function explainedClaims(result: ProofResult, { claims, obstacles = [] }: ProofSummary): readonly string[] {
+  if (result.violation) return [result.violation.claim.name];
+  const hasObstacle = (name: string, kind?: string) =>
+    obstacles.some((one) => one.claim === name && (kind === undefined || one.kind === kind));
+  // If a loop breaks the lemmas that a claim needs, the claim's own counterexample is beside the point.
+  const failed = claims.filter(
+    ({ name, status }) => status === "unknown" || (status === "not inductive" && !hasObstacle(name, "loop")),
+  );
+  const cutShort = undecidedOf(result).filter((one) => one.hasFailedAttempt && !hasObstacle(one.name));
+  return [...failed, ...cutShort].slice(0, maxExplained).map(({ name }) => name);
+}
+
+export function proofEvidence(
+  result: ProofResult,
+  summary: ProofSummary,
+  options: ProofTextOptions & TextStyle,
+): Evidence {
+  const { traces = [], details } = options.check ? checkEvidence(options.check, options) : {};
+  const failures = explainedClaims(result, summary).map((name) => failureText(name, result, options));
+  return { traces: [...traces, ...failures, ...lemmaSections(summary, options)], details };
+}
+
+export function summarizeProof(
   result: ProofResult,
   summary: ProofSummary,
   checks: readonly Checked[],
-  options: ProofTextOptions,
-): string {
-  const { width, paint } = options;
+  options: ProofTextOptions = {},
+): VerdictSummary {
   const { job, violation } = result;
-  const { obstacles = [] } = summary;
-  const hasStatus = (name: string, status: ProofClaim["status"]) =>
-    summary.claims.some((one) => one.name === name && one.status === status);
-  // If a loop breaks the lemmas that a claim needs, the claim's own counterexample is beside the point.
-  const isMisleading = (name: string) =>
-    obstacles.some(({ kind, claim }) => kind === "loop" && claim === name) && hasStatus(name, "not inductive");
-  const remedies = [...new Set(obstacles.flatMap(({ kind }) => obstacleHints[kind] ?? []))];
-  const isExplained = obstacles.length > 0 && obstacles.every(({ kind }) => obstacleHints[kind]) && !summary.limit;
-  const failed = summary.claims.filter(({ status }) => status === "not inductive" || status === "unknown");
-  const cutShort = undecidedOf(result).filter(
-    (one) => one.hasFailedAttempt && !obstacles.some(({ claim }) => claim === one.name),
-  );
-  const failures = (violation ? [violation.claim] : [...failed, ...cutShort])
-    .filter(({ name }) => !isMisleading(name))
-    .slice(0, maxExplained)
-    .map(({ name }) => `${failureText(name, result, options)}\n`);
-  const section = (label: string, texts: readonly string[]) =>
-    texts.flatMap((text, at) => labelled(at === 0 ? label : "", text, width, paint.faint));
-  const needsTime = summary.limit === "time" && !violation && !summary.lemmaSearch && failed.length === 0;
+  const { scope, obstacles = [] } = summary;
   const proved = summary.claims.filter(({ status }) => status === "proved");
   const hasProgress = proved.some(isProgress);
-  const { caveat } = summary.scope;
   const passed = summary.check?.isComplete ? options.check : undefined;
   const checked = passed ? onlyChecked(passed, job).filter((name) => summary.notRequested.includes(name)) : [];
   const unchecked = checks.filter(({ name }) => !checked.includes(name));
-  const notes = [
-    ...(hasProgress && caveat && !allHold(checks) ? [{ text: caveat, style: "warning" as const }] : []),
-    ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
-    ...(checked.length > 0 ? [{ text: `checked, but not proved: ${listText(checked)}`, style: "faint" as const }] : []),
-    ...(violation || result.failsCheck ? [] : omissionNotes(unchecked)).map((text) => ({
-      text,
-      style: "warning" as const,
-    })),
-  ];
-  return [
-    ...(options.check ? checkFailureTexts(options.check, options, options.checkAgain) : []),
-    ...failures,
-    ...lemmaSections(summary, options),
-    ...headline(result, summary, checks, options),
-    ...section("open", violation ? [] : openTexts(result, summary)),
-    ...section(
-      "cause",
-      obstacles.map((one) => obstacleText(one, summary.lemmaSearch?.end === "stopped")),
-    ),
-    ...section("lemmas", lemmaEndTexts(summary)),
-    ...(proved.length === 0
-      ? []
-      : [
-          ...section("proved", provedTexts(proved, summary.scope, job.model)),
-          ...section("for", parameterTexts(summary.scope)),
-          ...section("fixed", fixedTexts(summary.scope)),
-          ...section("with", environmentTexts(summary.scope)),
-          ...section("fair", hasProgress ? [summary.scope.fairness!.join("; ") || "no fairness is assumed"] : []),
-          ...section("within", summary.scope.bounds),
-          ...section("check", passed ? [checkPassText(passed)] : []),
-          ...section("tested", violation || !options.isVerbose ? [] : testedTexts(result)),
-        ]),
-    ...section("note", result.isWithdrawn ? [withdrawal] : []),
-    ...footnoteLines(notes, paint, width),
-    ...section("hint", [...remedies, ...(isExplained ? [] : lemmaHints(summary, options))]),
-    ...section(
-      "hint",
-      needsTime ? [`raise ${maxTimeOption(options)}, or run it again: the solver's answers are cached`] : [],
-    ),
-    ...(job.isEmpty ? section("hint", selectionHints(job.model)) : []),
-    ...obstacles.flatMap(({ claim, step }) =>
-      step && hasStatus(claim, "undecided") ? againAtStep(claim, step, job, options) : [],
-    ),
-  ].join("\n");
+  const ifProved = (facts: readonly (string | false | undefined)[]) => (proved.length > 0 ? facts : []);
+  const failing = violation?.machine.model ?? (result.failsCheck ? options.check?.job.model : undefined);
+  return verdictSummary(checks, {
+    headline: `${job.name} ${outcomeText(result, summary, checks)}`,
+    strength: "proof",
+    figures: [
+      options.isVerbose && summary.obligations > 0 && plural(summary.obligations, "obligation"),
+      duration(summary.seconds),
+    ],
+    checked: [...ifProved(provedTexts(proved, scope, job.model)), result.isWithdrawn && withdrawal],
+    within: [
+      ...(failing && proved.length === 0
+        ? limitFacts(
+            failing,
+            usedParameters(failing).map((one) => parameterText(one, {})),
+          )
+        : []),
+      ...ifProved([
+        parameterTexts(scope).join(" "),
+        ...fixedTexts(scope),
+        ...environmentTexts(scope),
+        hasProgress &&
+          (scope.fairness!.length > 0 ? `fairness: ${scope.fairness!.join(", ")}` : "no fairness is assumed"),
+        ...scope.bounds,
+        hasProgress && !allHold(checks) && scope.caveat,
+      ]),
+    ],
+    sampled: [
+      ...ifProved([passed && checkPassText(passed), ...(violation || !options.isVerbose ? [] : testedTexts(result))]),
+      searchedText(result),
+    ],
+    leftOut: [
+      ...(violation ? [] : openTexts(result, summary)),
+      ...obstacles.map((one) => obstacleText(one, summary.lemmaSearch?.end === "stopped")),
+      ...lemmaEndTexts(summary),
+      ...noteTexts(result, summary),
+      checked.length > 0 && `${listText(checked)}: checked, but not proved`,
+      ...(violation || result.failsCheck ? [] : omissionFacts(unchecked, { verbose: options.isVerbose })),
+    ],
+    cause: violation && violation.claim.kind !== "no model error" ? `${titleOf(violation.claim)} violated` : undefined,
+    next: [...hintsOf(result, summary, options), ...repeatSteps(result, summary, options), ...(options.saving ?? [])],
+    again: violation ? options.checkCommand?.(violation) : result.failsCheck ? options.checkAgain : undefined,
+  });
 }
 
-function headline(
-  { job, violation }: ProofResult,
-  { verdict, claims, scope, obligations, seconds }: ProofSummary,
+function hintsOf({ job, violation }: ProofResult, summary: ProofSummary, options: ProofTextOptions): readonly string[] {
+  const { obstacles = [], claims, limit, lemmaSearch } = summary;
+  const isExplained = obstacles.length > 0 && obstacles.every(({ kind }) => obstacleHints[kind]) && !limit;
+  const hasFailed = claims.some(({ status }) => status === "not inductive" || status === "unknown");
+  const needsTime = limit === "time" && !violation && !lemmaSearch && !hasFailed;
+  return [
+    ...obstacles.flatMap(({ kind }) => obstacleHints[kind] ?? []),
+    ...(isExplained ? [] : lemmaHints(summary, options)),
+    ...(needsTime ? [`raise ${maxTimeOption(options)}, or run it again: the solver's answers are cached`] : []),
+    ...(job.isEmpty ? selectionHints(job.model) : []),
+  ];
+}
+
+/** The commands that repeat the proof of one open claim for one step. */
+function repeatSteps(
+  result: ProofResult,
+  summary: ProofSummary,
+  { proveCommand }: ProofTextOptions,
+): readonly NextStep[] {
+  if (!proveCommand || result.violation) return [];
+  const claimNamed = (name: string) => summary.claims.find((one) => one.name === name);
+  const shown = explainedClaims(result, summary).filter(
+    (name) => !result.lemmaSearch?.outdatedFailures?.includes(name),
+  );
+  const stuck = (summary.obstacles ?? []).filter(({ claim }) => claimNamed(claim)?.status === "undecided");
+  return [...shown.map((claim) => ({ claim, step: claimNamed(claim)?.step })), ...stuck].flatMap(({ claim, step }) => {
+    if (step === undefined) return [];
+    const action = result.job.model.actions.some((one) => actionName(one) === step) ? [step] : [];
+    return { text: `repeat ${claim} for ${step}`, paste: proveCommand({ only: [claim], action }) };
+  });
+}
+
+function outcomeText(
+  { violation }: ProofResult,
+  { verdict, claims, scope }: ProofSummary,
   checks: readonly Checked[],
-  { width, paint }: ProofTextOptions,
-): readonly string[] {
-  const mark = verdictMark(checks, paint);
+): string {
   const hasFixedSize = scope.fixedTypes.length > 0 || scope.fixed.some(({ value }) => /^-?\d+$/.test(value));
   const sizes = scope.arbitrary.length === 0 ? "one size" : hasFixedSize ? "the sizes below" : "all sizes";
   // A range such as `0..3` ends a run as a bound does, unless no run exceeds it.
   const end = claims.some(({ kind }) => kind === "no model error") ? "" : ", up to the first model error";
   const extent = `${scope.fixedBounds ? "only within a fixed bound" : `for ${sizes}`}${end}`;
-  const parameters = violation?.machine.model.parameters.map(({ name, shown }) => `${name}=${shown}`) ?? [];
-  const caveat = allHold(checks) && scope.caveat ? `, but ${scope.caveat}` : "";
   const problems = checks.filter(isProblem).filter((one) => exitCodeOf(one) !== exitCodes.warning);
-  const failure = problems.find((one) => one.verdict === "violated");
-  const outcome = (): string => {
-    if (violation) return `fails${parameters.length > 0 ? ` for ${parameters.join(", ")}` : ""}`;
-    if (failure) return `fails its check: ${failure.reason}`;
-    if (verdict !== "proved") return "is not proved";
-    if (allHold(checks)) return `is proved ${extent}${caveat}`;
-    const undecided = problems[0] && `its check is undecided: ${problems[0].reason}`;
-    return `is not established: ${undecided ?? untestedText(checks) ?? "it has advice, which fails a strict proof"}`;
-  };
-  const text = `${job.name} ${outcome()}`;
-  const size = [...(obligations > 0 ? [plural(obligations, "obligation")] : []), duration(seconds)].join(" · ");
-  if (displayWidth(`${text}  ${size}`) + 2 <= width) return [`${mark} ${text}  ${paint.faint(size)}`];
-  // The caveat stays in the first line, which is often all that a log shows.
-  return [
-    ...(caveat ? [text] : wrap(text, width - 2)).map((part, at) => `${at === 0 ? mark : " "} ${part}`),
-    `  ${paint.faint(size)}`,
-  ];
+  if (violation) return "fails";
+  if (problems.some((one) => one.verdict === "violated")) return "fails its check";
+  if (verdict !== "proved") return "is not proved";
+  if (allHold(checks)) return `is proved ${extent}${scope.caveat ? `, but ${scope.caveat}` : ""}`;
+  const undecided = problems[0] && `its check is undecided: ${problems[0].reason}`;
+  return `is not established: ${undecided ?? untestedText(checks) ?? "it has advice, which fails a strict proof"}`;
 }
 
 /** What can be claimed of a model without a safety property. */
@@ -199,7 +220,7 @@ function provedTexts(proved: readonly ProofClaim[], { anyCapacity }: ProofScope,
   const hasAssertion = allCodeIn(model.actions).some((code) => code.kind === "assert" && !code.checksLoopInvariant);
   const failure = `model error${hasAssertion ? " or failed assertion" : ""}`;
   const noError = `no ${failure} in a step or claim${anyCapacity ? ", apart from a full network" : ""}`;
-  return [...(claimed ? [claimed] : []), hasNoError ? noError : `in every run up to its first ${failure}`];
+  return [...(claimed ? [`proved ${claimed}`] : []), hasNoError ? noError : `in every run up to its first ${failure}`];
 }
 
 function parameterTexts({ arbitrary, assumptions, computed }: ProofScope): readonly string[] {
@@ -222,25 +243,29 @@ function fixedTexts({ fixed, fixedTypes }: ProofScope): readonly string[] {
 }
 
 const environmentTexts = ({ faults, anyCapacity }: ProofScope): readonly string[] => [
-  faults.length > 0 ? faults.join("; ") : "no faults",
+  faults.length > 0 ? faults.join(", ") : "no faults",
   ...(anyCapacity ? ["networks of any capacity"] : []),
 ];
 
 const testedTexts = ({ otherSizes }: ProofResult): readonly string[] =>
-  otherSizes.length > 0 ? [`by short searches for ${otherSizes.map(({ values }) => sizeText(values)).join("; ")}`] : [];
+  otherSizes.length > 0 ? [`short searches for ${otherSizes.map(({ values }) => sizeText(values)).join("; ")}`] : [];
 
-const searchText = ({ values, states, areRepresentatives, limit }: Search): string =>
-  `${sizeText(values)} (${limit ? statesText(states, areRepresentatives) : "all states"})`;
+const searchText = ({ values, states, limit }: Search): string =>
+  `${sizeText(values)} (${limit ? plural(states, "state") : "all states"})`;
 
-function noteTexts(result: ProofResult, summary: ProofSummary): readonly string[] {
-  const { searches, violation, limit, induction } = result;
-  if (violation) return [];
+/** What speaks for the claims that are still open. */
+function searchedText({ searches, violation, induction }: ProofResult): string | undefined {
+  if (violation || !induction?.claims.some(({ status }) => status !== "proved" && status !== "partial"))
+    return undefined;
   // A later search of the same size replaces the quick one.
   const searched = [...new Map(searches.map((one) => [sizeText(one.values), one])).values()];
-  const isOpen = induction?.claims.some(({ status }) => status !== "proved" && status !== "partial");
+  return `searches found no violation for ${searched.map(searchText).join("; ")}`;
+}
+
+function noteTexts({ searches, violation, limit, induction }: ProofResult, summary: ProofSummary): readonly string[] {
+  if (violation) return [];
   const isLimitNamed = summary.claims.some(({ status }) => status === "undecided");
   return [
-    ...(isOpen ? [`searches found no violation for ${searched.map(searchText).join("; ")}`] : []),
     ...(limit && induction && !isLimitNamed
       ? [`the ${induction.isUnfinished ? "induction" : "searches"} ended early: ${limitTexts[limit]}`]
       : []),

@@ -26,24 +26,6 @@ export const firstItems = (items: readonly string[], shown: number): readonly st
   ...(shown < items.length ? [`and ${count(items.length - shown)} more`] : []),
 ];
 
-/** Lays out the longest list that fits in `maxLines`, but at least one item. `piecesOf` lists a number of the items. */
-export function fittingLines(
-  length: number,
-  piecesOf: (shown: number) => readonly string[],
-  width: number,
-  maxLines: number,
-): readonly string[] {
-  // An item takes at least three columns with its separator.
-  for (let shown = Math.min(length, Math.ceil((width * maxLines) / 3)); ; shown--) {
-    const lines = packLines(piecesOf(shown), width);
-    if (lines.length <= maxLines || shown <= 1) return lines;
-  }
-}
-
 /** Fills lines with facts that are separated by dots. */
 export const factLines = (facts: readonly string[], width: number): readonly string[] =>
   packLines(separated(facts, " ·"), width).map((line) => line.replace(/ ·$/, ""));
-
-/** Lays out a note below a verdict, with a hanging indent. */
-export const noteLines = (text: string, style: (line: string) => string, width: number): readonly string[] =>
-  wrap(text, width - 4, "  ").map((line) => `  ${style(line)}`);

@@ -7,6 +7,9 @@ export const count = (number: number): string =>
 export const plural = (number: number, one: string, many = `${one}s`): string =>
   `${count(number)} ${number === 1 ? one : many}`;
 
+/** For a number in a result. */
+export const rounded = (number: number, digits = 3): number => Number(number.toFixed(digits));
+
 /** Formats a duration: `0.2 s`, `2 min 5 s`. */
 export function duration(seconds: number): string {
   if (seconds < 100) return `${seconds.toFixed(1)} s`;

@@ -4,7 +4,6 @@
  */
 
 import { quoteCiCommands } from "./escape.ts";
-import type { Paint } from "./paint.ts";
 import { displayWidth, pad, wrap } from "./width.ts";
 
 export interface Cell {
@@ -120,7 +119,3 @@ export function labelled(
     (line, index) => `  ${index === 0 ? paintLabel(pad(label, indent - 2)) : " ".repeat(indent - 2)}${line}`,
   );
 }
-
-/** Renders the command that reproduces a failure, if there is one. It is never wrapped, so that it can be pasted. */
-export const againLines = (command: string | undefined, paint: Paint): readonly string[] =>
-  command ? labelled("again", command, Number.POSITIVE_INFINITY, paint.faint) : [];

@@ -13,7 +13,7 @@ import {
 } from "../../../checker/counterexample/index.ts";
 import { checksProperty, type Job, type JobResult, sizeSetting, violatedTrial } from "../../../checker/driver/index.ts";
 import { type Checked, type CheckOutcome, type CheckRule, type CheckSubject, notRequested } from "../checks/checked.ts";
-import { conclusionOf } from "../checks/conclusion.ts";
+import { conclusionOf, verdictTone } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
 import { conditionalClaims, conditionOf } from "./conditions.ts";
@@ -24,6 +24,8 @@ import { checksOfGrowth } from "./growth-checks.ts";
 import { exclusionReasons } from "./model-omissions.ts";
 import { omissionsOfResult } from "./search-omissions.ts";
 import { undecidedByStop } from "./verdict-line.ts";
+
+export const cannotFailReason = "cannot be false at these sizes";
 
 export interface CheckListOptions {
   /** Whether the search continued after the first violation. */
@@ -107,8 +109,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
       );
       if (matching.length > 0) return matching.map((finding) => violated(`${kind} ${name}`, finding, span));
       const subject = { ...subjectOf(result, `${kind} ${name}`), place: span };
-      if (result.cannotFail?.includes(name))
-        return [{ ...subject, verdict: "not checked", reason: "it cannot be false with these parameters" }];
+      if (result.cannotFail?.includes(name)) return [{ ...subject, verdict: "not checked", reason: cannotFailReason }];
       const found = results.get(name);
       return [{ ...subject, ...(found?.verdict === "holds" ? holdsWith(conditionOf(found)) : undecided(verdict)) }];
     },
@@ -162,16 +163,16 @@ export function checksAfterSearch(result: JobResult): readonly Checked[] {
   return [...unsought, ...scenarios, ...undecidedTasks];
 }
 
-/** The verdict of a search in one word. It holds only if the rest of `checks` is decided, and has no warning. */
+/** The verdict of a configuration in one word. It is `holds` exactly if all of `checks` pass, as after an expected violation. */
 export function resultVerdict(
   verdict: Verdict,
   checks: readonly Checked[],
 ): ReturnType<typeof verdictKind> | "warning" {
-  const kind = verdictKind(verdict);
-  if (kind !== "holds") return kind;
   const { exit } = conclusionOf(checks);
+  if (exit === exitCodes.holds) return "holds";
   if (exit === exitCodes.warning) return "warning";
-  return exit === exitCodes.inconclusive || exit === exitCodes.interrupted ? "inconclusive" : kind;
+  if (verdictTone(checks) !== "bad") return "inconclusive";
+  return verdict.findings.length > 0 ? verdictKind(verdict) : "violated";
 }
 
 export function checkOfScenario(

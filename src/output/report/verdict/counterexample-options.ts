@@ -14,8 +14,8 @@ export interface CounterexampleOptions {
   readonly path: string;
   /** The first state, if it is not an initial state. It is shown before the steps, instead of the last state. */
   readonly from?: Snapshot;
-  /** The command that reproduces the counterexample. */
-  readonly again?: string;
+  /** Whether to list the blocked actions that the cause of a lasso does not involve. */
+  readonly verbose?: boolean | undefined;
 }
 
 export const shortestOption = (result: JobResult): CounterexampleOptions["shortest"] =>

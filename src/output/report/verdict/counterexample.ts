@@ -1,6 +1,6 @@
 /**
- * Formats a counterexample: the violated property and its location, a table of steps, the final state, why that state
- * is a violation, and the command to reproduce it. The report fits in 80 columns, and uses more if available.
+ * Formats a counterexample: the violated property and its location, why it is violated, a table of steps, and the final
+ * state. The report fits in 80 columns, and uses more if available.
  */
 
 import type { Span } from "../../../base/source/index.ts";
@@ -9,38 +9,31 @@ import { excerpt, formatLocation } from "../text/diagnostics.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { screenLines } from "../text/step-table.ts";
-import { againLines, type Line, labelled, table } from "../text/table.ts";
+import { type Line, labelled, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import { briefExplanation } from "./brief.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
 import { modelSteps } from "./model-steps.ts";
-import { extentText, lineName, type Remark, remarksOf } from "./remarks.ts";
+import { extentText, lineName, type Remark, remarkGroupsOf } from "./remarks.ts";
 
 export function formatCounterexample(whole: Explanation, options: CounterexampleOptions): string {
-  const { paint, width, trace } = options;
+  const { paint, width, trace, from } = options;
   const explanation = trace.full ? whole : briefExplanation(whole);
-  const lines: string[] = [...heading(explanation, options)];
-  for (const citation of explanation.cites)
-    lines.push(...labelled("cites", citation.texts.join(" · "), width, paint.faint));
-  const story = explanation.formattedTrace;
-  if (story && options.from) lines.push(...startLines(story, options.from, options));
-  else if (story) {
-    const steps = stepLines(story, options);
-    lines.push(...steps, ...endLines(story.final, explanation.relevantState, steps.length, options));
-  }
-  if (explanation.blocked.length > 0)
-    lines.push(
-      ...(explanation.lasso
-        ? blockedFairLines(explanation.blocked, options)
-        : blockedLines(explanation.blocked, "no action is enabled:", options)),
-    );
-  lines.push(
-    ...remarksOf(explanation, options.path, trace.full).flatMap((remark, at, all) =>
-      remark.link ? writeLines(all, at, options) : remarkLines(remark, options),
-    ),
-  );
-  lines.push(...againLines(options.again, paint));
-  return lines.join("\n");
+  const { formattedTrace: story, blocked, lasso } = explanation;
+  const { cause, others } = remarkGroupsOf(explanation, options.path, trace.full);
+  const linesOf = (remarks: readonly Remark[]): readonly string[] =>
+    remarks.flatMap((remark, at) => (remark.link ? writeLines(remarks, at, options) : remarkLines(remark, options)));
+  const steps = story && (from ? startLines(story, from, options) : stepLines(story, options));
+  return [
+    ...heading(explanation, options),
+    ...explanation.cites.flatMap(({ texts }) => labelled("cites", texts.join(" · "), width, paint.faint)),
+    ...(blocked.length > 0 && !lasso ? blockedLines(blocked, "no action is enabled:", options) : []),
+    ...linesOf(cause),
+    ...(steps ?? []),
+    ...(story && !from ? endLines(story.final, explanation.relevantState, steps!.length, options) : []),
+    ...(blocked.length > 0 && lasso ? blockedFairLines(blocked, options) : []),
+    ...linesOf(others),
+  ].join("\n");
 }
 
 /** Renders a trace that starts in a state other than an initial one. */
@@ -156,8 +149,9 @@ function remarkLines(remark: Remark, { width, paint }: CounterexampleOptions): r
 const maxFairActions = 12;
 
 function blockedFairLines(actions: readonly BlockedAction[], options: CounterexampleOptions): readonly string[] {
-  const shown = options.trace.full ? actions : actions.slice(0, maxFairActions);
-  const more = `… and ${actions.length - shown.length} more (see --trace full)`;
+  const isWhole = options.trace.full || options.verbose;
+  const shown = isWhole ? actions : actions.filter(({ isUninvolved }) => !isUninvolved).slice(0, maxFairActions);
+  const more = `… ${shown.length > 0 ? "and " : ""}${actions.length - shown.length} more (see --verbose)`;
   return [
     ...blockedLines(shown, "fair actions that are never taken again:", options),
     ...(shown.length < actions.length ? [`    ${options.paint.faint(more)}`] : []),

@@ -1,30 +1,12 @@
 /** Builds the checks of `--grow`: one for each search and each size of the walks, apart from the result's own. */
 import { type GrowthTrial, type JobResult, sizeSetting, violatedTrial } from "../../../checker/driver/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
-import { firstItems } from "../text/lists.ts";
-import { plural } from "../text/numbers.ts";
 import { lineName } from "./remarks.ts";
 import { limitTexts } from "./verdict-line.ts";
 
 /** `Servers=4, crash.total=2`. */
 export const raisedText = ({ raised }: Pick<GrowthTrial, "raised">): string =>
   raised.map(sizeSetting).join(", ") || "the configuration's own sizes";
-
-export const walksTakenText = (trial: Pick<GrowthTrial, "raised" | "walks">): string =>
-  `took ${plural(trial.walks, "guided walk")} with ${raisedText(trial)}`;
-
-/** The pieces of `(not for Safe, Fair)`, if the walks beyond the bounds have left out a property at some size. */
-export function exceptTexts({ beyondBounds }: JobResult): string[] {
-  const names = firstItems(beyondBounds?.except ?? [], 3);
-  return names.length === 0 ? [] : ["(not for", ...names.with(-1, `${names.at(-1)})`)];
-}
-
-/** For a violation at larger sizes: `Raft fails with MaxTerm=3; it holds at its own sizes`. */
-export function violatedSizesText({ job, growth }: JobResult): string | undefined {
-  const violated = violatedTrial(growth);
-  const own = growth?.trials[0]?.outcome === "passed" ? "it holds at its own sizes" : "its own sizes are undecided";
-  return violated && `${job.name} fails with ${raisedText(violated)}; ${own}`;
-}
 
 /** The trials that the verdict of the result is not about. */
 export function otherTrials({ growth }: JobResult): readonly GrowthTrial[] {

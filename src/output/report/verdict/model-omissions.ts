@@ -15,12 +15,14 @@ export function modelOmissions(model: Model, suite: Suite): readonly Checked[] {
   const exemption = (label: string, of: string, reason: string, how: string): Omission => [
     `${label} of ${of}`,
     reason,
-    { summary: { label, reason: `${how} (see --verbose)` } },
+    { summary: { label, reason: how } },
   ];
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
   return omissions(suite, [
-    ...exceptions.map(({ axiom, theory, because }) => exemption(axiom, theory, because, "excepted")),
-    ...removed.map(({ name, model: base, because }) => exemption(name, `${base} (removed)`, because, "removed")),
+    ...exceptions.map(({ axiom, theory, because }) => exemption(axiom, theory, because, "excepted by the model")),
+    ...removed.map(({ name, model: base, because }) =>
+      exemption(name, `${base} (removed)`, because, "removed by the variant"),
+    ),
     ...(excluded?.names.map((name): Omission => [name, exclusionReasons[excluded.by]]) ?? []),
     loops.length > 0 && [
       "orders other than name order",

@@ -72,7 +72,7 @@ export function causeJson(explanation: Explanation): Readonly<Record<string, unk
     ),
     ...[origins, ...timedReasons.map((one) => one.origins)].flatMap((one) => one?.forged ?? []),
   ];
-  const actions = blocked.map(({ span: { source, start }, isFault: _, ...action }) => ({
+  const actions = blocked.map(({ span: { source, start }, isFault: _, isUninvolved: __, ...action }) => ({
     ...action,
     source: `${source.path}:${positionAt(source, start).line}`,
   }));

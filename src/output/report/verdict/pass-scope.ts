@@ -3,7 +3,9 @@
 import type { ReachedCapacity, Verdict } from "../../../checker/counterexample/index.ts";
 import type { Job, JobResult } from "../../../checker/driver/index.ts";
 import {
+  BoundNames,
   cuttingBoundsOf,
+  processCountParametersOf,
   duplicatesWaitForRoom,
   type Fault,
   type Model,
@@ -13,8 +15,10 @@ import {
   settingName,
   sizeParametersOf,
 } from "../../../language/ir/index.ts";
+import type { Verbosity } from "../summary/facts.ts";
 import { nounsOfFault } from "../text/fault-names.ts";
 import { count, plural } from "../text/numbers.ts";
+import { crop } from "../text/width.ts";
 import { networkName } from "./network-name.ts";
 
 /**
@@ -42,19 +46,48 @@ export function heldProperties({ job: { model }, verdict, cannotFail = [] }: Job
 export const usedParameters = ({ parameters }: Model): readonly Parameter[] =>
   parameters.filter(({ isUnused }) => !isUnused);
 
-/** A verdict lists at least this many parameters. */
-const minParameters = 6;
+/** In a model with more parameters, a number that sizes nothing is taken for a tuning parameter. */
+const fewParameters = 6;
 
 /**
- * The parameters to list: all that set a size or that a configuration or the user has set, and others if there is room.
+ * The parameters to list: those that set a size, or are among the `settings` or `cutting`. A switch at its default needs
+ * `--verbose`, and so does a capacity that is listed with its network.
  */
-export function mainParameters({ model, settings }: Job): readonly Parameter[] {
+export function listedParameters(
+  model: Model,
+  settings: readonly string[],
+  { verbose }: Verbosity,
+  cutting: readonly string[] = [],
+): readonly Parameter[] {
   const parameters = usedParameters(model);
-  if (parameters.length <= minParameters + 1) return parameters;
-  const names = new Set([...sizeParametersOf(model), ...settings.map(settingName)]);
-  const main = new Set(parameters.filter(({ name }) => names.has(name)));
-  for (const parameter of parameters) if (main.size < minParameters) main.add(parameter);
-  return parameters.filter((parameter) => main.has(parameter));
+  if (verbose) return parameters;
+  const sizes = new Set([...sizeParametersOf(model), ...cutting]);
+  const names = new BoundNames(model);
+  const isCapacity = ({ name, shown }: Parameter): boolean =>
+    model.networks.some(
+      (one) => !one.handshake && `${one.capacity}` === shown && names.ofNetwork(one).settings.some((setting) => setting.name === name),
+    ) && !processCountParametersOf(model).has(name);
+  const isLimit = ({ name, shown }: Parameter): boolean =>
+    !/^(True|False)$/.test(shown) && (sizes.has(name) || parameters.length <= fewParameters);
+  return parameters.filter((one) => (settings.includes(one.name) || isLimit(one)) && !isCapacity(one));
+}
+
+/** The length to which the value of a parameter is cropped. */
+const maxValueLength = 48;
+
+export const parameterText = ({ name, shown }: Pick<Parameter, "name" | "shown">, { verbose }: Verbosity): string =>
+  `${name}=${verbose ? shown : crop(shown, maxValueLength)}`;
+
+export const mainParameters = (job: Job, cutting: readonly string[], verbosity: Verbosity): readonly string[] =>
+  listedParameters(job.model, job.settings.map(settingName), verbosity, cutting).map((one) =>
+    parameterText(one, verbosity),
+  );
+
+/** The row `within`: one fact for the parameters, and one for the faults and networks. */
+export function limitFacts(model: Model, parameters: readonly string[]): readonly string[] {
+  const lacksFaults = model.faults.length === 0 && model.messages.length > 0;
+  const environment = [...(lacksFaults ? ["no faults"] : []), ...environmentTexts(model)];
+  return [parameters.join(", "), environment.join(", ")].filter(Boolean);
 }
 
 /** Describes the faults with their restrictions, and the network capacities: `at most 1 restart (only Client)`. */
@@ -72,7 +105,7 @@ function duplicateLimitTexts(model: Model): readonly string[] {
   ];
 }
 
-function faultText(fault: Fault, model: Model): string {
+export function faultText(fault: Fault, model: Model): string {
   const { kind, of, total, atOnce, dropsReplies, isPermanent, who, members } = fault;
   const messages = model.messages.filter(({ isNotice }) => !isNotice);
   const isOnMessages = kind === "loss" || kind === "duplication" || kind === "attacker";
@@ -107,27 +140,25 @@ function budgetText({ kind, total, atOnce, who, isPartial }: Fault): string {
   return atOnce === undefined ? `unlimited ${nouns[1]}` : `at most ${plural(atOnce, ...nouns)} at once`;
 }
 
-function capacityText(network: Network, model: Model): string | undefined {
+export function capacityText(network: Network, model: Model): string | undefined {
   const { capacity, each, handshake } = network;
   if (capacity === undefined || handshake) return undefined;
   const where = `${each ? " per channel" : ""}${model.networks.length > 1 ? ` on ${networkName(network, model)}` : ""}`;
   return `at most ${plural(capacity, "message")} in flight${where}`;
 }
 
-/** The bounds that are known to have cut steps, followed by the capacities that refused a send or a duplicate. */
-export const namedBoundTexts = ({ cutBy = [], fullNetworks = [] }: Verdict["statistics"]): readonly string[] => [
-  ...new Set([...cutBy, ...fullNetworks].map(({ bound }) => bound)),
-];
+/** Names a bound or a capacity by its parameters, whose values are under `within`, or else by its text. */
+export const boundNames = ({ bound, parameters }: Pick<ReachedCapacity, "bound" | "parameters">): readonly string[] =>
+  parameters.length > 0 ? parameters : [bound];
 
-/** Like `namedBoundTexts`. If the search could not tell which bounds cut steps, one item lists the candidates. */
-export function cutBoundTexts(model: Model, statistics: Verdict["statistics"]): readonly string[] {
-  const named = namedBoundTexts(statistics);
-  if (statistics.cut === 0 || statistics.cutBy) return named;
-  const candidates = cuttingBoundsOf(model).bounds.map(({ text }) => text);
-  return [candidates.join(" or "), ...named];
+/**
+ * The bounds that have cut steps, and the capacities that have refused a send or a duplicate. If the search could not
+ * tell which bounds cut steps, one item lists the candidates.
+ */
+export function cutBoundNames(
+  model: Model,
+  { cut, cutBy, fullNetworks = [] }: Verdict["statistics"],
+): readonly string[] {
+  const candidates = cut > 0 && !cutBy ? cuttingBoundsOf(model).bounds.map(({ text }) => text) : [];
+  return [candidates.join(" or ") || [], ...[...(cutBy ?? []), ...fullNetworks].map(boundNames)].flat();
 }
-
-const overflowEffects = { drop: "dropped a send", block: "blocked a send", error: "refused a duplicate" };
-
-export const fullNetworkText = ({ bound, overflow }: ReachedCapacity): string =>
-  `${bound} (${overflowEffects[overflow]})`;

@@ -1,4 +1,4 @@
-/** The remarks below the steps of a counterexample, without layout, shared by the terminal and the web UI. */
+/** The remarks on a counterexample, without layout, shared by the terminal and the web UI. */
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import { groupBy } from "../../../base/support/index.ts";
 import type {
@@ -56,14 +56,27 @@ export function extentText({ lasso, steps = 0 }: Explanation, shortest: boolean 
 
 /** `isFull` adds the details of `--trace full`. */
 export function remarksOf(explanation: Explanation, path: string, isFull = false): readonly Remark[] {
+  const { cause, others } = remarkGroupsOf(explanation, path, isFull);
+  return [...cause, ...others];
+}
+
+/** The terminal shows the `cause` before the steps, and the `others` after them. */
+export function remarkGroupsOf(
+  explanation: Explanation,
+  path: string,
+  isFull: boolean,
+): Record<"cause" | "others", readonly Remark[]> {
   const { lasso, image, owed, failure, unexplained, reason, unreached, advice, caller } = explanation;
   const remarks: Remark[] = [];
+  const others: Remark[] = [];
   const hasSteps = explanation.formattedTrace?.rows.some(({ number }) => number > 0);
   const originLines = ({ origins }: Pick<Explanation, "origins">) =>
     originRemarks(hasSteps ? origins : origins && { ...origins, writes: [] }, isFull);
   if (explanation.blocked.length > 0)
-    remarks.push(...originLines(explanation).map((one, at) => (at === 0 ? { ...one, label: "values" } : one)));
-  if (lasso) remarks.push(...loopRemarks(lasso, isFull));
+    (lasso ? others : remarks).push(
+      ...originLines(explanation).map((one, at) => (at === 0 ? { ...one, label: "values" } : one)),
+    );
+  if (lasso) others.push(...loopRemarks(lasso, isFull));
   if (image) remarks.push(...refinementRemarks(image, path));
   if (image?.nearest)
     remarks.push(...originRemarks({ writes: image.nearest.lastChanges, forged: [] }, isFull, "changed the abstract"));
@@ -72,7 +85,7 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
   if (failure || image) remarks.push(...originLines(explanation));
   if (caller) remarks.push(strong("in", caller.name, { aside: `(${lineName(caller.span, path)})`, span: caller.span }));
-  if (explanation.fullNetwork) remarks.push(...fullNetworkRemarks(explanation.fullNetwork));
+  if (explanation.fullNetwork) others.push(...fullNetworkRemarks(explanation.fullNetwork));
   if (unexplained)
     remarks.push(
       strong("why", unexplained.why),
@@ -99,10 +112,10 @@ export function remarksOf(explanation: Explanation, path: string, isFull = false
           : "the formula is false for this behaviour",
       ),
     );
-  if (explanation.unread?.length) remarks.push(...unreadRemarks(explanation.unread, isFull));
-  if (explanation.missingFairness) remarks.push(...missingFairnessRemarks(explanation.missingFairness));
-  if (advice) remarks.push(...faint("hint", [advice]));
-  return remarks;
+  if (explanation.unread?.length) others.push(...unreadRemarks(explanation.unread, isFull));
+  if (explanation.missingFairness) others.push(...missingFairnessRemarks(explanation.missingFairness));
+  if (advice) others.push(...faint("hint", [advice]));
+  return { cause: remarks, others };
 }
 
 /** The remarks on why a step was allowed, and on the branches that it took. */
@@ -296,8 +309,8 @@ const fullNetworkRemarks = ({
   choices,
 }: FullNetwork): readonly Remark[] => [
   { label: "full", style: "faint", text: declaration, aside: line === undefined ? "(the default)" : `(line ${line})` },
-  { label: "holds", style: "faint", text: "these messages in flight:", values: inFlight },
-  ...faint("next", [`${refused} does not fit`]),
+  { label: "", style: "faint", text: "holds these messages in flight:", values: inFlight },
+  ...faint("", [`${refused} does not fit`]),
   ...faint("hint", ["raise the capacity, or declare what happens when the network is full:"]),
   ...faint("", [remedy]),
   ...Object.entries(choices).flatMap(([word, meaning]) => faint("", [`${word}: ${meaning}`])),

@@ -1,7 +1,11 @@
 /** The checks and the wording of a replayed trace, for the terminal, the reports, MCP and the web UI. */
+
 import { explainFinding } from "../../../checker/counterexample/index.ts";
 import type { ReplayedJob } from "../../../checker/driver/index.ts";
 import { type Checked, type CheckSubject, omissions } from "../checks/checked.ts";
+import { omissionFacts, type Verbosity } from "../summary/facts.ts";
+import { type VerdictSummary, verdictSummary } from "../summary/summary.ts";
+import { formatLocation } from "../text/diagnostics.ts";
 import { createPaint } from "../text/paint.ts";
 import { violatedBy } from "./checks.ts";
 import { formatCounterexample } from "./counterexample.ts";
@@ -44,4 +48,34 @@ export function replayText(file: string, { job, origin, result, outcome, other, 
   const still = `${file} is still a ${isWitness ? "witness" : "counterexample"} for ${job.name}`;
   if (other) return `${still}, but its steps lead to another violation`;
   return outcome.kind === "passed" && !isWitness ? `${still}, as expected` : still;
+}
+
+interface ReplayWording extends Verbosity {
+  /** The parameters and faults that differ from those of the saved trace. */
+  readonly differences?: readonly string[];
+  readonly again?: string;
+}
+
+/** `checks` are those of `checksOfReplay`, with the failing warnings. */
+export function summarizeReplay(
+  file: string,
+  replayed: ReplayedJob,
+  checks: readonly Checked[],
+  { differences = [], again, verbose }: ReplayWording,
+): VerdictSummary {
+  const { job, result, notes, outcome } = replayed;
+  const isEarlier = job.warnings.some(({ rule }) => rule === "earlier-text");
+  return verdictSummary(checks, {
+    headline: outcome.kind === "missed" ? `${file} ${verbs.missed} ${job.name}` : replayText(file, replayed),
+    strength: "sample",
+    checked: [
+      result.kind === "impossible" && result.span && `the steps stop at ${formatLocation(result.span)}`,
+      ...notes,
+    ],
+    within: [differences.join(", "), isEarlier && "an earlier text of a bundled model, not the current one"],
+    leftOut: omissionFacts(checks, { verbose }),
+    cause: outcome.kind === "missed" ? replayed.answer : undefined,
+    next: [outcome.kind === "undecided" && "check the model, and save the trace again if it still fails"],
+    again: outcome.kind === "violated" || outcome.kind === "missed" ? again : undefined,
+  });
 }

@@ -1,5 +1,10 @@
-/** Words what the steps of a scenario violate. */
+/** Words the outcome of a scenario, and what its steps violate. */
+
 import type { RunResult, ScenarioViolation } from "../../../checker/counterexample/index.ts";
+import { givenSettingTexts, type Job } from "../../../checker/driver/index.ts";
+import type { Checked } from "../checks/checked.ts";
+import { omissionFacts, type Verbosity } from "../summary/facts.ts";
+import { type SummaryParts, type VerdictSummary, verdictSummary } from "../summary/summary.ts";
 
 /** A step that fails is left out, because the failure of the scenario says so. */
 const violationsOf = ({ violations = [] }: RunResult): readonly ScenarioViolation[] =>
@@ -47,4 +52,31 @@ export function scenarioJson(result: RunResult): ScenarioResult {
     ...(failure && { message: failure.message }),
     ...(violates.length > 0 && { violates }),
   };
+}
+
+/** Says what a scenario violates, unless its failure has said all of that. */
+export function scenarioViolationFact(result: RunResult): string | undefined {
+  const text = violationsText(result);
+  const isSaid = result.unexpected && result.violations!.every((one, at) => at === 0 && one.isWithinConstraints);
+  return text && !isSaid ? `run ${result.heading ?? result.run.name} ${text}` : undefined;
+}
+
+/** Words the verdict of a scenario that has run without a search. `next` is the advice of the entry point. */
+export function summarizeScenario(
+  job: Job,
+  result: RunResult,
+  checks: readonly Checked[],
+  wording: Verbosity & Pick<SummaryParts, "next" | "again">,
+): VerdictSummary {
+  const { run, failure } = result;
+  const isClean = !failure && (result.violations ?? []).length === 0;
+  return verdictSummary(checks, {
+    headline: `${job.name}: run ${run.name} ${scenarioOutcomeText(result)}`,
+    strength: "sample",
+    checked: [isClean && "its steps violate no checked property", scenarioViolationFact(result)],
+    within: [givenSettingTexts(job).join(", ")],
+    leftOut: [!failure && "other runs: a scenario tries only its own steps", ...omissionFacts(checks, wording)],
+    next: wording.next,
+    again: wording.again,
+  });
 }

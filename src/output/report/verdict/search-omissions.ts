@@ -74,7 +74,8 @@ const omissionsOfTrial = ({ pass, unmetClaims = [] }: GrowthTrial): readonly Omi
 export function unselectedConfigurations({ name, path, otherConfigurations }: Job | Family): readonly Checked[] {
   const names = otherConfigurations.map((one) => one.name);
   const subject = `${names.length === 1 ? "configuration" : "configurations"} ${names.join(", ")}`;
-  return omissions({ suite: name, file: path }, [names.length > 0 && [subject, "not selected"]]);
+  const summary = { reason: plural(names.length, "other configuration"), isNote: true } as const;
+  return omissions({ suite: name, file: path }, [names.length > 0 && [subject, "not selected", { summary }]]);
 }
 
 const temporalOmissions = (

@@ -1,19 +1,13 @@
-/**
- * Formats the verdict line: what holds, within which bounds, and how much was explored. The bounds are part of the
- * verdict and are never omitted.
- */
+/** Words the headline of a search of a model, and its bounds and statistics. */
 
 import { countsRepresentatives, type Statistics, type Verdict } from "../../../checker/counterexample/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, exitCodeOf } from "../checks/checked.ts";
-import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
+import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { untestedText } from "../checks/warnings.ts";
-import { factLines } from "../text/lists.ts";
 import { count, duration, plural } from "../text/numbers.ts";
-import type { Paint } from "../text/paint.ts";
-import { collisionRiskTexts, cutText, statesText } from "../text/statistics.ts";
-import { displayWidth, wrap } from "../text/width.ts";
+import { cutText, statesText } from "../text/statistics.ts";
 import { networkName } from "./network-name.ts";
 import { environmentTexts, usedParameters } from "./pass-scope.ts";
 
@@ -42,8 +36,8 @@ export function boundsPhrase(model: Model, statistics: Pick<Statistics, "cut">):
 }
 
 /**
- * Formats the bounds with the names of their settings: `Servers=3, crash ≤ 1, network ≤ 4`. The verdicts of `compare`
- * have this form, like those of `explore`, and so does the JSON field `within`.
+ * Formats the bounds with the names of their settings: `Servers=3, crash ≤ 1, network ≤ 4`. The field `within` of a
+ * result has this form.
  */
 export function compactBoundsText(model: Model, statistics: Pick<Statistics, "cut">): string {
   const faults = model.faults.map(({ kind, total, atOnce, dropsReplies }) => {
@@ -62,15 +56,17 @@ export function visitedText(verdict: Verdict): string {
   return verdict.partialOrder ? `${states} (partial-order reduction)` : states;
 }
 
-/** Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. */
-export const statisticsText = (statistics: Statistics, verdict: Verdict): string =>
-  [
+/** `288 states`, `1,146 transitions`, `depth 11`, `0.2 s`. */
+export function statisticsTexts(verdict: Verdict): readonly string[] {
+  const { queue, transitions, depth, seconds } = verdict.statistics;
+  return [
     verdict.isBeyondBounds ? `at its own sizes: ${visitedText(verdict)}` : visitedText(verdict),
-    ...(statistics.queue && verdict.findings.length === 0 ? [`${count(statistics.queue)} in the queue`] : []),
-    plural(statistics.transitions, "transition"),
-    `depth ${count(statistics.depth)}`,
-    duration(statistics.seconds),
-  ].join(" · ");
+    ...(queue && verdict.findings.length === 0 ? [`${count(queue)} in the queue`] : []),
+    plural(transitions, "transition"),
+    `depth ${count(depth)}`,
+    duration(seconds),
+  ];
+}
 
 export const limitTexts = {
   states: "the state limit was reached",
@@ -105,7 +101,7 @@ function foundSoFar({ found = [] }: Verdict): string {
  * The words before and after the bounds in the headline of a search that found no violation. The run can still fail,
  * because of a warning, a scenario, an expectation, or advice in a strict check.
  */
-export function passWording(name: string, checks: readonly Checked[]): { start: string; end: string } {
+function passWording(name: string, checks: readonly Checked[]): { start: string; end: string } {
   const untested = untestedText(checks);
   const rest = checks.filter((check) => exitCodeOf(check) !== exitCodes.warning);
   const { verdict } = conclusionOf(rest);
@@ -118,45 +114,12 @@ export function passWording(name: string, checks: readonly Checked[]): { start: 
   return { start: `${name} holds`, end: objection ? `, but ${objection}` : "" };
 }
 
-/** Returns the verdict sentence and its statistics. `name` is the name of the model and configuration. */
-export function verdictParts(
-  name: string,
-  model: Model,
-  verdict: Verdict,
-  checks: readonly Checked[],
-  isVerbose = false,
-): { text: string; size: string } {
-  const { statistics, findings, limit } = verdict;
-  const where = boundsPhrase(model, statistics);
-  if (findings.length > 0) return { text: `${name} fails${where}`, size: statisticsText(statistics, verdict) };
-  const size = [statisticsText(statistics, verdict), ...collisionRiskTexts(statistics, isVerbose)].join(" · ");
-  if (limit === undefined) {
-    const { start, end } = passWording(name, checks);
-    return { text: start + where + end, size };
-  }
-  if (limit === "walks") return { text: `${name}: no violation found in random walks${where}`, size };
-  return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
-}
-
-/**
- * Formats the verdict, wrapping it if necessary. The leading symbol reflects all of `checks`, including scenarios and
- * expectations.
- */
-export function verdictLine(
-  name: string,
-  model: Model,
-  verdict: Verdict,
-  checks: readonly Checked[],
-  paint: Paint,
-  width: number,
-  isVerbose = false,
-): string {
-  const { text, size } = verdictParts(name, model, verdict, checks, isVerbose);
-  const mark = verdictMark(checks, paint);
-  const line = `${text}  ${size}`;
-  if (displayWidth(line) + 2 <= width) return `${mark} ${text}  ${paint.faint(size)}`;
-  return [
-    ...wrap(text, width - 2).map((part, index) => `${index === 0 ? `${mark} ` : "  "}${part}`),
-    ...factLines(size.split(" · "), width - 2).map((part) => `  ${paint.faint(part)}`),
-  ].join("\n");
+/** `name` is that of the model and the configuration. `scope` follows the result, as in ` for Servers=3`. */
+export function resultHeadline(name: string, verdict: Verdict, checks: readonly Checked[], scope: string): string {
+  const { findings, limit } = verdict;
+  if (findings.length > 0) return `${name} fails${scope}`;
+  if (limit === "walks") return `${name}: no violation found in random walks${scope}`;
+  if (limit) return `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${scope}`;
+  const { start, end } = passWording(name, checks);
+  return start + scope + end;
 }

@@ -2,10 +2,12 @@
 import { exploreTerms } from "./explore-terms.ts";
 import { logTerms } from "./log-terms.ts";
 import { protocolTerms } from "./protocol-terms.ts";
+import { summaryTerms } from "./summary-terms.ts";
 import type { Term } from "./term.ts";
 
 /** Keyed by the words that a verdict prints. */
 export const verdictTerms: Readonly<Record<string, Term>> = {
+  ...summaryTerms,
   violated: {
     aliases: ["fails", "violation"],
     title: "The check found a counterexample",
@@ -21,12 +23,6 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     title: "A claim of `prove` is neither proved nor violated",
     explanation:
       "The solver reached its limit and no small counterexample was found, or a claim of progress lacks a lemma or a rank. The run is inconclusive. See `lockstep explain models/prove`.",
-  },
-  "not checked": {
-    aliases: ["not requested", "not run", "not compared", "skipped", "checked only"],
-    title: "Something that the verdict says nothing about",
-    explanation:
-      "The line names what was left out, and then why: you excluded it, or it is outside the scope of the command. A pass does not include it.",
   },
   "standard assumptions": {
     aliases: ["standard notes"],
@@ -57,7 +53,7 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["visited"],
     title: "The number of distinct states reached",
     explanation:
-      "Two states are the same if all variables, all in-flight messages and the position of every task are the same. A search that merges equivalent states counts `representative states` instead.",
+      "Two states are the same if all variables, all in-flight messages and the position of every task are the same. If the search has merged equivalent states, it counts one for each group, and `--verbose` calls them `representative states`.",
   },
   "representative states": {
     aliases: ["representative", "representatives", "orbit", "orbits", "reduced"],
@@ -89,13 +85,13 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
     aliases: ["collision", "collision risk", "p(missed)", "missed"],
     title: "An upper bound on the probability that a state was missed",
     explanation:
-      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault, and only `--verbose` prints it. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
+      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. A verdict lists a risk above 1e-6 as left out, and `--verbose` prints any. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
   },
   "steps cut": {
-    aliases: ["cut", "cut by", "step cut", "within bounds"],
+    aliases: ["cut", "cut by", "step cut", "within bounds", "steps beyond", "full network"],
     title: "The number of steps not followed because of a `bound`, a `constraint` or a full network",
     explanation:
-      "The verdict applies only within these bounds, and says nothing about states beyond them. `cut by` names the bounds that cut a step, and the capacities whose `overflow drop` or `block` affected a send. `holds Served, if ask stops` means that a bound cut `ask` while Served was waiting, so endless steps of `ask` might violate it. Raise the bounds until larger ones reveal no new kinds of behaviour.",
+      "The verdict applies only within these bounds, and says nothing about states beyond them. `steps beyond` names the bounds that cut a step, and the capacities whose `overflow drop` or `block` affected a send. `Served, if ask stops` means that a bound cut `ask` while Served was waiting, so endless steps of `ask` might violate it. Raise the bounds until larger ones reveal no new kinds of behaviour.",
   },
   "states audited": {
     aliases: ["audit", "audited"],

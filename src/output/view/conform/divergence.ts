@@ -16,20 +16,21 @@ import { memoryValues } from "../../../conformance/simulation/index.ts";
 import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import {
   type ComparisonResult,
-  comparisonContent,
   designOmissions,
   divergenceExtent,
   type SearchesResult,
-  searchesContent,
+  searchAlone,
   shownTraceOf,
+  summarizeComparison,
   systemOrigin,
 } from "../../report/conformance/index.ts";
-import { type Checked, outcomeCell, verdictTone } from "../../report/index.ts";
+import { type Checked, outcomeCell, type VerdictSummary, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { MessageData, ResultData, RunData, StepData } from "../run/data.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
+import { summaryData } from "../run/summary.ts";
 import { byzantineLanes, laneMark, lanesOf } from "../run/trace-run.ts";
 import { remarksOf, stepOf } from "./explanation.ts";
 import { systemRun } from "./system.ts";
@@ -47,7 +48,11 @@ export function comparisonData(result: ComparisonResult): ResultData {
   // Each search has a page of its own, so it repeats the omissions that text has only in the total.
   const shared = search?.isOneOfSeveral && !result.explanation ? designOmissions(result, checks[0]!) : [];
   return {
-    ...codeVerdict(comparisonContent(result), [...checks, ...shared], statistics.warnings),
+    ...codeVerdict(
+      summarizeComparison(searchAlone(result), { verbose: true }),
+      [...checks, ...shared],
+      statistics.warnings,
+    ),
     name,
     path: model.path,
     runs,
@@ -57,27 +62,23 @@ export function comparisonData(result: ComparisonResult): ResultData {
 /** The total of several named searches, each of which has a result of its own. */
 export function searchesData(total: SearchesResult): ResultData {
   const { code, model } = total.decisive;
-  const content = searchesContent(total);
-  const verdict = codeVerdict(content, total.ownChecks);
-  return { ...verdict, tone: verdictTone(total.checks), name: `${code}, all searches`, path: model.path, runs: [] };
+  const verdict = codeVerdict(summarizeComparison(total, { verbose: true }), total.ownChecks);
+  return { ...verdict, name: `${code}, all searches`, path: model.path, runs: [] };
 }
 
 export const codeVerdict = (
-  { verdict, notes: [size = "", ...notes] }: { readonly verdict: string; readonly notes: readonly string[] },
+  summary: VerdictSummary,
   checks: readonly Checked[],
   warnings: readonly CodeWarning[] = [],
 ) => ({
   ...emptyResult,
-  verdict,
-  tone: verdictTone(checks),
+  ...summaryData(summary),
   warnings: warnings.map(({ message, hint }) => ({ message, hint })),
   asked: checks.map((check) => ({
     name: check.name,
     tone: verdictTone([check]),
     answer: outcomeCell(check),
   })),
-  figures: size.split(" · "),
-  notes: notes.map((text) => ({ text })),
 });
 
 /** The data behind one row of the counterexample. `after` is absent for the step at which code and model diverge. */

@@ -10,7 +10,6 @@ import {
   type Exploration,
   type ExploredTrace,
   effectText,
-  explorationContent,
   exploredTrace,
   isSample,
   judgedChecks,
@@ -18,6 +17,7 @@ import {
   requestParts,
   type ShownStep,
   sourcesOf,
+  summarizeExploration,
   traceRemarks,
 } from "../../report/explore/index.ts";
 import { emptyRun, startStep } from "../run/blank.ts";
@@ -37,7 +37,7 @@ export function explorationData(exploration: Exploration, read: (file: string) =
     const text = read(file);
     return text === undefined ? [] : [[showPath(file), text] as const];
   });
-  const verdict = codeVerdict(explorationContent(exploration), judgedChecks(exploration));
+  const verdict = codeVerdict(summarizeExploration(exploration), judgedChecks(exploration));
   const data = {
     ...verdict,
     asked: verdict.asked.map((one) =>

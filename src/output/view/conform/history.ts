@@ -3,23 +3,27 @@
  * the response that cannot be linearized.
  */
 import { isWeakIsolation, type PartitionResult } from "../../../traces/histories/index.ts";
-import { plural, verdictTone } from "../../report/index.ts";
+import { plural } from "../../report/index.ts";
 import {
   anomalyContent,
   anomalyReasons,
   type HistoryReport,
+  hintOf,
   historyChecks,
-  historyContent,
   maxSections,
   sectionOf,
+  summarizeHistory,
 } from "../../report/traces/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { RemarkData, ResultData, RunData, StepData } from "../run/data.ts";
+import { summaryData } from "../run/summary.ts";
 
 export function historyData(report: HistoryReport): ResultData {
   const { path, result } = report;
-  const { verdict, size, notes, remarks, hint } = historyContent(report);
+  // A run shows the hint.
+  const verdict = summaryData({ ...summarizeHistory(report, historyChecks(report)), next: [] });
+  const hint = hintOf(report);
   const violated = result.partitions.find(({ violation }) => violation);
   const all = violated
     ? [violated]
@@ -28,14 +32,8 @@ export function historyData(report: HistoryReport): ResultData {
   return {
     ...emptyResult,
     name: path,
-    tone: verdictTone(historyChecks(report)),
-    verdict,
-    figures: size.split(" · "),
-    notes: [
-      ...notes.map((text) => ({ text, tone: "open" as const })),
-      ...remarks.map((text) => ({ text })),
-      ...(left > 0 ? [{ text: `${plural(left, "more key")} not drawn` }] : []),
-    ],
+    ...verdict,
+    notes: [...verdict.notes, ...(left > 0 ? [{ text: `${plural(left, "more key")} not drawn` }] : [])],
     runs: all.slice(0, maxSections).map((partition) => runOf(partition, report, hint)),
   };
 }

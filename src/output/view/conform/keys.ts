@@ -1,7 +1,6 @@
 /** Converts the result of checking logs key by key to web UI data, with one run for the example of each cause. */
 
 import type { FailureGroup, KeyMove } from "../../../traces/logs/keys/index.ts";
-import { verdictTone } from "../../report/index.ts";
 import {
   exampleHints,
   exampleReasons,
@@ -10,32 +9,30 @@ import {
   groupTitle,
   type KeysReport,
   keysChecks,
-  keysContent,
   logsName,
+  summarizeKeys,
   timeSuffix,
+  warningsOfKeys,
 } from "../../report/traces/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { ResultData, RunData, StepData } from "../run/data.ts";
 import { lineRange } from "../run/line-ranges.ts";
+import { summaryData } from "../run/summary.ts";
 import { liveTrace } from "../run/trace-run.ts";
-import { checkData } from "./log.ts";
+import { checkData, warningData } from "./log.ts";
 
 const maxOtherKeys = 10;
 
 export function keysData(report: KeysReport): ResultData {
-  const { verdict, figures, notes, warnings, undecided } = keysContent(report);
   const { fitted, results } = report.conformance;
   const checks = keysChecks(report);
   return {
     ...emptyResult,
     name: logsName(report.paths),
     path: fitted.whole.path,
-    tone: verdictTone(checks),
-    verdict,
-    figures,
-    notes: [...undecided.map((text) => ({ text, tone: "open" as const })), ...notes.map((text) => ({ text }))],
-    warnings: warnings.map((message) => ({ message })),
+    ...summaryData(summarizeKeys(report, { verbose: true })),
+    warnings: warningsOfKeys(report).map(warningData),
     asked: checks.map(checkData),
     runs: [
       ...results.failures.map((group) => exampleRun(report, group, groupTitle(report, group), "bad")),

@@ -9,20 +9,24 @@ import type { Property } from "../../../language/ir/index.ts";
 import { showJson } from "../../../traces/input/index.ts";
 import type { BlockedEvent, Conformance, Prefix, SearchNode } from "../../../traces/logs/index.ts";
 import { variablesOf } from "../../../traces/matching/index.ts";
+import type { Warning } from "../../report/index.ts";
 import { type Checked, count, outcomeCell, plural, verdictTone } from "../../report/index.ts";
 import {
   type ConformanceReport,
-  conformanceContent,
   itemName,
   logChecks,
+  logFailureContent,
   loggedNameLines,
   reasonLines,
+  summarizeLog,
+  warningsOfLog,
 } from "../../report/traces/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
-import type { CheckData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
+import type { CheckData, DiagnosticData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
 import { withFormula } from "../run/formula.ts";
 import { diagnosticData, lineRange } from "../run/line-ranges.ts";
+import { summaryData } from "../run/summary.ts";
 import { liveTrace } from "../run/trace-run.ts";
 import { affordableAlternatives, stepsWithAlternatives, withinBudget } from "./work-budget.ts";
 
@@ -32,8 +36,8 @@ const maxInFlight = 40;
 
 export function logData(report: ConformanceReport): ResultData {
   const { conformance } = report;
-  const { tone, verdict, figures, notes, undecided, warnings, broken, unfinished, explained, remedies } =
-    conformanceContent(report);
+  const { tone, verdict, figures, notes } = summaryData(summarizeLog(report, { verbose: true }));
+  const { broken, unfinished, explained, remedies } = logFailureContent(conformance);
   const { recent, rejection, damage, attempt, origins } = conformance;
   const checks = logChecks(report);
   /** The tone of the first check alone, which is whether the log conforms. */
@@ -71,14 +75,10 @@ export function logData(report: ConformanceReport): ResultData {
     tone,
     verdict,
     figures,
-    notes: [
-      ...broken.map(({ what, how }) => ({ text: `${what} ${how}`, tone: "bad" as const })),
-      ...undecided.map((text) => ({ text, tone: "open" as const })),
-      ...notes.map((text) => ({ text })),
-    ],
+    notes: [...broken.map(({ what, how }) => ({ text: `${what} ${how}`, tone: "bad" as const })), ...notes],
     asked: checks.map(checkData),
     warnings: [
-      ...warnings.map((message) => ({ message })),
+      ...warningsOfLog(report).map(warningData),
       ...damage.map(({ span, ...rest }) =>
         diagnosticData({
           ...rest,
@@ -89,6 +89,8 @@ export function logData(report: ConformanceReport): ResultData {
     runs,
   };
 }
+
+export const warningData = ({ message, accept }: Warning): DiagnosticData => ({ severity: "warning", message, accept });
 
 export function checkData(check: Checked): CheckData {
   const { name, place } = check;

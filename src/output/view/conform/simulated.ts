@@ -20,7 +20,7 @@ import {
   runName,
   type SimulatedRuns,
   simulatedChecks,
-  simulatedRunsContent,
+  summarizeRuns,
 } from "../../report/conformance/index.ts";
 import { count } from "../../report/index.ts";
 import { emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
@@ -33,7 +33,7 @@ const maxShown = 100;
 export function simulatedData(runs: SimulatedRuns): ResultData {
   const { failure } = runs.result;
   return {
-    ...codeVerdict(simulatedRunsContent(runs), simulatedChecks(runs), runs.result.warnings),
+    ...codeVerdict(summarizeRuns(runs, { verbose: true }), simulatedChecks(runs), runs.result.warnings),
     name: runs.code,
     path: runs.isModelDriven ? runs.model.path : undefined,
     runs: failure ? [runOf(failure, runs)] : [],

@@ -5,9 +5,10 @@
 
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { countsRepresentatives, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
-import { checksProperty, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
+import { checksProperty, type JobResult, violatedTrial, witnessesOf } from "../../../checker/driver/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
+  boundsPhrase,
   type Checked,
   type CheckListOptions,
   checkOfScenario,
@@ -17,23 +18,24 @@ import {
   exclusionReasons,
   expectationOf,
   type FamilySummary,
-  type Footnote,
   fixedHeadline,
-  footnotesOf,
   type NoteOptions,
-  omissionNotes,
   outcomeCell,
   qualifiedName,
+  resultHeadline,
   scenarioOutcomeText,
+  scenarioViolationFact,
   shortestOption,
+  statisticsTexts,
+  summarizeResult,
+  toneOfExpectation,
   unselectedConfigurations,
-  verdictParts,
   verdictTone,
-  violatedSizesText,
 } from "../../report/index.ts";
 import { liveFinding, liveScenario } from "./counterexamples.ts";
-import type { CheckData, HeadlineData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
+import type { CheckData, HeadlineData, LiveResult, LiveRun, PageData, ResultData } from "./data.ts";
 import { diagnosticData, filesIn, lineRange } from "./line-ranges.ts";
+import { summaryNotes } from "./summary.ts";
 
 interface Options extends NoteOptions, CheckListOptions {
   /** The checks of the result, with those for its failing warnings. */
@@ -47,28 +49,28 @@ interface Options extends NoteOptions, CheckListOptions {
   readonly failedScenariosOnly?: boolean;
 }
 
-const toneOf = (met: boolean | "unchecked"): Tone => (met === true ? "good" : met ? "open" : "bad");
-const tones = { faint: undefined, warning: "open", bad: "bad" } as const;
-const noteData = ({ text, style }: Footnote) => ({ text, tone: tones[style] });
-
 export function liveResult(result: JobResult, options: Options = {}): LiveResult {
   const { job, machine, verdict, profile } = result;
   const { checks = checksOfResult(result, options) } = options;
-  const { text, size } = verdictParts(job.name, job.model, verdict, checks);
-  const notes: ResultData["notes"][number][] = footnotesOf(result, options, "full").map(noteData);
-  if (verdict.findings.length === 0)
-    notes.push(...omissionNotes(unselectedConfigurations(job)).map((text) => ({ text, tone: "open" as const })));
+  const others = verdict.findings.length === 0 ? unselectedConfigurations(job) : [];
+  const summary = summarizeResult(result, [...checks, ...others], { ...options, verbose: true });
+  // The header has the bounds, and the table of checks has what holds.
+  const notes = [...summaryNotes(summary, ["sampled", "leftOut"])];
+  notes.unshift(
+    ...result.runs.flatMap((one) => scenarioViolationFact(one) ?? []).map((text) => ({ text, tone: "open" as const })),
+  );
+  notes.push(...scenarioHeadlines(result).map(({ title, tone }) => ({ text: title, tone })));
   const fixed = fixedHeadline(result);
   if (fixed && verdict.findings.length > 0) notes.push({ text: fixed.title, tone: fixed.tone });
-  const sizes = violatedSizesText(result);
-  if (sizes) notes.push({ text: sizes, tone: "bad" });
+  if (violatedTrial(result.growth))
+    notes.push({ text: [summary.headline, ...summary.checked].join("; "), tone: "bad" });
   const expectation = expectationOf(result);
   if (expectation) {
     const text =
       expectation.met === true
         ? `${expectation.found}, as expected`
         : `expected ${expectation.expected}; found ${expectation.found}`;
-    notes.push({ text, tone: toneOf(expectation.met) });
+    notes.push({ text, tone: toneOfExpectation(expectation.met) });
   }
   if (profile?.limit) notes.push({ text: "step counts cover only part of the state space", tone: "open" });
   const coverage = result.coverage && coverageContent(result.coverage);
@@ -80,9 +82,9 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       path: job.path,
       // An expected violation passes, and is still drawn as a counterexample.
       tone: verdict.findings.length > 0 ? "bad" : verdictTone(checks),
-      verdict: text,
+      verdict: resultHeadline(job.name, verdict, checks, boundsPhrase(job.model, verdict.statistics)),
       fixed: fixed && verdict.findings.length === 0 ? [fixed, ...scenarioHeadlines(result)] : undefined,
-      figures: size.split(" · "),
+      figures: statisticsTexts(verdict),
       isReduced: countsRepresentatives(verdict) || Boolean(verdict.partialOrder),
       notes,
       warnings: [],
@@ -185,7 +187,8 @@ const maxMembers = 100;
 
 /** Converts a family. `shown` is the member whose runs represent it, such as the first with an unexpected verdict. */
 export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResult {
-  const { family, met, headline, rows, left, size, notes } = summary.content();
+  const { family, met, headline, rows, bounds } = summary;
+  const words = summary.summary(summary.checks(), { verbose: true });
   const listed = [false, "unchecked", true].flatMap((kind) =>
     rows.filter((row) => row.met === kind).slice(0, maxMembers),
   );
@@ -194,18 +197,17 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
     {
       name: family.name,
       path: family.path,
-      tone: toneOf(met),
-      verdict: headline,
-      figures: size.split(" · "),
+      tone: toneOfExpectation(met),
+      verdict: bounds.length > 0 ? `${headline}, with ${bounds.join(", ")}` : headline,
+      figures: words.figures,
       isReduced: summary.hasRepresentatives,
       notes: [
-        ...(left ? [{ text: left, tone: "open" as const }] : []),
-        ...notes.map(noteData),
+        ...summaryNotes(words, ["checked", "sampled", "leftOut"]),
         ...(listed.length < rows.length ? [{ text: `only ${listed.length} family members are listed` }] : []),
         ...(shown ? [{ text: `showing: ${shown.data.verdict}` }] : []),
       ],
       warnings: [],
-      asked: listed.map((row) => ({ name: row.member, tone: toneOf(row.met), answer: row.found, place })),
+      asked: listed.map((row) => ({ name: row.member, tone: toneOfExpectation(row.met), answer: row.found, place })),
     },
     shown?.runs ?? [],
   );

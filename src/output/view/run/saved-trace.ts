@@ -1,18 +1,12 @@
 /** Converts a saved trace that has been replayed to a result of its own. */
 import type { ReplayedJob } from "../../../checker/driver/index.ts";
-import {
-  boundsPhrase,
-  checksOfReplay,
-  judgeWarnings,
-  omissionNotes,
-  replayText,
-  verdictTone,
-} from "../../report/index.ts";
+import { boundsPhrase, checksOfReplay, judgeWarnings, replayText, verdictTone } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
 import { labelledLines, liveFinding, withoutSteps } from "./counterexamples.ts";
 import type { LiveResult, LiveRun, Tone } from "./data.ts";
 import { lineRange } from "./line-ranges.ts";
 import { withRuns } from "./result.ts";
+import { omissionNotes } from "./summary.ts";
 import { liveTrace } from "./trace-run.ts";
 import { withWarnings } from "./warnings.ts";
 
@@ -24,10 +18,7 @@ export function liveSavedTrace(file: string, replayed: ReplayedJob): LiveResult 
   const run = runOf(replayed, tone);
   // The run of a confirmed trace has the colour of its finding, which may not be that of the verdict.
   const isOverruled = run.data.tone !== tone;
-  const notes = [
-    ...(isOverruled ? [{ text: replayText(file, replayed), tone }] : []),
-    ...omissionNotes(checks).map((text) => ({ text, tone: "open" as const })),
-  ];
+  const notes = [...(isOverruled ? [{ text: replayText(file, replayed), tone }] : []), ...omissionNotes(checks)];
   // Its states belong to another machine than the result's, so it cannot be continued by hand.
   const runs = [run, ...(other ? [{ ...liveFinding(other.finding, other.machine, false), trace: undefined }] : [])];
   const verdict = `${file}, replayed on ${name}${boundsPhrase(model, { cut: 0 })}`;

@@ -2,6 +2,7 @@
 
 import type { MergedStates, Report } from "../../../../conformance/protocol/definition/index.ts";
 import { type Checked, type Omission, omissions, type Suite } from "../../checks/checked.ts";
+import { factLength, type Verbosity } from "../../summary/facts.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 
@@ -48,8 +49,13 @@ export const assumptionFields = ({
   ...(sampled.length > 0 && { sampled }),
 });
 
-/** Lists the matches that an input's name does not imply. Each entry begins with its input, as in `sequences`. */
-export function sequenceNotes(sequences: readonly (readonly string[])[]): readonly string[] {
-  const texts = sequences.map(([request, ...actions]) => printable(`${request} ${actions.join(", ")}`));
-  return texts.length === 0 ? [] : [`inferred matches: ${texts.join(" · ")}`];
+/**
+ * Lists the matches that an input's name does not imply. Each entry begins with its input, as in `sequences`. If they do
+ * not fit on a line, it names the inputs.
+ */
+export function sequenceFact(sequences: readonly (readonly string[])[], { verbose }: Verbosity): string | undefined {
+  if (sequences.length === 0) return undefined;
+  const whole = `inferred matches: ${sequences.map(([request, ...actions]) => `${request} ${actions.join(", ")}`).join("; ")}`;
+  const inputs = new Set(sequences.map(([request]) => request!.replace(/:$/, "")));
+  return printable(verbose || whole.length <= factLength ? whole : `inferred matches for ${[...inputs].join(", ")}`);
 }

@@ -2,10 +2,11 @@
 
 import { diagnosticKey, severityOf } from "../../../../base/source/index.ts";
 import { distinct } from "../../../../base/support/index.ts";
-import type { ProtocolWarning } from "../../../../conformance/compare/index.ts";
+import type { OptOut, ProtocolWarning } from "../../../../conformance/compare/index.ts";
 import type { Checked } from "../../checks/checked.ts";
 import { allHold } from "../../checks/conclusion.ts";
 import { checkOfWarning, type Warning } from "../../checks/warnings.ts";
+import type { NextStep } from "../../summary/summary.ts";
 import { printable } from "../../text/escape.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint, type Paint } from "../../text/paint.ts";
@@ -56,3 +57,6 @@ export const collectedCodeWarnings = (
     place: warning.file && warning.line ? { file: warning.file, line: warning.line } : undefined,
     details: () => codeWarningLines([warning], createPaint(false), 100).join("\n"),
   }));
+
+export const optOutStep = (optOut: OptOut | undefined): NextStep | undefined =>
+  optOut && { text: optOut.advice, paste: optOut.line };

@@ -1,12 +1,12 @@
 /**
- * Formats a divergence between code and model as a counterexample: the steps that lead to it, the reason, how the two
- * states differ, and what to change on either side.
+ * Formats a divergence between code and model as a counterexample: the reason, how the two states differ, the steps
+ * that lead there, and what to change on either side.
  */
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { type Fallback, type Step, stepTable } from "../../text/step-table.ts";
-import { againLines, type Line, labelled, table } from "../../text/table.ts";
+import { type Line, labelled, table } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 
 type Row = DivergenceExplanation["rows"][number];
@@ -14,10 +14,13 @@ type Row = DivergenceExplanation["rows"][number];
 /** The parts of a counterexample that are printed. A failure of async code has the same ones. */
 export type PrintedTrace = Omit<DivergenceExplanation, "kind">;
 
+/** For a result. An explanation has a function from which a picture is drawn. */
+export const plainExplanation = ({ course: _, ...fields }: DivergenceExplanation): object => fields;
+
 /** How the divergence was found. */
 interface DivergenceOptions {
-  /** The command that reproduces it. */
-  readonly again?: string | undefined;
+  /** Further lines of the cause. */
+  readonly causeLines?: readonly string[];
   /** Where the trace came from, such as `seed 7`. Defaults to `shortest`. */
   readonly origin?: string;
   /** A row above the steps, which does not count as one. */
@@ -55,7 +58,15 @@ export const comparedActions = (actions: readonly string[]): readonly string[] =
 
 export function formatDivergence(
   explanation: PrintedTrace,
-  { again, origin, firstRow, isUndecided, actionsHeading = "model", eventWidth, avoidsBreaks }: DivergenceOptions,
+  {
+    causeLines = [],
+    origin,
+    firstRow,
+    isUndecided,
+    actionsHeading = "model",
+    eventWidth,
+    avoidsBreaks,
+  }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -71,6 +82,11 @@ export function formatDivergence(
     ...wrap(`${isOpen ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, origin)}`, width, "  ").map(
       isOpen ? paint.warning : paint.bad,
     ),
+    ...causeLines,
+    ...noteLines(notes.slice(0, end)),
+    ...details.map((line) => `  ${line}`),
+    ...differenceLines(differences, paint, width),
+    ...noteLines(notes.slice(end)),
     ...(rows.length === 0
       ? [`  ${paint.faint("in the initial state")}`]
       : codeStepLines(
@@ -86,12 +102,7 @@ export function formatDivergence(
           ...note("end", calm.end),
         ]
       : []),
-    ...noteLines(notes.slice(0, end)),
-    ...details.map((line) => `  ${line}`),
-    ...differenceLines(differences, paint, width),
-    ...noteLines(notes.slice(end)),
     ...Object.entries(repairSuggestions(explanation)).flatMap(([label, text]) => note(label, text)),
-    ...againLines(again, paint),
     ...noteLines(optOuts),
   ];
 }

@@ -1,8 +1,10 @@
-/** The notes on what inferred matching has let pass. */
+/** Words what inferred matching has let pass. */
+import { distinct, groupBy } from "../../../../base/support/index.ts";
 import type { DeclinedRequests } from "../../../../conformance/compare/index.ts";
 import type { Sequences } from "../../../../traces/matching/index.ts";
+import { listFact, type Verbosity } from "../../summary/facts.ts";
 import { count, plural } from "../../text/numbers.ts";
-import { sequenceNotes } from "./assumptions.ts";
+import { sequenceFact } from "./assumptions.ts";
 
 interface Matching {
   readonly sequences: Sequences;
@@ -10,24 +12,37 @@ interface Matching {
   readonly hiddenRequestStates?: number;
 }
 
-export function matchingNotes({ sequences, declined, hiddenRequestStates }: Matching): readonly string[] {
-  const counted = (label: string, field: "declined" | "hidden"): readonly string[] => {
-    const texts = declined.filter((one) => one[field] > 0).map((one) => `${count(one[field])} ${one.action}`);
-    return texts.length === 0 ? [] : [`${label}: ${texts.join(", ")}`];
-  };
+export const sumOfMatching = (all: readonly Matching[]): Matching => ({
+  sequences: distinct(
+    all.flatMap(({ sequences }) => sequences),
+    (one) => one.join(" "),
+  ),
+  declined: all.flatMap(({ declined }) => declined),
+  hiddenRequestStates: all.find((one) => one.hiddenRequestStates !== undefined)?.hiddenRequestStates,
+});
+
+export function matchingFacts(
+  { sequences, declined, hiddenRequestStates }: Matching,
+  verbosity: Verbosity,
+): readonly (string | false | undefined)[] {
+  const actionsWith = (field: "declined" | "hidden"): readonly string[] =>
+    [...groupBy(declined, ({ action }) => action)].flatMap(([action, all]) => {
+      const times = all.reduce((sum, one) => sum + one[field], 0);
+      return times === 0 ? [] : verbosity.verbose ? `${count(times)} ${action}` : action;
+    });
+  return [
+    sequenceFact(sequences, verbosity),
+    listFact("requests that the code declined or deferred", actionsWith("declined")),
+    listFact("requests with a hidden effect, which it may have declined or repeated", actionsWith("hidden")),
+    hiddenRequestStates !== undefined &&
+      `beyond the first ${plural(hiddenRequestStates, "state")}, the model may take hidden requests that nobody made`,
+  ];
+}
+
+export function matchingAdvice({ sequences, declined }: Matching): string | undefined {
   const processes = [...new Set(declined.flatMap(({ process, canBeExact }) => (canBeExact ? process : [])))];
   const place = declined.length === 0 && sequences.length > 0 ? "the process" : processes.join(", ");
-  return [
-    ...sequenceNotes(sequences),
-    ...counted("enabled requests that the code declined or deferred", "declined"),
-    ...counted("enabled requests whose effect is hidden, so the code may have declined or repeated them", "hidden"),
-    ...(hiddenRequestStates === undefined
-      ? []
-      : [
-          `beyond the first ${plural(hiddenRequestStates, "state")}, the model may take hidden requests that nobody made`,
-        ]),
-    ...(place === "" ? [] : [`to require just the requested action, add \`matching: "exact"\` to ${place}`]),
-  ];
+  return place === "" ? undefined : `to require just the requested action, add \`matching: "exact"\` to ${place}`;
 }
 
 /** The fields for JSON. Empty lists are left out. */

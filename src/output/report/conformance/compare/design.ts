@@ -6,11 +6,10 @@ import type { Explanation } from "../../../../checker/counterexample/index.ts";
 import type { DivergenceExplanation, ProtocolWarning } from "../../../../conformance/compare/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, fileOf, lineOf, type Suite } from "../../checks/checked.ts";
-import type { Paint } from "../../text/paint.ts";
+import { propertiesFact, type Verbosity } from "../../summary/facts.ts";
 import { exclusionReasons, modelOmissions } from "../../verdict/model-omissions.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
 import { compactBoundsText, undecidedByStop } from "../../verdict/verdict-line.ts";
-import { formatDivergence } from "../code/divergence.ts";
 import { assertionsName, declaredProperties } from "../code/model-properties.ts";
 import { stopText } from "../code/stopped-checks.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
@@ -88,15 +87,16 @@ const unfinishedOutcome = (limit: "size" | Stop["limit"], { mayBeUnfinished }: D
 const limitText = (limit: "size" | Stop["limit"]): string =>
   limit === "size" ? "the model is too large to search in full" : `${stopText({ limit })} while checking the model`;
 
-export function designNotes({ model, design }: Facts): readonly string[] {
-  if (design?.violation)
-    return [
-      "these are steps of the model, so code that conforms may take them too; fix the model, or, if a property is not meant to hold, list it in the definition's `unchecked`",
-    ];
-  const names = design && !design.limit ? evaluatedNames(model, design) : [];
-  return names.length === 0
-    ? []
-    : [`${design?.isSampled ? "these runs satisfy" : "the design satisfies"} ${names.join(", ")}`];
+export const designAdvice =
+  "these are steps of the model, so code that conforms may take them too; fix the model, or, if a property is not meant to hold, list it in the definition's `unchecked`";
+
+/** Names the properties of the model that hold in any of the searches. */
+export function designFacts(searches: readonly Facts[], verbosity: Verbosity): readonly (string | undefined)[] {
+  const names = new Set(
+    searches.flatMap(({ model, design }) => (design && !design.limit ? evaluatedNames(model, design) : [])),
+  );
+  const isSampled = searches.some(({ design }) => design?.isSampled);
+  return [propertiesFact([...names], verbosity, isSampled ? " in these runs" : " of the model")];
 }
 
 /** Says that the model was too large to search, unless the definition accepts that. */
@@ -121,15 +121,6 @@ export const designViolation = (violation: Explanation, file: string): DesignVio
   ...(violation.span && { place: { file: fileOf(violation.span), line: lineOf(violation.span) } }),
   trace: traceOfViolation(violation, file),
 });
-
-export const designTraceLines = (
-  { design, again }: Pick<Facts, "design"> & { readonly again?: string },
-  paint: Paint,
-  width: number,
-): readonly string[] =>
-  design?.violation?.trace
-    ? formatDivergence(design.violation.trace, { again, origin: "in the model", actionsHeading: "" }, paint, width)
-    : [];
 
 function traceOfViolation(violation: Explanation, file: string): DesignViolation["trace"] {
   const rows = violation.formattedTrace?.rows ?? [];

@@ -34,8 +34,9 @@ export function fixedVerdict(known: readonly KnownResult[]): string | undefined 
 export const apartFromKnown = (known: readonly KnownResult[]): string =>
   known[0] ? `, apart from ${plural(known.length, "known failure")}` : "";
 
-export function knownFailureNotes(known: readonly KnownResult[]): readonly string[] {
-  const listed = known.filter(({ result }) => result !== "stale");
+/** Lists the known failures with this result, by file. */
+export function knownFailureFacts(known: readonly KnownResult[], wanted: "fails" | "passes"): readonly string[] {
+  const listed = known.filter(({ result }) => result === wanted);
   return [...groupBy(listed, ({ file, result }) => `${result} ${file}`).values()].map((tests) => {
     const { file, result } = tests[0]!;
     const titles = [...new Set(tests.map(({ title }) => title))];

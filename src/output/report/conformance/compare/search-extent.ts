@@ -11,9 +11,8 @@ import type {
   RaisedSettings,
   SearchStatistics,
 } from "../../../../conformance/compare/index.ts";
+import { listFact, neverReachedFact } from "../../summary/facts.ts";
 import { printable } from "../../text/escape.ts";
-import { count } from "../../text/numbers.ts";
-import { fullNetworkText } from "../../verdict/pass-scope.ts";
 
 /** How far a lock-step search got within its bounds. */
 export interface SearchExtent {
@@ -78,15 +77,7 @@ export function extentOf(searches: readonly SearchStatistics[]): SearchExtent {
   return { ...bounds, reachable: { reached, unreached: listed("unreached", [...reached, ...undecided]), undecided } };
 }
 
-export const cutNotes = ({ cutBy, fullNetworks = [] }: SearchExtent): readonly string[] => [
-  ...listNote(
-    "steps cut",
-    cutBy.map(({ bound, steps }) => `${count(steps)} by ${bound}`),
-  ),
-  ...listNote("full network", fullNetworks.map(fullNetworkText)),
-];
-
-export function growthNotes({ growing = [] }: ComparisonOutcome): readonly string[] {
+export function growthAdvice({ growing = [] }: ComparisonOutcome): readonly string[] {
   if (growing.length === 0) return [];
   const fields = growing.map(
     ({ process, field, first, last }) =>
@@ -98,14 +89,10 @@ export function growthNotes({ growing = [] }: ComparisonOutcome): readonly strin
   ];
 }
 
-/** `isComplete` is whether all product states were explored. */
-export const claimNotes = ({ reachable }: SearchExtent, isComplete: boolean): readonly string[] => [
-  ...listNote(isComplete ? "never reached by the code" : "not reached in the explored states", reachable?.unreached),
-  ...listNote("not known to be reached (reads ghosts or uses `old`)", reachable?.undecided),
+export const unreachedFacts = ({ reachable }: SearchExtent): readonly (string | undefined)[] => [
+  neverReachedFact(reachable?.unreached),
+  listFact("not known to be reached (reads ghosts or uses `old`)", reachable?.undecided),
 ];
-
-const listNote = (title: string, items: readonly string[] = []): readonly string[] =>
-  items.length === 0 ? [] : [`${title}: ${items.join(", ")}`];
 
 /** Says why the search is inconclusive and what to do. `syntax` is that in which the user gives settings. */
 export function emptySearchReason(

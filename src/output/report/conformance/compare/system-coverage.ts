@@ -49,20 +49,14 @@ export function sequencesLeft({ coverage: { identification }, asksComplete }: Sy
   return `${left} that identify hidden state left; to do without them, ${remedy}`;
 }
 
-export function identificationNotes(
+export function completenessFact(
   { identification, tours, unknown }: SystemCoverage,
   { isComplete: isFinished, assumedValid = [] }: SearchStatistics,
-): readonly string[] {
+): string | undefined {
   const { sequences = 0, made = 0, isPlanned, states } = identification ?? {};
-  if (!isFinished || !isPlanned || made < sequences) return [];
-  return [
-    ...(made > 0 ? [`made all ${plural(made, "sequence")} that identify hidden state`] : []),
-    ...(states !== undefined && !tours?.untried && !unknown?.pairs
-      ? [
-          `complete: if the system is deterministic, always starts in the same state, is not changed by reading it, and has at most ${plural(states, "state")}, it does not differ in any calls within the bounds${assumedValid.length > 0 ? " and `assumeValid`" : ""}, made one at a time`,
-        ]
-      : []),
-  ];
+  if (!isFinished || !isPlanned || made < sequences || states === undefined || tours?.untried || unknown?.pairs)
+    return undefined;
+  return `complete: if the system is deterministic, always starts in the same state, is not changed by reading it, and has at most ${plural(states, "state")}, it does not differ in any calls within the bounds${assumedValid.length > 0 ? " and `assumeValid`" : ""}, made one at a time`;
 }
 
 export function raceOmissions({
@@ -88,32 +82,32 @@ export const serverOmissions = ({ coverage: { server, method } }: SystemOutcome)
     ],
 ];
 
-export function serverNotes({ server }: SystemCoverage): readonly string[] {
+export function serverFacts({ server }: SystemCoverage): readonly (string | false)[] {
   const { stalls = 0, faultsAtWrites = 0, killedStarts = 0 } = server ?? {};
-  const parts = [
+  return [
     stalls > 0 && plural(stalls, "stalled file operation"),
     faultsAtWrites > 0 && `${plural(faultsAtWrites, "fault")} before a write`,
     killedStarts > 0 && `${plural(killedStarts, "kill")} during a restart`,
-  ].filter(Boolean);
-  return parts[0] ? [parts.join(" · ")] : [];
+  ];
 }
+
+export const timingFacts = ({ overlaps, unknown }: SystemCoverage): readonly (string | undefined)[] => [
+  overlaps &&
+    `${plural(overlaps.total, "overlap")} of calls${overlaps.withFault > 0 ? `, ${count(overlaps.withFault)} of them with a fault` : ""}`,
+  unknown && plural(unknown.calls, "unknown outcome"),
+];
+
+export const overlapOrderFigures = ({ overlaps }: SystemCoverage): readonly string[] =>
+  overlaps?.ordered
+    ? [
+        `the later call took effect first in ${count(overlaps.reversed)} of the ${plural(overlaps.ordered, "overlap")} whose order showed`,
+      ]
+    : [];
 
 /** With fewer overlaps whose order showed, it may be chance that none was reversed. */
 const minOrderedOverlaps = 20;
 
-export function timingNotes({ overlaps, unknown }: SystemCoverage): readonly string[] {
-  const unknowns = unknown ? [plural(unknown.calls, "unknown outcome")] : [];
-  if (!overlaps) return unknowns;
-  const { total, withFault, ordered, reversed } = overlaps;
-  const faults = withFault > 0 ? `, ${count(withFault)} of them with a fault` : "";
-  const order = `the later call took effect first in ${count(reversed)} of the ${plural(ordered, "overlap")} whose order showed`;
-  const isQueue = reversed === 0 && ordered >= minOrderedOverlaps;
-  return [
-    [`${plural(total, "overlap")}${faults}`, ...unknowns].join(" · "),
-    ...(ordered > 0
-      ? [
-          `${order}${isQueue ? "; that is normal if the system serves calls in order, but handlers that share a connection hide every race" : ""}`,
-        ]
-      : []),
-  ];
-}
+export const queueAdvice = ({ overlaps }: SystemCoverage): string | false =>
+  overlaps?.reversed === 0 &&
+  overlaps.ordered >= minOrderedOverlaps &&
+  "the later call never took effect first; that is normal if the system serves calls in order, but handlers that share a connection hide every race";

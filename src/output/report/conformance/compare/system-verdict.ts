@@ -4,19 +4,23 @@ import { optionNamer } from "../../../../base/options/index.ts";
 import type { SystemCoverage } from "../../../../conformance/protocol/definition/index.ts";
 import type { Finding, SystemOutcome } from "../../../../conformance/system/index.ts";
 import { type Checked, type CheckOutcome, type Omission, omissions } from "../../checks/checked.ts";
-import { count, duration, plural } from "../../text/numbers.ts";
+import { factLength, nameList, type Verbosity } from "../../summary/facts.ts";
+import type { SummaryParts } from "../../summary/summary.ts";
+import { count, plural } from "../../text/numbers.ts";
 import { undecidedByStop } from "../../verdict/verdict-line.ts";
 import { assumptionChecks } from "../code/assumptions.ts";
+import { plainExplanation } from "../code/divergence.ts";
 import { type ComparisonReportInput, suiteOf } from "./comparison-checks.ts";
-import { knownFailureChecks, knownFailureNotes } from "./known-failures.ts";
-import { claimNotes, cutNotes, extentOf } from "./search-extent.ts";
+import { knownFailureChecks, knownFailureFacts } from "./known-failures.ts";
 import {
-  identificationNotes,
+  completenessFact,
+  overlapOrderFigures,
+  queueAdvice,
   raceOmissions,
   sequencesLeft,
-  serverNotes,
+  serverFacts,
   serverOmissions,
-  timingNotes,
+  timingFacts,
   tourOmissions,
 } from "./system-coverage.ts";
 
@@ -100,81 +104,93 @@ function outcomeOf({ asked }: ComparisonReportInput, system: SystemOutcome): Che
     : undecided("no call changed a compared variable, or had an answer other than that of a refusal");
 }
 
-export const noDifference = (code: string, model: string): string => `no difference found between ${code} and ${model}`;
-
-export function systemFailureVerdict(
-  { code, name }: ComparisonReportInput,
-  system: SystemOutcome,
-  scope: string,
-): string {
+export function systemFailureVerdict({ code, name }: ComparisonReportInput, system: SystemOutcome): string {
   const verdict =
     system.failure?.rule === "rejected-code" ? `${code} differs from ${name}` : `in a run of ${code}, ${name} fails`;
-  return `${verdict}${scope}${system.findings[1] ? `, in ${system.findings.length} ways` : ""}`;
+  return `${verdict}${system.findings[1] ? ` in ${system.findings.length} ways` : ""}`;
 }
 
 /** Says where the calls of a failure come from. */
 export const systemOrigin = ({ coverage: { method, seed } }: SystemOutcome): string =>
   method === "replay" ? "replayed" : `seed ${seed}`;
 
-export const systemSizeText = (outcomes: readonly SystemOutcome[], seconds: number | undefined): string =>
-  [
-    plural(
-      outcomes.reduce((sum, { coverage }) => sum + coverage.calls, 0),
-      "call",
-    ),
-    plural(
-      outcomes.reduce((sum, { coverage }) => sum + coverage.runs, 0),
-      "run",
-    ),
-    ...(seconds === undefined ? [] : [duration(seconds)]),
-  ].join(" · ");
+const sumOf = (outcomes: readonly SystemOutcome[], field: "calls" | "runs"): number =>
+  outcomes.reduce((sum, { coverage }) => sum + coverage[field], 0);
 
-/** The notes that follow the statistics, unless there is a failure. */
-export function systemNotes(
-  { statistics, search, asked }: ComparisonReportInput,
-  { coverage, known, unfinished, partlySeen = [], leftovers: { stopError, runningCall } = {} }: SystemOutcome,
-): readonly string[] {
-  const { tours, answered } = coverage;
-  const { isComplete, never } = statistics;
-  const extent = extentOf([statistics]);
-  const isAlone = isComplete && !search?.isOneOfSeveral;
+/** How much the absence of a difference says. */
+export function systemStrength(
+  outcomes: readonly SystemOutcome[],
+): Pick<SummaryParts, "strength"> & { phrase: string } {
+  const { method } = outcomes[0]!.coverage;
+  if (method === "tours") return { strength: "every state", phrase: "in a tour of every state" };
+  const runs = plural(sumOf(outcomes, "runs"), "random run");
+  return { strength: "sample", phrase: method === "walks" ? `in a sample of ${runs}` : "in the saved calls" };
+}
+
+export function systemFigures(searches: readonly ComparisonReportInput[], { verbose }: Verbosity): readonly string[] {
+  const outcomes = searches.map(({ system }) => system!);
+  const calls = plural(sumOf(outcomes, "calls"), "call");
+  if (!verbose) return [calls];
   return [
-    ...knownFailureNotes(known),
-    coverageText(coverage),
-    ...(unfinished && tours?.untried
-      ? [
-          `for a server or a large model, use \`simulate\` with ${optionNamer("simulate", asked.syntax)("seeds")}, which needs one start for each seed`,
-        ]
-      : []),
-    ...identificationNotes(coverage, statistics),
-    ...timingNotes(coverage),
-    ...serverNotes(coverage),
-    ...(answered.length > 0 ? [`answers compared: ${answered.join(", ")}`] : []),
-    ...(coverage.events === undefined ? [] : [`${plural(coverage.events, "event")} compared`]),
-    ...(isComplete && tours?.unseenOutcomes
-      ? [
-          `the system never chose ${plural(tours.unseenOutcomes, "outcome")} that the model allows for ${partlySeen.join(", ") || "its start"}`,
-        ]
-      : []),
-    ...(stopError ? [`${stopError}; the system may still be running`] : []),
-    ...(runningCall ? [runningCall] : []),
-    ...cutNotes(extent),
-    ...(isAlone && never.length > 0 ? [`never taken: ${never.join(", ")}`] : []),
-    ...(isAlone ? claimNotes(extent, tours !== undefined) : []),
+    calls,
+    plural(sumOf(outcomes, "runs"), "run"),
+    ...outcomes.flatMap(({ coverage }) => [...tourFigures(coverage), ...overlapOrderFigures(coverage)]),
   ];
 }
 
-function coverageText({ tours, method, seed, unknown }: SystemCoverage): string {
-  if (!tours)
-    return method === "walks" ? `random walks from seed ${seed}, which cover only a sample` : "only the saved calls";
+/** What a check without a failure has covered. */
+export function systemFacts(
+  searches: readonly ComparisonReportInput[],
+  verbosity: Verbosity,
+): Omit<SummaryParts, "headline"> {
+  const each = (factsOf: (system: SystemOutcome, search: ComparisonReportInput) => SummaryParts["checked"] & object) =>
+    searches.flatMap((search) => factsOf(search.system!, search));
+  const answered = [...new Set(searches.flatMap(({ system }) => system!.coverage.answered))];
+  return {
+    checked: [
+      "the shown variables after each call",
+      answered.length > 0 && `the answers of ${nameList(answered, factLength - 15, verbosity)}`,
+      ...each(({ coverage, known }, { statistics }) => [
+        coverage.events !== undefined && plural(coverage.events, "event"),
+        completenessFact(coverage, statistics),
+        ...knownFailureFacts(known, "fails"),
+      ]),
+    ],
+    sampled: each(({ coverage }) => [
+      coverage.method === "walks" && `random walks from seed ${coverage.seed}`,
+      ...timingFacts(coverage),
+      ...serverFacts(coverage),
+    ]),
+    leftOut: each(({ coverage: { tours }, partlySeen = [] }, { statistics }) => [
+      statistics.isComplete &&
+        Boolean(tours?.unseenOutcomes) &&
+        `${plural(tours!.unseenOutcomes, "outcome")} of ${partlySeen.join(", ") || "the start"}: the system never chose them`,
+    ]),
+    next: each(({ coverage, known, unfinished, leftovers: { stopError, runningCall } = {} }, { asked }) => [
+      ...knownFailureFacts(known, "passes"),
+      unfinished &&
+        Boolean(coverage.tours?.untried) &&
+        `for a server or a large model, use \`simulate\` with ${optionNamer("simulate", asked.syntax)("seeds")}, which needs one start for each seed`,
+      queueAdvice(coverage),
+      stopError && `${stopError}; the system may still be running`,
+      runningCall,
+    ]),
+  };
+}
+
+function tourFigures({ tours, unknown, identification }: SystemCoverage): readonly string[] {
+  if (!tours) return [];
   const { positions, enabled, disabled, pairs, untried } = tours;
   const left = untried + (unknown?.pairs ?? 0);
   const share = left === 0 ? "all" : `${count(pairs - left)} of`;
-  return `toured ${plural(positions, "position")} with ${count(enabled)} enabled and ${count(disabled)} disabled calls, in ${share} ${plural(pairs, "pair")}`;
+  return [
+    `toured ${plural(positions, "position")} with ${count(enabled)} enabled and ${count(disabled)} disabled calls, in ${share} ${plural(pairs, "pair")}`,
+    ...(identification?.made ? [`${plural(identification.made, "sequence")} that identify hidden state`] : []),
+  ];
 }
 
 /** The field `system` of the JSON document. */
-export function systemFields({ coverage, known, findings: [first, ...further] }: SystemOutcome): object {
+export function systemFields({ coverage, known, findings: [first, ...further] }: SystemOutcome): SystemCoverage {
   const fieldsOf = ({ failure, savedCalls }: Finding): object => ({
     replay: savedCalls,
     repeats: failure.repeats,
@@ -184,7 +200,11 @@ export function systemFields({ coverage, known, findings: [first, ...further] }:
     ...coverage,
     ...(first && fieldsOf(first)),
     ...(further[0] && {
-      furtherFailures: further.map((one) => ({ seed: one.seed, ...fieldsOf(one), violation: one.failure.explanation })),
+      furtherFailures: further.map((one) => ({
+        seed: one.seed,
+        ...fieldsOf(one),
+        violation: plainExplanation(one.failure.explanation),
+      })),
     }),
     ...(known[0] && { knownFailures: known.map(({ file, title, result }) => ({ file, title, result })) }),
   };

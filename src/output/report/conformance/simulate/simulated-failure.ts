@@ -1,4 +1,4 @@
-/** Formats a failed simulated run: the events that led to the violation, and the command that reproduces it. */
+/** Formats a failed simulated run: the events that led to the violation, after its cause. */
 import type {
   CampaignResult,
   ClusterSize,
@@ -8,7 +8,7 @@ import type {
 import { formatLocation } from "../../text/diagnostics.ts";
 import { count } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
-import { againLines, labelled } from "../../text/table.ts";
+import { labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { reasonLines } from "../../traces/logs/reasons.ts";
 import { codeStepLines, formatDivergence } from "../code/divergence.ts";
@@ -16,13 +16,12 @@ import { runName } from "./simulated-sizes.ts";
 
 export function failureLines(
   failure: NonNullable<CampaignResult["failure"]>,
-  again: string,
   paint: Paint,
   width: number,
 ): readonly string[] {
   const { seed, size, explanation } = failure;
   if (explanation.kind === "walk")
-    return formatDivergence(explanation.walk, { again, origin: runName(seed, size) }, paint, width);
+    return formatDivergence(explanation.walk, { origin: runName(seed, size) }, paint, width);
   const { run } = explanation;
   const { rows, earlier } = run;
   const { title, extent, remarks } = failedRunContent(run, seed, size);
@@ -30,13 +29,12 @@ export function failureLines(
   const [mark, style] = run.violation.isUncheckable ? ["?", paint.warning] : ["✗", paint.bad];
   return [
     ...wrap(`${mark} ${title}    ${extent}`, width, "  ").map((line) => style(line)),
-    ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events before the violation`)}`] : []),
-    ...codeStepLines(steps, { numberHeading: "ms" }, paint, width),
     ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),
     ...modelReasons(failure, width - 9).map(
       (line, at) => `  ${at === 0 ? paint.strong("why    ") : " ".repeat(7)}${line}`,
     ),
-    ...againLines(again, paint),
+    ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events before the violation`)}`] : []),
+    ...codeStepLines(steps, { numberHeading: "ms" }, paint, width),
   ];
 }
 

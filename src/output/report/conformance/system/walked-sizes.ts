@@ -1,9 +1,12 @@
-/** The statistics and the JSON document for the walks of a definition with `system`, with the fields of any simulation. */
+/** The result of the walks of a definition with `system` as plain data, with the fields of any simulation. */
+
 import type { Options } from "../../../../conformance/protocol/definition/index.ts";
-import type { Conclusion } from "../../checks/conclusion.ts";
-import { jsonDocument } from "../../verdict/json.ts";
+import type { Verbosity } from "../../summary/facts.ts";
+import { rounded } from "../../text/numbers.ts";
 import { assumptionFields } from "../code/assumptions.ts";
-import { type ComparisonResult, reportedKind, roundedSeconds } from "../compare/comparison.ts";
+import { type ComparisonResult, reportedKind } from "../compare/comparison.ts";
+import { summarizeComparison } from "../compare/comparison-summary.ts";
+import { type SearchesResult, searchesResult } from "../compare/searches.ts";
 import { systemFields } from "../compare/system-verdict.ts";
 
 export interface WalkedSize {
@@ -13,7 +16,7 @@ export interface WalkedSize {
 }
 
 /** `from` is the first seed. Every run is checked against the model, and every call is an operation. */
-export function walkStatistics(walked: readonly WalkedSize[], from: number) {
+function walkStatistics(walked: readonly WalkedSize[], from: number) {
   const sizes = walked.map(({ set, result }) => {
     const { runs, calls } = result.system!.coverage;
     return {
@@ -31,10 +34,20 @@ export function walkStatistics(walked: readonly WalkedSize[], from: number) {
   return { runs, steps, operations, sizes, neverTaken, ...assumptionFields(statistics) };
 }
 
-export function walkedSizesJson(walked: readonly WalkedSize[], from: number, conclusion: Conclusion): string {
+/** All sizes as one result. */
+export function totalOfSizes(walked: readonly WalkedSize[]): SearchesResult {
+  const results = walked.map(({ result }) => result);
+  return searchesResult(
+    results,
+    [],
+    results.reduce((sum, { seconds = 0 }) => sum + seconds, 0),
+  );
+}
+
+export function walksRecord(walked: readonly WalkedSize[], from: number, verbosity?: Verbosity) {
   const { set, result } = walked.at(-1)!;
   const { code, file, model, limit, again, system } = result;
-  const kind = reportedKind({ ...result, failing: walked.flatMap((one) => one.result.failing ?? []) });
+  const total = totalOfSizes(walked);
   const { failure, coverage } = system!;
   const violation = failure && {
     ...{ seed: coverage.seed, set, again, kind: "model", rule: failure.rule },
@@ -43,12 +56,12 @@ export function walkedSizesJson(walked: readonly WalkedSize[], from: number, con
     differences: failure.explanation.differences,
     reasons: failure.explanation.notes.map(({ text }) => text),
   };
-  return jsonDocument([], [], conclusion, {
-    simulated: {
-      ...{ code, file, model: model.name, verdict: kind === "holds" ? "kept" : kind, from, stopped: limit },
-      ...walkStatistics(walked, from),
-      seconds: roundedSeconds(walked.reduce((sum, one) => sum + (one.result.seconds ?? 0), 0)),
-      ...{ missing: [], warnings: [], system: systemFields(system!), violation },
-    },
-  });
+  return {
+    ...{ code, file, model: model.name, verdict: reportedKind(total), from },
+    ...(limit !== undefined && { stopped: limit }),
+    ...walkStatistics(walked, from),
+    ...{ seconds: rounded(total.seconds ?? 0), missing: [], system: systemFields(system!) },
+    ...(violation && { violation }),
+    summary: summarizeComparison(total, verbosity),
+  };
 }

@@ -1,7 +1,8 @@
 /** Builds the list of checks for the `history` command. */
 import type { Checked } from "../../checks/checked.ts";
+import { type TextStyle, verdictText } from "../../summary/text.ts";
 import { createPaint } from "../../text/paint.ts";
-import { historyText, objectTitle } from "./history.ts";
+import { historyEvidence, objectTitle, summarizeHistory } from "./history.ts";
 import { type HistoryReport, historyOmissions, historyOutcome } from "./history-outcome.ts";
 
 export function historyChecks(report: HistoryReport): readonly Checked[] {
@@ -12,7 +13,10 @@ export function historyChecks(report: HistoryReport): readonly Checked[] {
   const operation = result.partitions.find(({ violation }) => violation)?.violation?.operation;
   const place = operation && { file: path, line: operation.lastLine ?? operation.firstLine };
   return [
-    { ...subject, ...outcome, place, details: () => historyText(report, createPaint(false), 100) },
+    { ...subject, ...outcome, place, details: () => historyText(report, { paint: createPaint(false), width: 100 }) },
     ...historyOmissions(report),
   ];
 }
+
+export const historyText = (report: HistoryReport, style: TextStyle): string =>
+  verdictText(summarizeHistory(report, historyChecks(report)), historyEvidence(report, style), style);

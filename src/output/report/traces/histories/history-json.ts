@@ -1,36 +1,16 @@
-/**
- * Formats the result of a linearizability check as JSON: one result with an entry per key, including the full
- * violation.
- */
+/** The result of `history` as plain data, with an entry for each key. `--json` prints it, and MCP selects from it. */
 
-import type { Diagnostic } from "../../../../base/source/index.ts";
 import { jsonOf, type Operation, type PartitionResult } from "../../../../traces/histories/index.ts";
-import { type Conclusion, checkFields } from "../../checks/conclusion.ts";
-import { jsonText } from "../../text/escape.ts";
-import { jsonDiagnostic, jsonWarning, runWarningFields } from "../../verdict/json.ts";
+import { rounded } from "../../text/numbers.ts";
+import { jsonWarning } from "../../verdict/json.ts";
 import { skippedLinesJson } from "../logs/skipped-lines.ts";
+import { summarizeHistory } from "./history.ts";
+import { historyChecks } from "./history-checks.ts";
 import { type HistoryReport, historyVerdict, verdictName } from "./history-outcome.ts";
 
-const historySchema = "lockstep/history/1";
+export type HistoryRecord = ReturnType<typeof historyRecord>;
 
-export function historyJson(
-  report: HistoryReport | undefined,
-  diagnostics: readonly Diagnostic[],
-  conclusion: Conclusion,
-): string {
-  const results = report ? [resultOf(report)] : [];
-  const document = {
-    schema: historySchema,
-    exit: conclusion.exit,
-    results,
-    diagnostics: diagnostics.map(jsonDiagnostic),
-    ...runWarningFields(conclusion),
-    ...checkFields(conclusion.checks),
-  };
-  return `${jsonText(document, 2)}\n`;
-}
-
-function resultOf(report: HistoryReport) {
+export function historyRecord(report: HistoryReport, wording?: Parameters<typeof summarizeHistory>[2]) {
   const { path, object, events, result, seconds, limit, cutAt, firstValue, input, notes = [] } = report;
   return {
     file: path,
@@ -47,8 +27,9 @@ function resultOf(report: HistoryReport) {
     operations: result.partitions.reduce((sum, item) => sum + item.operations, 0),
     pending: result.partitions.reduce((sum, item) => sum + item.pending, 0),
     configurations: result.configurations,
-    seconds: Math.round(seconds * 1000) / 1000,
+    seconds: rounded(seconds),
     partitions: result.partitions.map((partition) => partitionOf(partition, report)),
+    summary: summarizeHistory(report, historyChecks(report), wording),
   };
 }
 

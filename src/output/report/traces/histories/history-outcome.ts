@@ -9,6 +9,7 @@ import {
 } from "../../../../traces/histories/index.ts";
 import type { InputSummary } from "../../../../traces/input/index.ts";
 import { type Checked, type CheckOutcome, lineOf, omissions } from "../../checks/checked.ts";
+import type { Warning } from "../../checks/warnings.ts";
 import { plural } from "../../text/numbers.ts";
 import { skippedLines } from "../logs/skipped-lines.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
@@ -41,8 +42,8 @@ export interface HistoryReport {
   readonly warnings?: readonly Diagnostic[];
   /** The same, where no flag can accept it. These leave the history undecided. */
   readonly doubts?: readonly Diagnostic[];
-  /** Whether a warning about the history or its object fails the run. */
-  readonly hasFailingWarning?: boolean;
+  /** The warnings about the history or its object that fail the run. */
+  readonly failing?: readonly Warning[];
 }
 
 export function historyOutcome({
@@ -76,11 +77,7 @@ export function historyOutcome({
 /** Returns the same verdict, using the verdict names of the linearizability search. */
 export function historyVerdict(report: HistoryReport): HistoryResult["verdict"] {
   const { verdict } = historyOutcome(report);
-  return verdict === "holds" && !report.hasFailingWarning
-    ? "linearizable"
-    : verdict === "violated"
-      ? verdict
-      : "unknown";
+  return verdict === "holds" && !report.failing?.length ? "linearizable" : verdict === "violated" ? verdict : "unknown";
 }
 
 /** The name of a verdict in JSON. A history that satisfies a weaker level need not be linearizable. */

@@ -11,10 +11,10 @@ import {
   type Operation,
   type PartitionResult,
 } from "../../../../traces/histories/index.ts";
-import { omissionNotes } from "../../checks/conclusion.ts";
+import { omissionFacts } from "../../summary/facts.ts";
 import { escapeXml } from "../../text/escape.ts";
 import { wrap } from "../../text/width.ts";
-import { historyContent, linesText, objectTitle, shownPlaces } from "./history.ts";
+import { historyHeadline, linesText, objectTitle, shownPlaces } from "./history.ts";
 import { type HistoryReport, historyOmissions, historyVerdict } from "./history-outcome.ts";
 import { anomalyReasons, anomalyTitle } from "./isolation-anomaly.ts";
 
@@ -60,7 +60,7 @@ export function historyTimeline(report: HistoryReport): string {
     top += drawn.height;
     width = Math.max(width, drawn.width);
   }
-  const remarks = omissionNotes(historyOmissions(report)).flatMap((note) => wrap(note, 80));
+  const remarks = omissionFacts(historyOmissions(report)).flatMap((fact) => wrap(`left out: ${fact}`, 80));
   for (const reason of [...(violated?.anomaly ? anomalyReasons(violated.anomaly) : []), ...remarks]) {
     parts.push(`<text x="${margin}" y="${top}">${escapeXml(reason)}</text>`);
     top += 1.5 * fontSize;
@@ -72,7 +72,7 @@ export function historyTimeline(report: HistoryReport): string {
     unknown: "was not shown to be linearizable",
   };
   const title = report.isolation
-    ? historyContent(report).verdict
+    ? historyHeadline(report)
     : `${path} ${verdict[historyVerdict(report)]} as a ${objectTitle(object)}`;
   const left = result.partitions.length - chosen.length;
   const more = violated || left === 0 ? "" : ` (${left} more keys are not drawn)`;

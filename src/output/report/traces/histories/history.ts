@@ -1,5 +1,5 @@
 /**
- * Formats the result of a linearizability check as text. A linearizable history takes one line. A violation shows the
+ * Words the verdict of a linearizability check. A violation shows the
  * longest linearizable prefix, the order of its last operations, and why no remaining operation can follow.
  */
 
@@ -17,12 +17,15 @@ import {
   type PartitionResult,
   staleReadText,
 } from "../../../../traces/histories/index.ts";
-import { omissionNotes } from "../../checks/conclusion.ts";
+import type { Checked } from "../../checks/checked.ts";
+import { checkOfWarning } from "../../checks/warnings.ts";
+import { omissionFacts, type Verbosity } from "../../summary/facts.ts";
+import { type VerdictSummary, verdictSummary } from "../../summary/summary.ts";
+import type { Evidence, TextStyle } from "../../summary/text.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { type Line, labelled, table } from "../../text/table.ts";
-import { displayWidth, wrap } from "../../text/width.ts";
-import { type HistoryReport, historyOmissions, historyOutcome, historyVerdict } from "./history-outcome.ts";
+import { type HistoryReport, historyOutcome } from "./history-outcome.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
 
 const maxRowsShown = 12;
@@ -39,72 +42,72 @@ const titles = new Map([
 
 export const objectTitle = (object: string): string => titles.get(object) ?? object;
 
-/**
- * The wording of the result without layout, shared by the terminal and the web UI. `remarks` are about the input file.
- */
-export function historyContent(report: HistoryReport, isVerbose = false) {
-  const { path, cutAt, result, limit, isolation, method, notes = [] } = report;
-  const level = isolation && isolationTitles[isolation];
-  const claim = `linearizable as a ${objectTitle(report.object)}`;
-  const outcome = historyOutcome(report);
-  const common = {
-    size: statisticsText(report, isVerbose),
-    remarks: [...omissionNotes(historyOmissions(report)), ...notes],
-    hint: hintOf(report),
-  };
-  if (outcome.verdict === "holds" && report.hasFailingWarning)
-    return { ...common, verdict: `${path} is not fully checked as a ${objectTitle(report.object)}`, notes: [] };
-  if (outcome.verdict === "holds")
-    return { ...common, verdict: `${path} ${level ? `satisfies ${level}` : `is ${claim}`}`, notes: [] };
-  if (outcome.verdict === "violated") {
-    const isExplained = result.partitions.some(({ violation }) => violation);
-    return {
-      ...common,
-      verdict: `${cutAt === undefined ? path : `${path} before line ${cutAt}`} ${level ? `violates ${level}` : `is not ${claim}`}`,
-      notes: isExplained
-        ? []
-        : [
-            isWeakIsolation(isolation)
-              ? "no serial order that this level allows explains all reads"
-              : `the violation was not located: ${limit}`,
-          ],
-    };
-  }
-  const question = level
-    ? `whether ${path} satisfies ${level}`
-    : `linearizability of ${path} as a ${objectTitle(report.object)}`;
-  const hasProgress = method !== "graph" && !isWeakIsolation(isolation);
+export function summarizeHistory(
+  report: HistoryReport,
+  checks: readonly Checked[],
+  { verbose, again }: Verbosity & { readonly again?: string } = {},
+): VerdictSummary {
+  const { events, result, seconds, method, limit, isolation, notes = [], failing = [] } = report;
+  const { verdict } = historyOutcome(report);
+  const sum = (field: "operations" | "pending") => result.partitions.reduce((total, item) => total + item[field], 0);
+  const keys = result.partitions.filter((item) => item.key !== undefined).length;
+  const partition = result.partitions.find(({ violation }) => violation);
+  const hasProgress = verdict === "undecided" && method !== "graph" && !isWeakIsolation(isolation);
   const open = result.partitions.filter((item) => hasProgress && item.outcome === "unfinished");
-  return {
-    ...common,
-    verdict: `${question} is undecided: ${outcome.reason}`,
-    notes: [
-      ...open.slice(0, maxRowsShown).map((item) => `${keyText(item)}${progressText(item)}`),
-      ...(open.length > maxRowsShown ? [`… and ${plural(open.length - maxRowsShown, "more key")}`] : []),
+  const unlocated = isWeakIsolation(isolation)
+    ? "no serial order that this level allows explains all reads"
+    : `the violation was not located: ${limit}`;
+  const operations = `${plural(sum("operations"), "operation")}${keys > 0 ? ` on ${plural(keys, "key")}` : ""}`;
+  return verdictSummary([...checks, ...failing.map(checkOfWarning)], {
+    headline: historyHeadline(report),
+    strength: "sample",
+    figures: [
+      plural(events, "event"),
+      verbose && method === "graph" && "dependency graph",
+      verbose && !(method === "graph" && result.configurations === 0) && plural(result.configurations, "configuration"),
+      duration(seconds),
     ],
-  };
+    checked: [
+      verdict === "holds" &&
+        `the results of ${operations}${sum("pending") > 0 ? `, ${count(sum("pending"))} pending` : ""}`,
+    ],
+    within: notes,
+    leftOut: [
+      ...open.slice(0, maxRowsShown).map((item) => `${keyText(item)}${progressText(item)}`),
+      open.length > maxRowsShown && `and ${plural(open.length - maxRowsShown, "more key")}`,
+      ...omissionFacts(checks, { verbose }),
+    ],
+    cause: !partition
+      ? unlocated
+      : partition.anomaly
+        ? anomalyTitle(partition.anomaly, partition)
+        : anomalyContent(partition, partition.violation!).fails,
+    next: [hintOf(report)],
+    again: verdict === "violated" ? again : undefined,
+  });
 }
 
-export function historyText(report: HistoryReport, paint: Paint, width: number, isVerbose = false): string {
-  const { verdict, size, notes, remarks, hint } = historyContent(report, isVerbose);
-  const [mark, color] = {
-    linearizable: ["✓", paint.good] as const,
-    violated: ["✗", paint.bad] as const,
-    unknown: ["?", paint.warning] as const,
-  }[historyVerdict(report)];
-  const indented = (text: string) => wrap(text, width - 2, "  ").map((line) => `  ${line}`);
-  const partition = report.result.partitions.find((item) => item.violation);
-  return [
-    ...titleLines(`${mark} ${verdict}`, color, size, paint, width),
-    ...remarks.flatMap(indented).map((line) => paint.faint(line)),
-    ...notes.flatMap(indented),
-    ...(partition?.anomaly ? anomalyLines(partition, partition.anomaly, paint, width) : []),
-    ...(partition?.violation && !partition.anomaly ? violationLines(partition, partition.violation, paint, width) : []),
-    ...(hint ? labelled("hint", hint, width, paint.strong) : []),
-  ].join("\n");
+export function historyHeadline(report: HistoryReport): string {
+  const { path, cutAt, isolation } = report;
+  const level = isolation && isolationTitles[isolation];
+  const object = `as a ${objectTitle(report.object)}`;
+  const outcome = historyOutcome(report);
+  if (outcome.verdict === "holds")
+    return report.failing?.length
+      ? `${path} is not fully checked ${object}`
+      : `${path} ${level ? `satisfies ${level}` : `is linearizable ${object}`} in this one run`;
+  if (outcome.verdict === "violated")
+    return `${cutAt === undefined ? path : `${path} before line ${cutAt}`} ${level ? `violates ${level}` : `is not linearizable ${object}`}`;
+  return `the check of ${path} ${level ? `for ${level}` : object} is inconclusive: ${outcome.reason}`;
 }
 
-function hintOf({ firstValue, result, object }: HistoryReport): string | undefined {
+export function historyEvidence({ result }: HistoryReport, { paint, width }: TextStyle): Evidence {
+  const partition = result.partitions.find((item) => item.violation);
+  if (partition?.anomaly) return { details: anomalyLines(partition, partition.anomaly, paint, width) };
+  return { details: partition?.violation ? violationLines(partition, partition.violation, paint, width) : [] };
+}
+
+export function hintOf({ firstValue, result, object }: HistoryReport): string | undefined {
   if (firstValue) return initialValueHint(firstValue);
   const operation = result.partitions.find((item) => item.violation)?.violation?.operation;
   if (object === "registers" && result.partitions.some(({ anomaly }) => anomaly?.name === "unwritten value"))
@@ -131,37 +134,6 @@ const keyText = ({ key }: PartitionResult): string => (key === undefined ? "" : 
 
 const progressText = ({ reached, ends }: PartitionResult): string =>
   `${count(reached)} of ${plural(ends, "response")} linearized so far`;
-
-/** Lays out a title followed by faint text, on one line if both fit. */
-function titleLines(
-  title: string,
-  color: (text: string) => string,
-  text: string,
-  paint: Paint,
-  width: number,
-): readonly string[] {
-  if (displayWidth(title) + 2 + displayWidth(text) <= width) return [`${color(title)}  ${paint.faint(text)}`];
-  return [
-    ...wrap(title, width, "  ").map((line) => color(line)),
-    ...wrap(text, width - 2).map((line) => `  ${paint.faint(line)}`),
-  ];
-}
-
-function statisticsText({ events, result, seconds, method }: HistoryReport, isVerbose: boolean): string {
-  const operations = result.partitions.reduce((sum, item) => sum + item.operations, 0);
-  const pending = result.partitions.reduce((sum, item) => sum + item.pending, 0);
-  const keys = result.partitions.filter((item) => item.key !== undefined).length;
-  return [
-    plural(events, "event"),
-    `${plural(operations, "operation")}${pending > 0 ? `, ${count(pending)} pending` : ""}`,
-    ...(keys > 0 ? [plural(keys, "key")] : []),
-    ...(method === "graph" ? ["dependency graph"] : []),
-    ...(!isVerbose || (method === "graph" && result.configurations === 0)
-      ? []
-      : [plural(result.configurations, "configuration")]),
-    duration(seconds),
-  ].join(" · ");
-}
 
 /** Formats the line range of an operation: `9–14`, or `9–` if it never completed. */
 export const linesText = ({ firstLine, lastLine, outcome, isInterval }: Operation): string =>

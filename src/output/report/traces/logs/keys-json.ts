@@ -2,7 +2,7 @@
 
 import type { FailureGroup } from "../../../../traces/logs/keys/index.ts";
 import { quorumFields } from "../../verdict/inferred-quorums.ts";
-import type { JsonResult } from "../../verdict/json.ts";
+import { parametersJson } from "../../verdict/json.ts";
 import { keysVerdict } from "./keys-checks.ts";
 import {
   type ExampleStep,
@@ -16,7 +16,7 @@ import { assumedFaultsOf, keysRemarks } from "./keys-remarks.ts";
 import { skippedMessages } from "./keys-text.ts";
 import { warningsJson } from "./remarks.ts";
 import { sizesJson } from "./sizes.ts";
-import { formatLocation, parametersJson } from "./trace-json.ts";
+import { formatLocation } from "./trace-json.ts";
 import { neverTaken, takenByName } from "./trace-lines.ts";
 
 /** The keys that fail for one cause. */
@@ -68,7 +68,7 @@ export function keysJson(report: KeysReport) {
     model: fitted.whole.name,
     ...quorumFields(fitted.whole),
     config: "log",
-    params: parametersJson(fitted),
+    params: parametersJson(fitted.whole),
     verdict: keysVerdict(report),
     ...(stop && { stopped: stop }),
     input: {
@@ -102,5 +102,5 @@ export function keysJson(report: KeysReport) {
     ...sizesJson(fitted, conformance),
     taken: Object.fromEntries(takenByName({ fitted, path: results })),
     neverTaken: neverTaken({ fitted, path: results }),
-  } satisfies JsonResult;
+  };
 }

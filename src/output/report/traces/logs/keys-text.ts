@@ -1,8 +1,12 @@
 /** Formats the result of checking logs key by key as text that fits on a screen, however many keys fail. */
 
 import { groupBy, shorten } from "../../../../base/support/index.ts";
+import { largeKeyAdvice } from "../../../../traces/logs/index.ts";
 import type { LineCount } from "../../../../traces/logs/keys/index.ts";
-import { verdictMark } from "../../checks/conclusion.ts";
+import { verdictTone } from "../../checks/conclusion.ts";
+import { neverTakenFact, propertiesFact } from "../../summary/facts.ts";
+import { type VerdictSummary, verdictSummary } from "../../summary/summary.ts";
+import type { Evidence, TextStyle } from "../../summary/text.ts";
 import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
@@ -19,10 +23,10 @@ import {
   someKeys,
 } from "./keys-examples.ts";
 import { keysRemarks } from "./keys-remarks.ts";
-import { declaredLines, failingLines } from "./remarks.ts";
-import { fittingNotes, omittedArgumentNotes } from "./sizes.ts";
-import { neverTaken, silentNotes } from "./trace-lines.ts";
-import { logOmissionNotes } from "./unevaluated.ts";
+import { declaredFacts, undecidedRemarkFacts, warningLines } from "./remarks.ts";
+import { fittingFacts, omittedArgumentNotes } from "./sizes.ts";
+import { type LogWording, neverTaken, silentNotes } from "./trace-lines.ts";
+import { logOmissionFacts } from "./unevaluated.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
 const maxExampleLines = 30;
@@ -30,18 +34,10 @@ const maxBriefCauses = 3;
 const maxMessagesShown = 6;
 const maxUndecidedShown = 4;
 
-export function keysText(report: KeysReport, paint: Paint, width: number): string {
-  const { verdict, figures, notes, warnings, undecided } = keysContent(report);
-  const styled = (texts: readonly string[], style: (text: string) => string) =>
-    texts.flatMap((text) => wrap(text, width - 2).map((line) => style(`  ${line}`)));
-  return [
-    `${verdictMark(keysChecks(report), paint)} ${printable(verdict)}    ${paint.faint(figures.join(", "))}`,
-    ...failureLines(report, paint, width),
-    ...styled(warnings, paint.warning),
-    ...styled(notes, paint.faint),
-    ...styled(undecided, paint.warning),
-    ...furthestFailureLines(report, paint, width),
-  ].join("\n");
+export function keysEvidence(report: KeysReport, style: TextStyle): Evidence {
+  const { paint, width } = style;
+  const details = [...failureLines(report, paint, width), ...furthestFailureLines(report, paint, width)];
+  return { details: details.slice(1), messages: warningLines(keysRemarks(report), style) };
 }
 
 function failureLines(report: KeysReport, paint: Paint, width: number): readonly string[] {
@@ -66,7 +62,7 @@ function failureLines(report: KeysReport, paint: Paint, width: number): readonly
     }
     lines.push(`  --html and --json have an example of all ${count(failures.length)} causes`);
   }
-  return lines.length === 0 ? lines : [...lines, ""];
+  return lines;
 }
 
 /** Shows the largest group of undecided keys, unless real failures need the space. */
@@ -78,28 +74,54 @@ function furthestFailureLines(report: KeysReport, paint: Paint, width: number): 
   return ["", ...title, ...exampleLines(report, group, paint, width)];
 }
 
-/** The wording of the result without layout, shared by the terminal and the web UI. */
-export function keysContent(report: KeysReport) {
-  const { log } = report.conformance;
+export function summarizeKeys(report: KeysReport, wording: LogWording = {}): VerdictSummary {
+  const { log, results, fitted, omittedArguments } = report.conformance;
+  const checks = keysChecks(report);
+  const remarks = keysRemarks(report);
   const undecided = coverageChecks(report)
     .filter(({ verdict }) => verdict === "undecided")
     .map(({ name, reason }) => `undecided: ${name}: ${reason}`);
-  const remarks = keysRemarks(report);
   const more = undecided.splice(maxUndecidedShown).length;
-  return {
-    verdict: verdictText(report),
+  const [isPass, hasEvents] = [hasOnlyConforming(report), log.events > 0];
+  const [first, ...others] = results.failures;
+  const { event } = first?.example.failure ?? {};
+  const allowed =
+    report.mapping.deadline === undefined
+      ? "`deadline` or `complete` in the mapping requires keys to finish"
+      : "the `deadline` has not passed";
+  return verdictSummary(checks, {
+    headline: verdictText(report) + (verdictTone(checks) === "good" ? " in this sample" : ""),
+    strength: "sample",
     figures: [plural(log.events, "event"), plural(log.lines, "line")],
-    notes: [
-      ...declaredLines(remarks),
+    checked: [
+      isPass && "each event is a step of the model",
+      isPass &&
+        propertiesFact(
+          fitted.whole.properties.map(({ name }) => name),
+          wording,
+        ),
+    ],
+    within: [
+      ...(hasEvents ? [...fittingFacts(fitted), ...silentNotes(report.mapping)] : []),
+      ...declaredFacts(remarks),
       ...inputNotes(report),
-      ...modelNotes(report),
-      ...logOmissionNotes(keysChecks(report), hasOnlyConforming(report)),
+    ],
+    leftOut: [
+      ...undecided,
+      more > 0 && `undecided for ${plural(more, "more reason")}, listed by --json`,
+      ...undecidedRemarkFacts(remarks),
+      results.unfinished.length > 0 && `not yet in a terminal state${inKeys(report, results.unfinished)}; ${allowed}`,
+      isPass && neverTakenFact(neverTaken({ fitted, path: results })),
+      ...(hasEvents ? omittedArgumentNotes(omittedArguments) : []),
+      ...logOmissionFacts(checks, isPass, wording),
       ...skippedNotes(report),
     ],
-    warnings: failingLines(remarks),
-    undecided:
-      more === 0 ? undecided : [...undecided, `undecided for ${plural(more, "more reason")}, listed by --json`],
-  };
+    cause:
+      first &&
+      `${first.cause.text} (${event!.file.path}:${event!.line})${others.length > 0 ? `, and ${plural(others.length, "other cause")}` : ""}`,
+    next: hasEvents ? fitted.largeKeys.map(largeKeyAdvice) : [],
+    again: first && wording.again,
+  });
 }
 
 function verdictText(report: KeysReport): string {
@@ -112,7 +134,7 @@ function verdictText(report: KeysReport): string {
   if (isOpen && undecided === 0 && conforming > 0)
     return `${logs}: ${log.hasKeys ? `${plural(total, "key is", "keys are")}` : "the events are"} not fully checked against ${name}`;
   if (!log.hasKeys)
-    return `${logs}: ${isOpen ? `conformance to ${name} is undecided` : `the events ${failing > 0 ? "do not " : ""}conform to ${name}`}`;
+    return `${logs}: ${isOpen ? `conformance to ${name} is inconclusive` : `the events ${failing > 0 ? "do not " : ""}conform to ${name}`}`;
   const subject = failing || conforming;
   const keys = subject === total ? plural(total, "key") : `${count(subject)} of ${plural(total, "key")}`;
   const verb = failing > 0 ? `${subject === 1 ? "does" : "do"} not conform` : subject === 1 ? "conforms" : "conform";
@@ -137,18 +159,15 @@ export function skippedMessages({ conformance, showsLogLines }: KeysReport): rea
 }
 
 /** A long message loses its middle, since a text line begins with the logger's prefix. */
-const shortened = (message: string): string => shorten(message, 66, 40);
+const shortened = (message: string): string => shorten(message, 60, 40);
 
 /** Continues the note on the skipped lines, which is the last omission. */
 function skippedNotes(report: KeysReport): readonly string[] {
   const skipped = skippedMessages(report);
-  const digits = count(skipped.reduce((sum, { lines }) => sum + lines, 0)).length;
   const more = skipped.length - maxMessagesShown;
   return [
-    ...skipped
-      .slice(0, maxMessagesShown)
-      .map(({ lines, message }) => `  ${count(lines).padStart(digits)}  ${shortened(message)}`),
-    ...(more > 0 ? [`  and ${plural(more, "more message")} (--json lists all)`] : []),
+    ...skipped.slice(0, maxMessagesShown).map(({ lines, message }) => `${count(lines)} × ${shortened(message)}`),
+    ...(more > 0 ? [`and ${plural(more, "more message")} (--json lists all)`] : []),
   ];
 }
 
@@ -173,23 +192,4 @@ function inputNotes(report: KeysReport): readonly string[] {
       `some events of different files or nodes have equal times or none, and were ordered so that they conform${inKeys(report, interleaved)}`,
     );
   return notes;
-}
-
-function modelNotes(report: KeysReport): readonly string[] {
-  const { log, results, fitted } = report.conformance;
-  if (log.events === 0) return [];
-  const notes = [...fittingNotes(fitted), ...silentNotes(report.mapping)];
-  const { deadline } = report.mapping;
-  const allowed =
-    deadline === undefined
-      ? "`deadline` or `complete` in the mapping requires keys to finish"
-      : "the `deadline` has not passed";
-  if (results.unfinished.length > 0)
-    notes.push(`not yet in a terminal state${inKeys(report, results.unfinished)}; ${allowed}`);
-  if (!hasOnlyConforming(report)) return [...notes, ...omittedArgumentNotes(report.conformance.omittedArguments)];
-  const never = neverTaken({ fitted, path: results });
-  if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
-  const { length } = fitted.whole.properties;
-  if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
-  return [...notes, ...omittedArgumentNotes(report.conformance.omittedArguments)];
 }

@@ -3,21 +3,20 @@
 import type { Diagnostic } from "../../../../base/source/index.ts";
 import type { ConformanceOutcome } from "../../../../traces/logs/index.ts";
 import type { Checked } from "../../checks/checked.ts";
-import { verdictMark } from "../../checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "../../checks/exit-codes.ts";
 import type { Warning } from "../../checks/warnings.ts";
-import { printable } from "../../text/escape.ts";
+import { verdictSummary, type WithSummary } from "../../summary/summary.ts";
+import { type Evidence, type TextStyle, verdictText } from "../../summary/text.ts";
 import { plural } from "../../text/numbers.ts";
-import type { Paint } from "../../text/paint.ts";
 import type { JsonResult } from "../../verdict/json.ts";
 import { claimsOfKeys, warningsOfKeys } from "./keys-checks.ts";
 import { type KeysReport, logsName } from "./keys-examples.ts";
 import { keysJson } from "./keys-json.ts";
-import { keysText } from "./keys-text.ts";
-import { conformanceText } from "./trace.ts";
+import { keysEvidence, summarizeKeys } from "./keys-text.ts";
+import { logEvidence, summarizeLog } from "./trace.ts";
 import { claimsOfLog, stoppedOutcome, warningsOfLog } from "./trace-checks.ts";
 import { conformanceJson } from "./trace-json.ts";
-import type { ConformanceReport } from "./trace-lines.ts";
+import type { ConformanceReport, LogWording } from "./trace-lines.ts";
 
 /** A check that was stopped before its search began. */
 type StoppedReport = Extract<ConformanceOutcome, { kind: "stopped" }> &
@@ -34,9 +33,21 @@ export interface LogSummary {
   /** The defects of the log itself, and their exit code. */
   readonly errors: readonly Diagnostic[];
   readonly errorCode: ExitCode;
-  text(paint: Paint, width: number, showsLogLines?: boolean): string;
-  json(): JsonResult;
+  evidence(style: TextStyle, showsLogLines?: boolean): Evidence;
+  /** `--json` prints it, the library returns it, and MCP selects from it. */
+  record(wording?: LogWording & Pick<KeysReport, "showsLogLines">): LogRecord;
 }
+
+export type LogRecord = JsonResult & WithSummary & { readonly events: number };
+
+/** The lists that a result has even if its kind of log does not fill them. */
+const emptyLists = {
+  ...{ failures: [], undecided: [], unchecked: [], unfinished: [], assumedFaults: [] },
+  ...{ reorderedKeys: [], assumedCopies: [], sharedVersions: [], neverTaken: [] },
+};
+
+export const logText = ({ evidence, record }: LogSummary, style: TextStyle): string =>
+  verdictText(record().summary, evidence(style), style);
 
 const errorCodeOf = (isContradictory: boolean): ExitCode => (isContradictory ? exitCodes.safety : exitCodes.usage);
 
@@ -48,8 +59,8 @@ export function logSummary(report: LogReport): LogSummary {
         warnings: warningsOfLog(report),
         errors: report.conformance.damage,
         errorCode: errorCodeOf(report.conformance.isContradictory),
-        text: (paint, width) => conformanceText(report, paint, width),
-        json: () => conformanceJson(report),
+        evidence: (style) => logEvidence(report, style),
+        record: (wording) => ({ ...emptyLists, ...conformanceJson(report), summary: summarizeLog(report, wording) }),
       };
     case "keys":
       return {
@@ -57,8 +68,11 @@ export function logSummary(report: LogReport): LogSummary {
         warnings: warningsOfKeys(report),
         errors: [],
         errorCode: exitCodes.usage,
-        text: (paint, width, showsLogLines) => keysText({ ...report, showsLogLines }, paint, width),
-        json: () => keysJson(report),
+        evidence: (style, showsLogLines) => keysEvidence({ ...report, showsLogLines }, style),
+        record: (wording) => ({
+          ...keysJson(report),
+          summary: summarizeKeys({ ...report, showsLogLines: wording?.showsLogLines }, wording),
+        }),
       };
     case "stopped":
       return stoppedSummary(report);
@@ -78,14 +92,17 @@ function stoppedSummary({
   const outcome = stoppedOutcome(stop, maxTime);
   const checks: readonly Checked[] = [{ suite: logsName(paths), file, name: `conforms to ${model}`, ...outcome }];
   const extent = events === undefined ? "no events were checked" : `0 of ${plural(events, "event")} checked`;
-  const text = `${logsName(paths)}: conformance to ${model} is undecided: ${outcome.reason}; ${extent}`;
+  const headline = `${logsName(paths)}: conformance to ${model} is inconclusive: ${outcome.reason}; ${extent}`;
   const result = { file, model, config: "log", params: {}, verdict: "unknown", limits: [outcome.reason] };
   return {
     checks,
     warnings: [],
     errors: diagnostics,
     errorCode: errorCodeOf(isContradictory),
-    text: (paint) => `${verdictMark(checks, paint)} ${printable(text)}`,
-    json: () => ({ ...result, stopped: stop, events, explained: 0 }),
+    evidence: () => ({}),
+    record: () => ({
+      ...{ ...result, ...emptyLists, stopped: stop, events: events ?? 0, explained: 0 },
+      summary: verdictSummary(checks, { headline }),
+    }),
   };
 }

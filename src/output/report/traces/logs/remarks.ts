@@ -3,6 +3,8 @@
 import type { RuleId } from "../../../../base/source/index.ts";
 import { type Checked, type CheckSubject, fileOf, lineOf, type Suite } from "../../checks/checked.ts";
 import type { Warning } from "../../checks/warnings.ts";
+import type { TextStyle } from "../../summary/text.ts";
+import { wrap } from "../../text/width.ts";
 
 /** It is a note if it `isDeclared`. Otherwise it is a warning if it has `accept`, and else an undecided check. */
 export interface LogRemark {
@@ -38,19 +40,21 @@ const isUndecided = ({ isDeclared, accept }: LogRemark): boolean => !isDeclared 
 const ruleOf = ({ rule = "assumed" }: LogRemark): RuleId => rule;
 const messageOf = ({ text, lines = [] }: LogRemark): string => [text, ...lines].join("; ");
 
-const linesOf = (label: string, { text, lines = [] }: LogRemark): readonly string[] => [
-  label + text,
-  ...lines.map((line) => `  ${line}`),
-];
+export const declaredFacts = (remarks: readonly LogRemark[]): readonly string[] =>
+  remarks.filter(({ isDeclared }) => isDeclared).map(messageOf);
 
-export const declaredLines = (remarks: readonly LogRemark[]): readonly string[] =>
-  remarks.flatMap((one) => (one.isDeclared ? linesOf("", one) : []));
+export const undecidedRemarkFacts = (remarks: readonly LogRemark[]): readonly string[] =>
+  remarks.filter(isUndecided).map((one) => `undecided: ${messageOf(one)}`);
 
-/** The remarks that keep the check from passing. */
-export const failingLines = (remarks: readonly LogRemark[]): readonly string[] => [
-  ...remarks.filter(isWarning).flatMap((one) => [...linesOf("warning: ", one), `  accept  ${one.accept}`]),
-  ...remarks.filter(isUndecided).flatMap((one) => linesOf("undecided: ", one)),
-];
+export const warningLines = (remarks: readonly LogRemark[], { paint, width }: TextStyle): readonly string[] =>
+  remarks
+    .filter(isWarning)
+    .flatMap(({ text, lines = [], accept }) => [
+      `warning: ${text}`,
+      ...lines.map((line) => `  ${line}`),
+      `  accept  ${accept}`,
+    ])
+    .flatMap((text) => wrap(text, width - 2).map((line) => paint.warning(`  ${line}`)));
 
 /** The `warnings` field of a JSON result, which is absent if there are none. */
 export function warningsJson(remarks: readonly LogRemark[]): { readonly warnings?: readonly LogWarningItem[] } {

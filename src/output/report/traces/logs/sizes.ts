@@ -1,14 +1,14 @@
 /** Reports the sizes with which a log of either format was checked, and the arguments that it leaves open. */
 
 import { BoundNames, conjunctsOf } from "../../../../language/ir/index.ts";
-import { type Conformance, largeKeyAdvice, passedLimitOf, triedInVainText } from "../../../../traces/logs/index.ts";
+import { type Conformance, passedLimitOf, triedInVainText } from "../../../../traces/logs/index.ts";
 import { type Checked, omissions, type Suite } from "../../checks/checked.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
 
 type FittedModel = Conformance["fitted"];
 
 /** Notes on how the model was enlarged. */
-export function fittingNotes(fitted: FittedModel): readonly string[] {
+export function fittingFacts(fitted: FittedModel): readonly string[] {
   const { lifted } = fitted;
   const notes: string[] = [];
   const { triedInVain } = fitted.bounds;
@@ -17,7 +17,7 @@ export function fittingNotes(fitted: FittedModel): readonly string[] {
     notes.push(
       `bounds raised to fit this log: ${lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
-  return [...notes, ...fitted.largeKeys.map(largeKeyAdvice)];
+  return notes;
 }
 
 /** The parameters that the user has set, and that limit a `bound`, a constraint or a network. */

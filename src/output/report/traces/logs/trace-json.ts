@@ -3,7 +3,7 @@
 import { positionAt, type Span } from "../../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
 import { quorumFields } from "../../verdict/inferred-quorums.ts";
-import { type JsonResult, parameterValue } from "../../verdict/json.ts";
+import { parametersJson } from "../../verdict/json.ts";
 import { warningsJson } from "./remarks.ts";
 import { sizesJson } from "./sizes.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
@@ -19,7 +19,7 @@ import {
 } from "./trace-lines.ts";
 import { assumedFaultsOfLog, logRemarks } from "./trace-remarks.ts";
 
-export function conformanceJson(report: ConformanceReport): JsonResult {
+export function conformanceJson(report: ConformanceReport) {
   const { path, conformance } = report;
   const { survey, fitted, result, damageCount, notLocal, advice, rejection, remedies, stop } = conformance;
   const limits = searchLimits(report);
@@ -33,7 +33,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     model: fitted.whole.name,
     ...quorumFields(fitted.whole),
     config: "log",
-    params: parametersJson(fitted),
+    params: parametersJson(fitted.whole),
     verdict: logVerdict(report),
     search: verdictOf(conformance),
     ...(broken && { property: broken.property.name, ...(brokenAt && lineFields(origins, brokenAt)) }),
@@ -112,8 +112,5 @@ function blockedJson(
     differences: mismatches.map(({ differences }) => differences.map(({ excess: _, ...shown }) => shown)),
   };
 }
-
-export const parametersJson = (fitted: Conformance["fitted"]): JsonResult["params"] =>
-  Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, parameterValue(shown)]));
 
 export const formatLocation = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;

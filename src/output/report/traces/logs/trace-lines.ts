@@ -17,6 +17,7 @@ import {
 import type { Merged } from "../../../../traces/logs/merge/index.ts";
 import type { Omission } from "../../checks/checked.ts";
 import type { Warning } from "../../checks/warnings.ts";
+import type { Verbosity } from "../../summary/facts.ts";
 import { moreMemoryAdvice } from "../../verdict/memory-advice.ts";
 import { mergeNotes } from "./skipped-lines.ts";
 
@@ -30,6 +31,11 @@ export interface ConformanceReport {
   readonly maxTime?: number | undefined;
   /** The warnings that fail the run, apart from those about the log, such as one about its model. */
   readonly failing?: readonly Warning[];
+}
+
+export interface LogWording extends Verbosity {
+  /** The command that repeats the check. */
+  readonly again?: string | undefined;
 }
 
 const phaseTexts: Readonly<Record<ConformancePhase, string>> = {

@@ -3,7 +3,8 @@
  * evaluated.
  */
 
-import { sequenceNotes } from "../../conformance/code/assumptions.ts";
+import { sequenceFact } from "../../conformance/code/assumptions.ts";
+import { propertiesFact, type Verbosity } from "../../summary/facts.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { moreMemoryAdvice } from "../../verdict/memory-advice.ts";
 import { requiredName } from "./required-actions.ts";
@@ -14,32 +15,36 @@ import { type ConformanceReport, stopText } from "./trace-lines.ts";
 /** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
 const expensiveEvaluationCount = 50_000_000;
 
-/** Notes on what holds along the path. */
-export function pathNotes(report: ConformanceReport): readonly string[] {
-  const { path, result } = report.conformance;
-  const notes: string[] = [];
+/** What holds along the path, and what the path leaves open. */
+export function pathFacts(
+  { conformance }: ConformanceReport,
+  verbosity: Verbosity,
+): Record<"checked" | "leftOut" | "next", readonly (string | false | undefined)[]> {
+  const { path, result, sequences } = conformance;
   const running = path.invariants.filter(({ ending }) => !ending);
-  const whole = running.filter(({ states }) => states === path.states).length;
-  if (path.states > 0 && whole > 0 && path.isComplete)
-    notes.push(
-      `${plural(whole, "property", "properties")} ${whole === 1 ? "holds" : "hold"} in all ${plural(path.states, "state")} of the path`,
-    );
-  if (path.cacheFullAfter !== undefined)
-    notes.push(
-      `the cache for invariants was full after ${plural(path.cacheFullAfter, "state")}, which slows down the rest; use --work N to check only a sample of the states, or ${moreMemoryAdvice()}`,
-    );
-  else if (whole === running.length && path.cost > expensiveEvaluationCount)
-    notes.push(
-      `the invariants took ${count(path.cost)} evaluations; use --work N to check only a sample of the states`,
-    );
-  if (result.verdict === "rejected" && !path.broken && !path.failed) return notes;
-  if (result.verdict !== "accepted") return [...notes, ...omittedArgumentNotes(path.omittedArguments, "matched event")];
-  notes.push(...omittedArgumentNotes(path.omittedArguments), ...sequenceNotes(report.conformance.sequences));
-  if (path.failsWithEveryGuess)
-    notes.push(
-      `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,
-    );
-  return notes;
+  const whole = running.flatMap(({ states, property }) => (states === path.states ? property.name : []));
+  const isAccepted = result.verdict === "accepted";
+  const isRejected = result.verdict === "rejected" && !path.broken && !path.failed;
+  const sample = "use --work N to check only a sample of the states";
+  return {
+    checked: [
+      path.states > 0 && path.isComplete && propertiesFact(whole, verbosity, ` in ${plural(path.states, "state")}`),
+      isAccepted &&
+        path.failsWithEveryGuess &&
+        `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,
+    ],
+    leftOut: [
+      ...(isRejected ? [] : omittedArgumentNotes(path.omittedArguments, isAccepted ? "event" : "matched event")),
+      isAccepted && sequenceFact(sequences, verbosity),
+    ],
+    next: [
+      path.cacheFullAfter !== undefined
+        ? `the cache for invariants was full after ${plural(path.cacheFullAfter, "state")}, which slows down the rest; ${sample}, or ${moreMemoryAdvice()}`
+        : whole.length === running.length &&
+          path.cost > expensiveEvaluationCount &&
+          `the invariants took ${count(path.cost)} evaluations; ${sample}`,
+    ],
+  };
 }
 
 /** Notes on how far a stopped check got, and on why each invariant that the headline does not cover is undecided. */

@@ -1,7 +1,6 @@
 /**
- * Formats the result of checking a log against a model as text: a verdict line with statistics, then notes on its
- * scope. A rejection shows how much of the log the model explains, the events that it cannot explain and why, and the
- * changes that would help.
+ * Words the verdict on a log in Lockstep's format. A rejection shows how much of the log the model explains, the events
+ * that it cannot explain and why, and the changes that would help.
  */
 
 import { showJson } from "../../../../traces/input/index.ts";
@@ -9,58 +8,97 @@ import {
   allLoggedVariables,
   type BlockedEvent,
   type Conformance,
+  largeKeyAdvice,
   type Prefix,
   type Rejection,
   type Remedy,
 } from "../../../../traces/logs/index.ts";
-import { verdictMark, verdictTone } from "../../checks/conclusion.ts";
+import { verdictTone } from "../../checks/conclusion.ts";
+import { neverTakenFact } from "../../summary/facts.ts";
+import { type VerdictSummary, verdictSummary } from "../../summary/summary.ts";
+import type { Evidence, TextStyle } from "../../summary/text.ts";
 import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 import { loggedNameLines, reasonLines } from "./reasons.ts";
-import { declaredLines, failingLines } from "./remarks.ts";
-import { fittingNotes } from "./sizes.ts";
+import { declaredFacts, undecidedRemarkFacts, warningLines } from "./remarks.ts";
+import { fittingFacts } from "./sizes.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
 import {
   type ConformanceReport,
   inputNotes,
   itemName,
+  type LogWording,
   neverTaken,
   positionName,
   silentNotes,
   unmapped,
   violationText,
 } from "./trace-lines.ts";
-import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
+import { pathFacts, undecidedNotes } from "./trace-path-notes.ts";
 import { logRemarks } from "./trace-remarks.ts";
-import { logOmissionNotes } from "./unevaluated.ts";
+import { logOmissionFacts } from "./unevaluated.ts";
 
-export function conformanceText(report: ConformanceReport, paint: Paint, width: number): string {
-  const { conformance } = report;
-  return [
-    headline(report, paint),
-    ...violationLines(report, paint, width),
-    ...(conformance.rejection ? rejectionLines(report, conformance.rejection, paint, width) : []),
-    ...noteLines(report).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
-    ...[...undecidedNotes(report), ...cautionLines(report)].flatMap((note) =>
-      wrap(note, width - 2).map((line) => paint.warning(`  ${line}`)),
-    ),
-    ...(conformance.advice ? adviceLines(conformance, width) : []),
-  ].join("\n");
+export function summarizeLog(report: ConformanceReport, wording: LogWording = {}): VerdictSummary {
+  const { conformance, mapping } = report;
+  const { fitted, survey, notLocal, result, stop } = conformance;
+  const checks = logChecks(report);
+  const remarks = logRemarks(report);
+  const path = pathFacts(report, wording);
+  const isAccepted = result.verdict === "accepted";
+  const mayShrink = result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0));
+  const search = [plural(result.places, "search node"), plural(result.choices, "choice")];
+  return verdictSummary(checks, {
+    headline: verdictOf(report),
+    strength: "sample",
+    figures: [plural(survey.events, "event"), ...(wording.verbose ? search : [])],
+    checked: [
+      isAccepted && !vacuityReason(report) && "each event is a step of the model",
+      ...path.checked,
+      notLocal !== undefined &&
+        !survey.header.order.includes("lines") &&
+        `all event orders were searched, because ${notLocal}`,
+    ],
+    within: [...fittingFacts(fitted), ...declaredFacts(remarks), ...silentNotes(mapping)],
+    leftOut: [
+      ...undecidedNotes(report),
+      ...undecidedRemarkFacts(remarks),
+      isAccepted && !stop && neverTakenFact(neverTaken(conformance)),
+      ...inputNotes(report),
+      ...path.leftOut,
+      survey.losses.length > 0 &&
+        !survey.header.logged.msg &&
+        `messages are not logged, so ${plural(survey.losses.length, "logged loss", "logged losses")} served only to guess which ones arrived`,
+      ...logOmissionFacts(checks, isAccepted, wording),
+    ],
+    cause: causeOf(conformance),
+    next: [
+      ...mappingAdvice(conformance),
+      ...(mayShrink ? loggingSuggestions(conformance) : []),
+      ...fitted.largeKeys.map(largeKeyAdvice),
+      ...path.next,
+      ...loggingAdvice(conformance),
+    ],
+    again: verdictTone(checks) === "bad" ? wording.again : undefined,
+  });
 }
 
-/** The wording of the result without layout, shared by the terminal and the web UI. */
-export function conformanceContent(report: ConformanceReport) {
-  const { conformance } = report;
+export function logEvidence(report: ConformanceReport, style: TextStyle): Evidence {
+  const { paint, width } = style;
+  const { rejection } = report.conformance;
+  const details = [
+    ...violationLines(report, paint, width),
+    ...(rejection ? rejectionLines(report, rejection, paint, width) : []),
+  ];
+  return { details: details.slice(details[0] === "" ? 1 : 0), messages: warningLines(logRemarks(report), style) };
+}
+
+/** The explanation of a failure without layout, for the web UI. */
+export function logFailureContent(conformance: Conformance) {
   const { rejection, remedies } = conformance;
   const [prefix] = rejection?.prefixes ?? [];
   return {
-    ...verdictOf(report),
-    tone: verdictTone(logChecks(report)),
-    undecided: undecidedNotes(report),
-    notes: [...noteLines(report), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
-    warnings: cautionLines(report),
     broken: violationsOf(conformance),
     unfinished: rejection && unfinishedText(rejection),
     explained: prefix && [extentOf(prefix, conformance), ...waitingLines(prefix)],
@@ -68,48 +106,42 @@ export function conformanceContent(report: ConformanceReport) {
   };
 }
 
-function verdictOf(report: ConformanceReport) {
+function causeOf(conformance: Conformance): string | undefined {
+  const { rejection, origins, damage, result } = conformance;
+  const line = result.verdict === "rejected" ? rejection?.prefixes[0]?.blocked[0]?.item.line : undefined;
+  if (line !== undefined) return `no step of the model explains ${origins.lineName(line)}`;
+  const [violation] = violationsOf(conformance);
+  return rejection?.unfinished ?? (violation ? `${violation.what} ${violation.how}` : damage[0]?.message);
+}
+
+function verdictOf(report: ConformanceReport): string {
   const { conformance } = report;
   const path = conformance.origins.name;
-  const { survey, result, fitted, damageCount, isContradictory } = conformance;
+  const { result, fitted, damageCount, isContradictory } = conformance;
   const { name } = fitted.whole;
   const whole = damageCount > 0 && !isContradictory ? " in its readable part" : "";
-  const figures = [
-    plural(survey.events, "event"),
-    plural(result.places, "search node"),
-    result.choices === 0 ? "no choices" : plural(result.choices, "choice"),
-  ];
-  const withStatistics = (verdict: string) => ({ verdict, figures });
   if (result.verdict === "rejected" && whole !== "")
-    return withStatistics(
-      `the readable part of ${path} does not conform to ${name}, possibly because of the unreadable lines`,
-    );
-  if (result.verdict === "rejected") return withStatistics(`${path} does not conform to ${name}`);
-  if (isContradictory) return withStatistics(`${path} contradicts itself, so it does not conform to ${name}`);
+    return `the readable part of ${path} does not conform to ${name}, possibly because of the unreadable lines`;
+  if (result.verdict === "rejected") return `${path} does not conform to ${name}`;
+  if (isContradictory) return `${path} contradicts itself, so it does not conform to ${name}`;
   const violation = violationsText(conformance);
   if (result.verdict === "unknown") {
-    const unknown = `conformance to ${name} is undecided: ${searchLimits(report).join("; ")}`;
-    return withStatistics(violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`);
+    const unknown = `conformance to ${name} is inconclusive: ${searchLimits(report).join("; ")}`;
+    return violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`;
   }
-  if (violation) return withStatistics(`${path} conforms to ${name}${whole}, but ${violation}`);
+  if (violation) return `${path} conforms to ${name}${whole}, but ${violation}`;
   const empty = vacuityReason(report);
-  if (empty) return { verdict: `${path} has nothing to check against ${name}: ${empty}`, figures: [] };
-  const isOpen = whole === "" && verdictTone(logChecks(report)) !== "good";
-  return withStatistics(
-    isOpen ? `${path} is not fully checked against ${name}` : `${path} conforms to ${name}${whole}`,
-  );
+  if (empty) return `${path} has nothing to check against ${name}: ${empty}`;
+  if (whole !== "") return `${path} conforms to ${name}${whole}`;
+  return verdictTone(logChecks(report)) === "good"
+    ? `${path} conforms to ${name} in this one run`
+    : `${path} is not fully checked against ${name}`;
 }
 
 function violationsText({ path }: Conformance): string | undefined {
   const names = path.invariants.flatMap(({ property, ending }) => (ending?.kind === "violated" ? property.name : []));
   const all = path.failed ? [...names, "an assertion"] : names;
   return all.length === 0 ? undefined : `violates ${all.length > 3 ? `${all.length} properties` : all.join(", ")}`;
-}
-
-function headline(report: ConformanceReport, paint: Paint): string {
-  const { verdict, figures } = verdictOf(report);
-  const mark = verdictMark(logChecks(report), paint);
-  return `${mark} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
 }
 
 /** Lists the properties and the assertion that fail along the path, starting with the first violation. */
@@ -175,7 +207,6 @@ function rejectionLines(
   }
   if (remedies.length > 0) lines.push("");
   for (const remedy of remedies) lines.push(...wrap(remedyText(remedy), width - 2).map((line) => `  ${line}`));
-  if (lines.length > 0) lines.push("");
   return lines;
 }
 
@@ -205,27 +236,6 @@ function blockedLines(
   return [...lines, ...reasons, ...loggedNameLines(reasons, values.loggedNames())];
 }
 
-/** Notes on the scope of the verdict and the assumptions behind it. */
-function noteLines(report: ConformanceReport): readonly string[] {
-  const { conformance, mapping } = report;
-  const { fitted, survey, notLocal, result, stop } = conformance;
-  const notes = [...declaredLines(logRemarks(report)), ...inputNotes(report)];
-  if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
-    notes.push(...loggingSuggestions(conformance));
-  notes.push(...fittingNotes(fitted));
-  notes.push(...pathNotes(report));
-  if (notLocal !== undefined && !survey.header.order.includes("lines"))
-    notes.push(`all event orders were searched, because ${notLocal}`);
-  const never = neverTaken(conformance);
-  if (result.verdict === "accepted" && !stop && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
-  notes.push(...silentNotes(mapping));
-  if (survey.losses.length > 0 && !survey.header.logged.msg)
-    notes.push(
-      `messages are not logged, so ${plural(survey.losses.length, "logged loss", "logged losses")} served only to guess which ones arrived`,
-    );
-  return [...notes, ...logOmissionNotes(logChecks(report), result.verdict === "accepted")];
-}
-
 /** For a search that did not finish, suggests what else to log, most useful first. */
 function loggingSuggestions({ survey }: Conformance): readonly string[] {
   const { order, logged } = survey.header;
@@ -237,8 +247,7 @@ function loggingSuggestions({ survey }: Conformance): readonly string[] {
   return missing.length === 0 ? [] : [`the search would be smaller if the log included ${missing.join("; or ")}`];
 }
 
-function cautionLines(report: ConformanceReport): readonly string[] {
-  const { conformance } = report;
+function mappingAdvice(conformance: Conformance): readonly string[] {
   const warnings = unmapped(conformance).map(
     ({ action, count: times, line, file }) =>
       `the model has no action \`${action}\`, which appears in ${plural(times, "event")}, first at ${file ? `${file}:` : "line "}${line}; map it to an action, or ignore it with a reason`,
@@ -255,25 +264,21 @@ function cautionLines(report: ConformanceReport): readonly string[] {
     warnings.push(
       `the log records ${plural(copies, "duplication")}, but the model declares none; use --fault duplication.total=${copies}`,
     );
-  return [...failingLines(logRemarks(report)), ...warnings];
+  return warnings;
 }
 
-function adviceLines({ advice, survey }: Conformance, width: number): readonly string[] {
+/** The result of `--advise`. */
+function loggingAdvice({ advice, survey }: Conformance): readonly string[] {
   if (!advice) return [];
-  const addLines = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`);
   if (advice.ambiguous === 0)
-    return addLines("advice: each event has exactly one explanation; logging more would not shrink the search");
+    return ["each event has exactly one explanation; logging more would not shrink the search"];
   const [best] = advice.variables;
   const of = `${plural(advice.ambiguous, "ambiguous event")} with ${plural(advice.others, "extra explanation")}`;
-  const lines: string[] = [];
-  if (best)
-    lines.push(
-      ...addLines(
-        `advice: log \`${best.name}\`: there ${advice.ambiguous === 1 ? "is" : "are"} ${of}, and its values would rule out ${count(best.excludes)}`,
-      ),
-    );
-  else lines.push(...addLines(`advice: no variable would help to resolve the ${of}`));
-  if (advice.message > (best?.excludes ?? 0) && !survey.header.logged.msg)
-    lines.push(...addLines(`logging the received messages would rule out ${count(advice.message)}`));
-  return lines;
+  const helpsMessage = advice.message > (best?.excludes ?? 0) && !survey.header.logged.msg;
+  return [
+    best
+      ? `log \`${best.name}\`: there ${advice.ambiguous === 1 ? "is" : "are"} ${of}, and its values would rule out ${count(best.excludes)}`
+      : `no variable would help to resolve the ${of}`,
+    ...(helpsMessage ? [`logging the received messages would rule out ${count(advice.message)}`] : []),
+  ];
 }

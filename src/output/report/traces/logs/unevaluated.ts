@@ -2,7 +2,8 @@
 
 import type { Conformance, Mapping, UnevaluatedProperty } from "../../../../traces/logs/index.ts";
 import { type Checked, notRequested, type Suite } from "../../checks/checked.ts";
-import { isOmitted, omissionNotes } from "../../checks/conclusion.ts";
+import { isOmitted } from "../../checks/conclusion.ts";
+import { omissionFacts, type Verbosity } from "../../summary/facts.ts";
 import type { LogRemark } from "./remarks.ts";
 
 type FittedModel = Conformance["fitted"];
@@ -32,9 +33,12 @@ export const unevaluatedChecks = (
  * The notes on the omissions of a log. The properties that it cannot decide matter only under a pass, and even there an
  * unsupported one has a warning instead.
  */
-export function logOmissionNotes(checks: readonly Checked[], isPass: boolean): readonly string[] {
+export function logOmissionFacts(checks: readonly Checked[], isPass: boolean, verbosity: Verbosity): readonly string[] {
   const unprinted = isPass ? [reasons.unsupported] : Object.values(reasons);
-  return omissionNotes(checks.filter((check) => isOmitted(check) && !unprinted.includes(check.reason)));
+  return omissionFacts(
+    checks.filter((check) => isOmitted(check) && !unprinted.includes(check.reason)),
+    verbosity,
+  );
 }
 
 /** A mapping has one `properties`, so the line that accepts any of these remarks accepts all, and keeps its entries. */
