@@ -104,16 +104,18 @@ export interface CheckOptions extends ModelOptions {
   /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
-/** The result of checking one configuration of a model. Field names match those of `check --json`. */
-export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
+/** The result of checking one configuration of a model. `check --json` prints the same fields. */
+export interface CheckResult extends WithAcceptedWarnings, WithCheckLists, WithSummary {
   readonly model: string;
   readonly config: string;
   /**
-   * The outcome of the search. `violated`: a property is false. `error`: the model failed at run time, for example with
-   * an index out of range. `inconclusive`: a limit was reached first. `warning`: only a warning fails the check. Unlike
-   * `checks`, it does not cover a failed scenario or `expect` clause.
+   * `holds` exactly if the check passes. `violated`: a property is false, or a scenario or an `expect` clause fails.
+   * `error`: the model failed at run time, for example with an index out of range. `inconclusive`: a limit was reached
+   * first. `warning`: only a warning fails the check.
    */
   readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive" | "warning";
+  /** The outcome of the search alone. With `--all`, a violation that the file expects is only here. */
+  readonly search: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive";
   /** The name of the violated property, if any. */
   readonly property?: string;
   readonly error?: Diagnostic;
@@ -257,7 +259,7 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists {
  * await check("lock.spec", { set: { Clients: 3 } });
  */
 export declare function check(model: string | URL | ModelText, options?: CheckOptions): Promise<CheckResult>;
-/** The lists on the results and errors of checks of code. They are not enumerable, so `toEqual` and `JSON.stringify` skip them. */
+/** The lists on the results and errors of checks of code. */
 export interface WithChecks extends WithCheckLists {
 }
 /** Options of {@link conform}. */
@@ -277,8 +279,8 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
-/** The result of {@link conform}. Field names match those of `conform --json`. */
-export interface ConformResult extends WithAcceptedWarnings, WithCheckLists {
+/** The result of {@link conform}. `conform --json` prints the same fields. */
+export interface ConformResult extends WithAcceptedWarnings, WithCheckLists, WithSummary {
   readonly model: string;
   /**
    * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
@@ -488,7 +490,7 @@ export interface ExploreError extends Error, WithChecks {
   /** A search that fails only because of a warning is `inconclusive`. */
   readonly verdict: "violated" | "inconclusive" | "error";
   /** With `operations`, it has the first failure, and all cases in its field `operations`. */
-  readonly result: ExploreOutcome & {
+  readonly result: ExploreOutcome & WithChecks & WithSummary & {
     readonly operations?: OperationsOutcome;
   };
   /** Set for a violation. It can be passed back as an option. */
@@ -808,7 +810,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
 /** The result of {@link explore}. */
 export type ExploreResult = Extract<ExploreOutcome, {
   readonly verdict: "holds";
-}> & WithChecks & WithAcceptedWarnings & {
+}> & WithChecks & WithSummary & WithAcceptedWarnings & {
   /** Set with `operations`. The other fields then sum up its cases. */
   readonly operations?: OperationsOutcome;
 };
@@ -901,10 +903,11 @@ export interface LoadOptions extends ModelOptions {
  */
 export declare function load(model: string | URL | ModelText, options?: LoadOptions): Promise<LoadedModel>;
 /**
- * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
- * `checks`, `cutBy`, `fullNetworks` and `reachable` are not enumerable.
+ * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them.
  */
-export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings {
+export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAcceptedWarnings, WithSummary {
+  /** `holds` exactly if the check passes. `inconclusive` includes a warning. `error`: the code cannot be checked. */
+  readonly verdict: "holds" | "violated" | "inconclusive" | "error";
   /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
   readonly readings?: readonly ReadingDomain[];
   /** What the check of a `system` has covered; with several searches, the first. The result's own `pairs` then counts positions. */
@@ -1015,8 +1018,8 @@ export interface ProveOptions extends Omit<ModelOptions, "set"> {
   /** Cancels the proof. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
-/** The result of one proof. Field names match those of `prove --json`. */
-export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithCheckLists {
+/** The result of one proof. `prove --json` prints the same fields. */
+export interface ProveResult extends ProofSummary, WithAcceptedWarnings, WithCheckLists, WithSummary {
   /** The warnings, advice and notes about the model and its settings. Absent if there are none. */
   readonly warnings?: readonly Diagnostic[];
   /** With `save`: the path of the complete proof. */
@@ -1083,25 +1086,24 @@ export interface SimulateOptions extends Pick<Options, "config" | "set" | "grow"
   /** Which runs to validate against the model (default: a sample, or the whole run if there is only one). */
   readonly validate?: "sample" | "all" | "none";
 }
-/** Statistics of a simulation in which every run passed. `runs`, `steps` and `operations` cover the protocol's own size. */
-export interface SimulateResult extends Assumptions, WithAcceptedWarnings {
+/** The result of {@link simulate}. `runs`, `steps` and `operations` cover the protocol's own size. */
+export interface SimulateResult extends Assumptions, WithAcceptedWarnings, WithSummary {
+  /** `holds` exactly if the simulation passes, which is only a sample. The others are those of `lockstep`. */
+  readonly verdict: "holds" | "violated" | "inconclusive" | "error";
   readonly runs: number;
   /** The total number of calls into the implementation. */
   readonly steps: number;
   /** The total number of client operations. */
   readonly operations: number;
-  /** Every cluster size, starting with the protocol's own. Like `checks`, the property is not enumerable. */
+  /** Every cluster size, starting with the protocol's own. */
   readonly sizes?: readonly SimulatedSize[];
-  /**
-   * The model's actions that no run took, such as `Server.on Join`. Absent if no run was validated against the model.
-   * The property is not enumerable.
-   */
+  /** The model's actions that no run took, such as `Server.on Join`. Absent if no run was validated against the model. */
   readonly neverTaken?: readonly string[];
-  /** The limits of the model that have cut a run short. The property is not enumerable. */
+  /** The limits of the model that have cut a run short. */
   readonly cutBy?: readonly {
     readonly bound: string;
   }[];
-  /** What the walks of a `system` have covered at the last size. The property is not enumerable. */
+  /** What the walks of a `system` have covered at the last size. */
   readonly system?: SystemCoverage;
   /** The warnings, advice and notes. A simulation that passes has no warning. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
@@ -2794,8 +2796,13 @@ interface WithAcceptedWarnings {
 interface WithCheckLists {
   /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
-  /** What the verdict does not include, such as a property that a variant removes. It may be absent if there is nothing. */
-  readonly notChecked?: readonly UncheckedItem[];
+  /** What the verdict does not include, such as a property that a variant removes. */
+  readonly notChecked: readonly UncheckedItem[];
+}
+/** The `summary` property of a result. */
+interface WithSummary {
+  /** The verdict in words. */
+  readonly summary: VerdictSummary;
 }
 /** The result of one scenario. */
 interface ScenarioResult {
@@ -3073,6 +3080,8 @@ interface Counterexample {
   readonly replay: SavedFailure;
 }
 type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "interrupted"
+/** The search has found no failure, but there is a warning. */
+ | "warning"
 /** No node made a call, set a timer or returned a value. */
  | "nothingHappened"
 /** No run came to an end, so `atEnd` was never evaluated. */
@@ -3166,6 +3175,29 @@ interface SerialResult {
 /** Marks an event or variable that has no counterpart in the model. The reason is shown with the verdict. */
 interface Ignored {
   readonly ignore: string;
+}
+/** A verdict in the words of the text output. Those may change in any release, so a program should read other fields. */
+interface VerdictSummary {
+  /** `good` is a pass (✓), `bad` a failure (✗), and `open` anything else (?). */
+  readonly tone: Tone;
+  /** The result, the subject and the strength. */
+  readonly headline: string;
+  /** How much the absence of a violation says. Absent if the check has failed or is unfinished. */
+  readonly strength?: "every state" | "sample" | "proof";
+  /** The amount of work, and its time. */
+  readonly figures: readonly string[];
+  /** What was found to be true. */
+  readonly checked: readonly string[];
+  /** The sizes, faults and assumptions to which that is limited. */
+  readonly within: readonly string[];
+  /** What was only tried at random. */
+  readonly sampled: readonly string[];
+  /** What the verdict says nothing about, and why. */
+  readonly leftOut: readonly string[];
+  /** What has failed. */
+  readonly cause?: string;
+  /** What to do now. After a failure, the last item repeats it. */
+  readonly next: readonly NextStep[];
 }
 /** A step of an example. One that the log does not show has no file or line. */
 interface ExampleStep {
@@ -3482,6 +3514,14 @@ interface OutcomeDifference {
   readonly contradicts?: string;
   /** The entry of the option `ignore` that would leave it out. Absent for the status of an operation. */
   readonly ignore?: string;
+}
+/** Shown as ✓, ✗ and ?. */
+type Tone = "good" | "bad" | "open";
+/** Something to do after a verdict. */
+interface NextStep {
+  readonly text: string;
+  /** A command, or lines to add to a file. */
+  readonly paste?: string;
 }
 type FieldsAt<R, T> = T extends keyof R ? R[T] : unknown;
 /** A call of a store's or a node's method. Values in a trace are text on one line, in JavaScript notation. */

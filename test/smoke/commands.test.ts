@@ -1,5 +1,6 @@
 /** Runs each command once, as a process of the built program. These tests need nothing but Node. */
 // @module-tag node
+
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -11,6 +12,7 @@ import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { startEditor } from "../e2e/editors/client.ts";
 import { counter, eventually, program, project, variant } from "../e2e/editors/project.ts";
 import { connect } from "../unit/apps/mcp/client.ts";
+import { repeatCommand } from "../verdict-text.ts";
 
 // Under Wine on a busy machine, the build takes minutes.
 beforeAll(() => void execFileSync(process.execPath, ["build.js"]), 1_200_000);
@@ -169,7 +171,7 @@ it("expands a pattern, and prints a command that the system's shell can run", as
   const name = `Ann's model & its ${"long ".repeat(12)}name.spec`;
   const folder = project({ [name]: "model Wrong\nstate x: Bool = False\ninvariant Set: x\n" });
   const { text } = await run(".", join(folder, "A*.spec"));
-  const [again = ""] = /(?<=^ +again +)\S.*/m.exec(text) ?? [];
+  const again = repeatCommand(text);
   expect(again, text).toContain("name.spec");
   const { status, stdout } = spawnSync(again, { shell: true, encoding: "utf8" });
   expect({ exit: status, text: stdout }).toEqual(ending(12, "Wrong fails"));

@@ -2,17 +2,13 @@
 # a learner.
 
 $ check compare paxos --fault restart.total=0
-| ✓ paxos conforms to Paxos for Acceptors=2, Proposers=2, Learners=1, Values=2,
-|   Rounds=1 (within bounds: 536 steps cut)
-|   298 product states · 899 steps of the code · 0.0 s
-|   steps cut: 536 by Rounds = 1
-|   the design satisfies OneProposalPerNumber, P2b, PromisesAreKept, Agreement,
-|     Validity, Integrity, Voting, ValidProposer, ValidAcceptor, Safety,
-|     ChosenForEver
-|   not checked: Termination of Consensus: proposers can preempt each other
-|     indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds the
-|     rounds
-|   not checked: the named searches: this run has settings of its own
+| ✓ paxos conforms to Paxos in every state within these limits  0.0 s
+|   checked   the state and the messages after each of 899 steps of the code
+|             satisfies its contract · reaches its goal
+|             11 properties of the model: OneProposalPerNumber, P2b and 9 more
+|   within    Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 · no faults
+|   left out  steps beyond Rounds · Termination: excepted by the model
+|             the named searches: this run has settings of its own
 exit 0
 
 # A model whose learners never learn cannot match the last step, so the counterexample shows a complete decision: a
@@ -28,6 +24,10 @@ process Learner {
 
 $ COLUMNS=110 check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
 | ✗ the code takes a step that the model does not allow    9 steps, shortest
+|   could  the model could instead take `on Accepted`: nothing changes
+|   differ
+|     variable    the code  the model
+|     l1.decided  Some(v1)  None
 |   #  who, what happens, what changed, messages
 |   1  p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
 |          p1 ─Prepare{number: 1}→ a1, a2
@@ -45,17 +45,12 @@ $ COLUMNS=110 check compare paxos --model nobody-learns.spec --config default --
 |          accepted: None → Some({number: 1, value: v1}) · a2 ─Accepted{number: 1, value: v1}→ l1
 |   9  l1  receives Accepted{number: 1, value: v1} from a2  decided: None → Some(v1)
 |          (compared with the model's on Accepted)
-|   could  the model could instead take `on Accepted`: nothing changes
-|   differ
-|     variable    the code  the model
-|     l1.decided  Some(v1)  None
 |   code   if the model is right: `step` of Learner must leave l1.decided unchanged on Accepted
 |   model  if the code is right: on Accepted must set it to Some(v1) (line 4)
-|   again  check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
-| ✗ paxos does not conform to NobodyLearns for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
-|   bounds: 168 steps cut)
-|   127 product states · 275 steps of the code · 0.0 s
-|   not checked: the named searches: this run has settings of its own
+|   within    Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 · no faults
+|
+| ✗ paxos does not conform to NobodyLearns: the code takes a step that the model does not allow  0.0 s
+|   next      repeat it: check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
 exit 12
 
 # A model with a common bug: after collecting promises, the proposer ignores them and proposes its own value. The code
@@ -74,6 +69,12 @@ process Proposer {
 
 $ COLUMNS=110 check compare paxos --model stubborn.spec --config default --fault restart.total=0
 | ✗ the code takes a step that the model does not allow    11 steps, shortest
+|   could  the model could instead take `on Promise · accept`: phase: Preparing → Accepting; promises: + a2; p2
+|          ─Accept{number: 2, value: v2}→ a1, a2
+|   differ
+|     variable            the code                                    the model
+|     messages in flight  p2→a1 Accept{number: 2, value: v1}, p2→a2   p2→a1 Accept{number: 2, value: v2}, p2→a2
+|                           Accept{number: 2, value: v1}                Accept{number: 2, value: v2}
 |   #   who, what happens, what changed, messages
 |   1   p1  input prepare  model: prepare · round: 0 → 1 · phase: Idle → Preparing
 |           p1 ─Prepare{number: 1}→ a1, a2
@@ -96,17 +97,10 @@ $ COLUMNS=110 check compare paxos --model stubborn.spec --config default --fault
 |           promises: + a1 · highest: None → Some({number: 1, value: v1})
 |   11  p2  receives Promise{number: 2, accepted: None} from a2  phase: Preparing → Accepting · promises: + a2
 |           p2 ─Accept{number: 2, value: v1}→ a1, a2 · (compared with the model's on Promise, accept)
-|   could  the model could instead take `on Promise · accept`: phase: Preparing → Accepting; promises: + a2; p2
-|          ─Accept{number: 2, value: v2}→ a1, a2
-|   differ
-|     variable            the code                                    the model
-|     messages in flight  p2→a1 Accept{number: 2, value: v1}, p2→a2   p2→a1 Accept{number: 2, value: v2}, p2→a2
-|                           Accept{number: 2, value: v1}                Accept{number: 2, value: v2}
 |   code   if the model is right: `step` of Proposer must send the same messages as the model on Promise
 |   model  if the code is right: accept must send the same messages as the code (line 6)
-|   again  check compare paxos --model stubborn.spec --config default --fault restart.total=0
-| ✗ paxos does not conform to Stubborn for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
-|   bounds: 307 steps cut)
-|   210 product states · 518 steps of the code · 0.0 s
-|   not checked: the named searches: this run has settings of its own
+|   within    Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 · no faults
+|
+| ✗ paxos does not conform to Stubborn: the code takes a step that the model does not allow  0.0 s
+|   next      repeat it: check compare paxos --model stubborn.spec --config default --fault restart.total=0
 exit 12

@@ -1,13 +1,14 @@
 # The two-phase commit implementation conforms to its model, even when processes crash in the middle of a step.
 
 $ check compare two-phase-commit --set Managers=1
-| ✓ two-phase-commit conforms to TwoPhase (recovers) for Managers=1, crash ≤ 2
-|   100 product states · 220 steps of the code · 0.0 s
-|   the design satisfies Atomicity, Consent, Durability, OverTheLinks,
-|     NothingFromNowhere, SendingIsFinal, CutIsSilent, the invariant part of
-|     TCommit
-|   not checked: Termination, TCommit: temporal, so check the model itself
-|   not checked: the named searches: this run has settings of its own
+| ✓ two-phase-commit conforms to TwoPhase (recovers) in every state within these
+|   limits  0.0 s
+|   checked   the state and the messages after each of 220 steps of the code
+|             satisfies its contract · reaches its goal
+|             8 properties of the model: Atomicity, Consent, Durability and 5 more
+|   within    Managers=1 · at most 2 crashes
+|   left out  Termination, TCommit: temporal, so check the model itself
+|             the named searches: this run has settings of its own
 exit 0
 
 # In this model the coordinator never gives up, but in the code it times out. The report shows the step, the guard that
@@ -52,6 +53,13 @@ terminal when True
 
 $ check compare two-phase-commit --model patient.spec --config default --set Managers=2 --test-out again.test.ts
 | ✗ the code takes a step that the model does not allow    4 steps, shortest
+|   can't  commit: prepared = ResourceManager is false, where prepared = {r1}
+|          (line 14)
+|   can't  abort: prepared = {} is false, where prepared = {r1}   (line 19)
+|   differ
+|     variable              the code                                    the model
+|     coordinator.decision  Aborted                                     Open
+|     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
 |   #  who          what happens            model     what changed, messages
 |   1  coordinator  starts                  –
 |   2  r1           input prepare           prepare   vote: Working → Prepared
@@ -61,29 +69,30 @@ $ check compare two-phase-commit --model patient.spec --config default --set Man
 |   3  coordinator  receives Ready from r1  on Ready  prepared: + r1
 |   4  coordinator  input patience          –         decision: Open → Aborted
 |                                                     coordinator ─Abort→ r1, r2
-|   can't  commit: prepared = ResourceManager is false, where prepared = {r1}
-|          (line 14)
-|   can't  abort: prepared = {} is false, where prepared = {r1}   (line 19)
-|   differ
-|     variable              the code                                    the model
-|     coordinator.decision  Aborted                                     Open
-|     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
 |   code   if the model is right: `step` of Coordinator must leave
 |          coordinator.decision unchanged on patience
 |   model  if the code is right: Coordinator needs an action that does this;
 |          decision is written by `decision := Committed` in commit (line 16),
 |          `decision := Aborted` in abort (line 20)
-|   again  check compare two-phase-commit --model patient.spec --config default --set Managers=2
-| ✗ two-phase-commit does not conform to TwoPhase for Managers=2
-|   31 product states · 72 steps of the code · 0.0 s
-|   not checked: the named searches: this run has settings of its own
+|   within    Managers=2 · no faults
 |   test saved to again.test.ts
+|
+| ✗ two-phase-commit does not conform to TwoPhase: the code takes a step that the
+|   model does not allow  0.0 s
+|   next      repeat it:
+|             check compare two-phase-commit --model patient.spec --config default --set Managers=2
 exit 12
 $ cat again.test.ts
 | /**
 |  * Saved by Lockstep. This test fails until the code is fixed:
 |  *
 |  * ✗ the code takes a step that the model does not allow    4 steps, shortest
+|  *   can't  commit: prepared = ResourceManager is false, where prepared = {r1}   (line 14)
+|  *   can't  abort: prepared = {} is false, where prepared = {r1}   (line 19)
+|  *   differ
+|  *     variable              the code                                    the model
+|  *     coordinator.decision  Aborted                                     Open
+|  *     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
 |  *   #  who          what happens            model     what changed, messages
 |  *   1  coordinator  starts                  –
 |  *   2  r1           input prepare           prepare   vote: Working → Prepared
@@ -92,20 +101,16 @@ $ cat again.test.ts
 |  *   3  coordinator  receives Ready from r1  on Ready  prepared: + r1
 |  *   4  coordinator  input patience          –         decision: Open → Aborted
 |  *                                                     coordinator ─Abort→ r1, r2
-|  *   can't  commit: prepared = ResourceManager is false, where prepared = {r1}   (line 14)
-|  *   can't  abort: prepared = {} is false, where prepared = {r1}   (line 19)
-|  *   differ
-|  *     variable              the code                                    the model
-|  *     coordinator.decision  Aborted                                     Open
-|  *     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
 |  *   code   if the model is right: `step` of Coordinator must leave coordinator.decision unchanged on
 |  *          patience
 |  *   model  if the code is right: Coordinator needs an action that does this; decision is written by
 |  *          `decision := Committed` in commit (line 16), `decision := Aborted` in abort (line 20)
-|  *   again  check compare two-phase-commit --model patient.spec --config default --set Managers=2
-|  * ✗ two-phase-commit does not conform to TwoPhase for Managers=2
-|  *   31 product states · 72 steps of the code · 0.0 s
-|  *   not checked: the named searches: this run has settings of its own
+|  *   within    Managers=2 · no faults
+|  *
+|  * ✗ two-phase-commit does not conform to TwoPhase: the code takes a step that the model does not allow
+|  *   0.0 s
+|  *   next      repeat it:
+|  *             check compare two-phase-commit --model patient.spec --config default --set Managers=2
 |  */
 | import { lockstep } from "lockstep";
 | import { test } from "vitest";
@@ -167,21 +172,23 @@ terminal when True
 
 $ check compare two-phase-commit --model forgetful.spec --config default
 | ✗ the code takes a step that the model does not allow    1 step, shortest
+|   differ
+|     variable  the code  the model
+|     r1.vote   Prepared  Working
 |   #  who  what happens                model            what changed, messages
 |   1  r1   input prepare, crashes      prepare · crash  vote: Working → Prepared
 |             after 1 of 3 writes and
 |             messages
-|   differ
-|     variable  the code  the model
-|     r1.vote   Prepared  Working
 |   code   if the model is right: `recover` of ResourceManager must set vote to
 |          Working given the disk's contents
 |   model  if the code is right: vote must survive a crash, or start as Prepared:
 |          `volatile vote` (line 25)
-|   again  check compare two-phase-commit --model forgetful.spec --config default
-| ✗ two-phase-commit does not conform to TwoPhase for Managers=1, crash ≤ 1
-|   4 product states · 2 steps of the code · 0.0 s
-|   not checked: the named searches: this run has settings of its own
+|   within    Managers=1 · at most 1 crash (only ResourceManager)
+|
+| ✗ two-phase-commit does not conform to TwoPhase: the code takes a step that the
+|   model does not allow  0.0 s
+|   next      repeat it:
+|             check compare two-phase-commit --model forgetful.spec --config default
 exit 12
 
 # The model has a variable that the code lacks.
@@ -202,46 +209,43 @@ process ResourceManager as r[1..1] {
 
 $ check compare two-phase-commit --model timed.spec --config default
 | ✗ the code starts in a state that the model does not allow    0 steps, shortest
-|   in the initial state
 |   differ
 |     variable             the code                                      the model
 |     coordinator.decided  nothing where the model expects true or       False
 |                            false
+|   in the initial state
 |   code   if the model is right: the state of Coordinator must have a field
 |          decided of the model's type, or compute it in `shows`
 |   model  if the code is right: change the type of `volatile decided` (line 6),
 |          or remove it if the code has no such variable
-|   again  check compare two-phase-commit --model timed.spec --config default
-| ✗ two-phase-commit does not conform to TwoPhase
-|   0 product states · 0 steps of the code · 0.0 s
-|   not checked: the named searches: this run has settings of its own
+|   within    no faults
+|
+| ✗ two-phase-commit does not conform to TwoPhase: the code starts in a state that
+|   the model does not allow  0.0 s
+|   next      repeat it:
+|             check compare two-phase-commit --model timed.spec --config default
 exit 12
 
 # Other runs that end without a verdict.
 
 $ check compare two-phase-commit --config partitioned
-| ✓ two-phase-commit conforms to TwoPhase (partitioned) for Managers=3, partition
-|   ≤ 1
-|   2,754 product states · 11,148 steps of the code · 0.0 s
-|   the design satisfies Atomicity, Consent, Durability, OverTheLinks,
-|     NothingFromNowhere, SendingIsFinal, CutIsSilent, the invariant part of
-|     TCommit
-|   not checked: Termination, TCommit: temporal, so check the model itself
-|   not checked: the named searches: this run has settings of its own
+| ✓ two-phase-commit conforms to TwoPhase (partitioned) in every state within
+|   these limits  0.0 s
+|   checked   the state and the messages after each of 11,148 steps of the code
+|             satisfies its contract · reaches its goal
+|             8 properties of the model: Atomicity, Consent, Durability and 5 more
+|   within    Managers=3 · at most 1 two-sided partition
+|   left out  Termination, TCommit: temporal, so check the model itself
+|             the named searches: this run has settings of its own
 exit 0
 $ check compare two-phase-commit --search small --max-states 100 --quiet
-| ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive for
-|   Managers=3, crash ≤ 2: the `--max-states` limit on product states was reached;
-|   no violation found so far
-|   105 product states · 111 steps of the code · 0.0 s
-|   never taken by the code: commit, on Ready, on Commit, on Abort
-|   not reached in the explored states: EveryoneCommits, EveryoneAborts
-|   undecided: conforms to TwoPhase (recovers): the `--max-states` limit on
-|     product states was reached
-|   undecided: satisfies its contract: the `--max-states` limit on product
-|     states was reached
-|   undecided: reaches its goal: the `--max-states` limit on product states was
-|     reached
+| ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive: the
+|   `--max-states` limit on product states was reached; no violation found so far
+|   0.0 s
+|   checked   the state and the messages after each of 111 steps of the code
+|   within    Managers=3 · at most 2 crashes
+|   left out  never taken: commit, on Ready, on Commit, on Abort
+|             never reached: EveryoneCommits, EveryoneAborts
 exit 3
 $ check compare two-phase
 ! error[usage] cannot find the protocol `two-phase`

@@ -3,11 +3,13 @@
  * same way.
  */
 // @module-tag slow
+
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, expect, it } from "vitest";
+import { repeatCommand } from "../../verdict-text.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lockstep-again-"));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -80,9 +82,9 @@ it.each([
   const first = run(process.execPath, [resolve("dist/cli.js"), ...args]);
   const failure = new RegExp(`^✗ (invariant )?${title}`, "m");
   expect(first.stdout + first.stderr).toMatch(failure);
-  const command = [...first.stdout.matchAll(/^ {2}again {2}(.*)$/gm)].at(-1)![1]!;
+  const command = repeatCommand(first.stdout);
   const second = run("sh", ["-c", command]);
   expect(second.stdout + second.stderr).toMatch(failure);
   expect(second.status).toBe(12);
-  expect(second.stdout).toContain(`  again  ${command}\n`);
+  expect(repeatCommand(second.stdout)).toBe(command);
 });

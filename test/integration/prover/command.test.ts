@@ -1,4 +1,5 @@
 /** Runs `prove` as a command, a library function and an MCP tool. */
+
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, readFileSync } from "node:fs";
@@ -10,6 +11,7 @@ import { program, project } from "../../e2e/editors/project.ts";
 import { resultOf } from "../../outcome.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { connect } from "../../unit/apps/mcp/client.ts";
+import { repeatCommand } from "../../verdict-text.ts";
 
 const tickets = `model Tickets
 param Clients = 2
@@ -37,7 +39,7 @@ const ending = (exit: number, text: string) => ({ exit, text: expect.stringConta
 describe("before the induction", () => {
   it("prints a command with which `check` finds the same violation, without the default check's settings", async () => {
     const { exit, text } = await run({ "a.spec": broken }, "prove", "a.spec");
-    const again = /again {2}check (.*)/.exec(text)![1]!;
+    const again = repeatCommand(text).replace(/^check /, "");
     expect([exit, again]).toEqual([
       12,
       "a.spec --set Clients=2 --set Reuses=True --fault crash.total=1 --only Distinct",

@@ -1,8 +1,10 @@
 /** Tests the check that `prove` includes, and the bounds that limit what a proof says. */
+
 import { describe, expect, it } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { spanText } from "../../../src/base/source/index.ts";
 import { createFakeHost, type FakeSettings } from "../../unit/apps/cli/fake-host.ts";
+import { repeatCommand } from "../../verdict-text.ts";
 import { proofJob } from "./support.ts";
 
 async function run(files: Map<string, string>, args: readonly string[], settings?: FakeSettings) {
@@ -48,7 +50,7 @@ describe("the included check", () => {
       ["a.spec", counter("check small { Max = 1 } expect holds\ncheck default { } expect holds", "")],
     ]);
     const { exit, text } = await run(files, ["prove", "a.spec", "--z3=z3", "-c", "small", "--set", "Max=3", "--save"]);
-    const again = /again {2}check (.*)/.exec(text)![1]!;
+    const again = repeatCommand(text).replace(/^check /, "");
     expect([exit, again, files.size]).toEqual([11, "a.spec --config small --set Max=3", 1]);
     expect((await run(files, again.split(" "))).text.split("again")[0]).toBe(text.split("again")[0]);
   });
@@ -57,7 +59,7 @@ describe("the included check", () => {
     const checks = "check bug { Max = 1 } expect deadlocks\ncheck fixed { } expect holds";
     for (const proof of ["", "proof default { }"])
       expect(await prove(counter(`${checks}\n${proof}`, ""))).toEqual(
-        ending(11, /again {2}check a.spec --config fixed/),
+        ending(11, /repeat it: check a.spec --config fixed/),
       );
   });
 

@@ -3,12 +3,10 @@
 import { describe, expect, it } from "vitest";
 import { cached } from "../../../src/base/support/index.ts";
 import { findLemmas } from "../../../src/lemmas/index.ts";
-import { createPaint } from "../../../src/output/report/index.ts";
-import { proofText } from "../../../src/output/report/prover/index.ts";
 import type { LemmaSearch } from "../../../src/prover/index.ts";
 import { induce } from "../../../src/prover/induction/index.ts";
 import { supervised } from "../../supervised.ts";
-import { closeSolverAfterAll, drawn, proveModel, solve, tickets } from "./support.ts";
+import { closeSolverAfterAll, drawn, proofText, proveModel, solve, tickets } from "./support.ts";
 
 closeSolverAfterAll();
 
@@ -183,11 +181,9 @@ invariant Counted: count ≥ 0`;
     });
     expect(proof.obstacles).toEqual([{ kind: "capacity", claim: "noModelError", step: "write" }]);
     const text = proofText(proof.result, proof, [], {
-      width: 80,
-      paint: createPaint(false),
       proveCommand: ({ only, action }) => `${only} ${action}`,
     });
-    expect(flat(text)).toMatch(/exceeded \(in write\).* again noModelError write$/);
+    expect(flat(text)).toMatch(/exceeded \(in write\).* repeat noModelError for write: noModelError write$/);
   });
 
   it("is searched after the claims and the other errors, which a stop then keeps", async () => {

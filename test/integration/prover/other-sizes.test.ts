@@ -1,9 +1,9 @@
 /** Short searches at other sizes withdraw a false proof. The induction is faked, and proves every claim. */
+
 import { expect, it } from "vitest";
-import { createPaint } from "../../../src/output/report/index.ts";
-import { checksOfProof, proofText, summaryOf } from "../../../src/output/report/prover/index.ts";
+import { checksOfProof, summaryOf } from "../../../src/output/report/prover/index.ts";
 import { type Induction, type InductionRequest, provableClaimsOf } from "../../../src/prover/induction/index.ts";
-import { proveModel } from "./support.ts";
+import { proofText, proveModel } from "./support.ts";
 
 /** Leaves only a claim named `Open` unproved. */
 const induce = async ({ model, claims }: InductionRequest): Promise<Induction> => ({
@@ -65,11 +65,11 @@ it.each([
 it("names the sizes, and gives no pass if a limit ends their searches", async () => {
   const { otherSizes, text, result } = await prove(`${counter}invariant Claim: x ≤ N`);
   expect(otherSizes).toEqual([0, 3, 4].map((N) => ({ values: { N }, states: N + 1, isComplete: true })));
-  expect(text).not.toContain("tested");
+  expect(text).not.toContain("short searches");
   const summary = summaryOf(result);
-  const options = { width: 80, paint: createPaint(false), isVerbose: true };
+  const options = { isVerbose: true };
   expect(proofText(result, summary, checksOfProof(result, summary), options)).toContain(
-    "tested by short searches for N=0; N=3; N=4",
+    "short searches for N=0; N=3; N=4",
   );
   const stopped = { ...result, limit: "time" } as const;
   expect(checksOfProof(stopped, summaryOf(stopped)).map(({ verdict }) => verdict)).toContain("undecided");

@@ -9,7 +9,7 @@ import { compacted, type ToolAnswer } from "../../../src/apps/mcp/answer.ts";
 import { answerCall } from "../../../src/apps/mcp/run-call.ts";
 import { commandTools } from "../../../src/apps/mcp/tools.ts";
 import { prove } from "../../../src/index.ts";
-import { savingLines } from "../../../src/output/report/prover/index.ts";
+import { savingSteps } from "../../../src/output/report/prover/index.ts";
 import type { LemmaSearch } from "../../../src/prover/index.ts";
 import { savedFields, saveProof } from "../../../src/runs/save-proof.ts";
 import { project } from "../../e2e/editors/project.ts";
@@ -231,7 +231,7 @@ describe("a partial proof", () => {
     const proof = await proveModel("a.spec", { texts: Object.fromEntries(files), findLemmas, watch });
     expect(proof.text).toContain("LowX: the search was cut short");
     const saving = saveProof(proof.result, false, createFakeHost(files));
-    const lines = savingLines(proof.result, proof, saving, { option: "", noSearch: "--no-search", nextRound: String });
+    const lines = savingSteps(proof.result, proof, saving, { option: "", noSearch: "--no-search", nextRound: String });
     expect(lines).toContain("to continue the search, leave --no-search out of the next run");
   });
 

@@ -9,8 +9,15 @@ import { parseSettings, settingTexts } from "../../../src/checker/driver/index.t
 import { createLibrary, withTexts } from "../../../src/host/files.ts";
 import { openSolver, type Solver } from "../../../src/host/solver/solver.ts";
 import type { ProveOptions } from "../../../src/index.ts";
-import { conclusionOf, createPaint } from "../../../src/output/report/index.ts";
-import { checksOfProof, proofText, summaryOf } from "../../../src/output/report/prover/index.ts";
+import { conclusionOf, createPaint, verdictText } from "../../../src/output/report/index.ts";
+import {
+  checksOfProof,
+  type ProofSummary,
+  type ProofTextOptions,
+  proofEvidence,
+  summarizeProof,
+  summaryOf,
+} from "../../../src/output/report/prover/index.ts";
 import { type ProofJob, type ProverEnvironment, proveJob, selectProofs } from "../../../src/prover/index.ts";
 import { type InductionEnvironment, induce } from "../../../src/prover/induction/index.ts";
 
@@ -100,7 +107,7 @@ export async function proveModel(model: string, options: Options = {}) {
     result,
     statuses: Object.fromEntries(summary.claims.map(({ name, status }) => [name, status])),
     exit: conclusionOf(checks).exit,
-    text: proofText(result, summary, checks, { width: 80, paint: createPaint(false) }),
+    text: proofText(result, summary, checks),
   };
 }
 
@@ -120,3 +127,10 @@ export async function induceAlone(
 
 /** One of the two models of a text in which `«false|true»` marks where they differ. Only the false side may contain `|`. */
 export const sideOf = (text: string, side: boolean): string => text.replace(/«([^»]*)\|([^»]*)»/g, side ? "$2" : "$1");
+
+/** The verdict of a proof at 80 columns. */
+export function proofText(result, summary: ProofSummary, checks, options: ProofTextOptions = {}): string {
+  const style = { width: 80, paint: createPaint(false) };
+  const evidence = proofEvidence(result, summary, { ...options, ...style });
+  return verdictText(summarizeProof(result, summary, checks, options), evidence, style);
+}

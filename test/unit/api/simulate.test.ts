@@ -25,7 +25,7 @@ describe("simulate", () => {
   it("rejects with the first failing run, and shows how to reproduce it", async () => {
     const failure = (await simulate(careless).catch((error: unknown) => error)) as Error;
     expect(failure.message).toContain("✗ the client history is not linearizable as a lock");
-    const [, seed] = /again +simulate\(…, \{ seed: (\d+), seeds: 1 \}\)/.exec(failure.message) ?? [];
+    const [, seed] = /repeat it: simulate\(…, \{ seed: (\d+), seeds: 1 \}\)/.exec(failure.message) ?? [];
     await expect(simulate(careless, { seed: Number(seed), seeds: 1 })).rejects.toThrow(
       "✗ the client history is not linearizable as a lock",
     );

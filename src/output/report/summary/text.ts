@@ -41,30 +41,33 @@ export const markOf = (tone: VerdictSummary["tone"], paint: Paint): string =>
 export function bodyLines(summary: VerdictSummary, evidence: Evidence, style: TextStyle): readonly string[] {
   const { traces = [], details = [], messages = [] } = evidence;
   const shown = traces.length > 0 ? [traces.join("\n\n")] : [];
-  const title = titleLines(summary.cause ? { ...summary, figures: [] } : summary, summary.headline, style);
+  const title = titleLines(summary, summary.headline, style);
   const rest = [...details, ...scopeLines(summary, style)];
-  if (summary.cause) return [...(shown.length > 0 ? shown : title), ...rest, ...messages];
+  if (summary.cause && shown.length > 0) return [...shown, ...rest, ...figureLines(summary, style), ...messages];
+  if (summary.cause) return [...title, ...rest, ...messages];
   return [...shown.map((text) => `${text}\n`), ...title, ...rest, ...nextLines(summary.next, style), ...messages];
 }
 
 /** The last lines of a failure. Any other verdict has none. */
 export function closingLines(summary: VerdictSummary, style: TextStyle): readonly string[] {
   if (!summary.cause) return [];
-  const title = titleLines(summary, `${summary.headline}: ${summary.cause}`, style);
+  const title = titleLines({ ...summary, figures: [] }, `${summary.headline}: ${summary.cause}`, style);
   return ["", ...title, ...nextLines(summary.next, style)];
 }
 
 export const verdictText = (summary: VerdictSummary, evidence: Evidence, style: TextStyle): string =>
   [...bodyLines(summary, evidence, style), ...closingLines(summary, style)].join("\n");
 
-function titleLines({ tone, figures }: VerdictSummary, text: string, { paint, width }: TextStyle): readonly string[] {
+const figureLines = ({ figures }: VerdictSummary, { paint, width }: TextStyle): readonly string[] =>
+  factLines(figures, width - 2).map((line) => `  ${paint.faint(line)}`);
+
+function titleLines(summary: VerdictSummary, text: string, style: TextStyle): readonly string[] {
+  const [{ tone, figures }, { paint, width }] = [summary, style];
   const lines = wrap(text, width - 2).map((line, at) => `${at === 0 ? markOf(tone, paint) : " "} ${line}`);
   if (figures.length === 0) return lines;
   const size = figures.join(" · ");
   const fits = displayWidth(`  ${wrap(text, width - 2).at(-1)}  ${size}`) <= width;
-  return fits
-    ? lines.with(-1, `${lines.at(-1)}  ${paint.faint(size)}`)
-    : [...lines, ...factLines(figures, width - 2).map((line) => `  ${paint.faint(line)}`)];
+  return fits ? lines.with(-1, `${lines.at(-1)}  ${paint.faint(size)}`) : [...lines, ...figureLines(summary, style)];
 }
 
 const scopeLines = (summary: VerdictSummary, style: TextStyle): readonly string[] =>

@@ -209,7 +209,7 @@ function unexploredFacts(
     except.length > 0 && `${nameList(except, factLength, verbosity)} in the random walks`,
     isSearched && notableRiskText(verdict.statistics),
     cannotFailFact(cannotFail, verbosity),
-    statesNothing && verdictKind(verdict) === "holds" && "properties: the model declares none",
+    statesNothing && verdictKind(verdict) === "holds" && "the model declares no properties",
     ...omissionFacts(
       checks.filter((one) => !("reason" in one && one.reason === cannotFailReason)),
       verbosity,

@@ -76,6 +76,7 @@ export function summarizeScenario(
     checked: [isClean && "its steps violate no checked property", scenarioViolationFact(result)],
     within: [givenSettingTexts(job).join(", ")],
     leftOut: [!failure && "other runs: a scenario tries only its own steps", ...omissionFacts(checks, wording)],
+    cause: failure?.message.replace(`run ${run.name}: `, ""),
     next: wording.next,
     again: wording.again,
   });

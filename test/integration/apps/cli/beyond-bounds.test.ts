@@ -1,10 +1,12 @@
 /** Tests the guided walks that follow a pass, with the sizes under `cut by` raised by one. */
+
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkResult as check } from "../../../check-result.ts";
 import { stoppingAt } from "../../../supervised.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { repeatCommand } from "../../../verdict-text.ts";
 import { observe } from "./jobs/fake-queue.ts";
 import { runLine } from "./option-effects.ts";
 
@@ -49,7 +51,7 @@ async function outcome(text: string, flags = "") {
   return { exit, passed, except, failed, warnings: warnings?.length ? warnings : undefined };
 }
 
-const againOf = (output: string): string => /again +check (.*)/.exec(output)![1]!;
+const againOf = (output: string): string => repeatCommand(output).replace(/^check /, "");
 
 describe("a violation beyond a bound", () => {
   it.each([

@@ -85,12 +85,12 @@ it("overrides fault budgets, and repeats them in the command that reproduces a f
   const { exit, text } = await run([both, "--only", "one", "--fault", "fail=1"]);
   expect(exit).toBe(12);
   expect(text).toContain("✗ a throws an error");
-  expect(text).toContain("again  check explore both.mjs --only one --fault fail=1\n");
+  expect(text).toContain("repeat it: check explore both.mjs --only one --fault fail=1\n");
 });
 
 it("saves a failure and replays it", async () => {
   const saved = await run([racy, "--trace-out", inFolder("saved.json")]);
-  expect(saved.text).toContain("again  check explore racy.mjs --replay saved.json\n");
+  expect(saved.text).toContain("repeat it: check explore racy.mjs --replay saved.json\n");
   const replayed = await run([racy, "--replay", inFolder("saved.json")]);
   const steps = ({ text }) => text.match(/^ {2}\d+ .*/gm).slice(0, -1);
   expect([replayed.exit, steps(replayed)]).toEqual([12, steps(saved)]);
@@ -100,7 +100,7 @@ it("saves a failure and replays it", async () => {
 
 it("names the seed of a failing random run, which reproduces it", async () => {
   const found = await run([racy, "--seeds", "50"]);
-  const [, seed] = /again {2}check explore racy\.mjs --seed (\d+)/.exec(found.text);
+  const [, seed] = /repeat it: check explore racy\.mjs --seed (\d+)/.exec(found.text);
   const again = await run([racy, "--seed", seed]);
   expect(again.text.split("\n\n")[0]).toBe(found.text.split("\n\n")[0]);
 });
@@ -114,7 +114,7 @@ it("repeats a run with placed faults by the number of seeds", async () => {
 export default { stores: { db: new Map([["starts", 0]]) }, nodes: { app }, faults: { crash: 1 }, always: ({ db }) => db.get("starts") < 2 };
 `,
   );
-  expect((await run([crashing, "--seeds", "5"])).text).toMatch(/again {2}check explore crashing\.mjs --seeds 5$/m);
+  expect((await run([crashing, "--seeds", "5"])).text).toMatch(/repeat it: check explore crashing\.mjs --seeds 5$/m);
 });
 
 it("says that random runs leave schedules unchecked", async () => {
@@ -144,7 +144,7 @@ it("states the bound of --delays, which replaces the search that the file select
   ]);
   for (const name of formats)
     expect(readFileSync(inFolder(`bounded.${name}`), "utf8"), name).toContain("3 schedules with at most 0 delays");
-  expect((await run([racy, "--delays", "0"])).text).toContain("again  check explore racy.mjs --delays 0\n");
+  expect((await run([racy, "--delays", "0"])).text).toContain("repeat it: check explore racy.mjs --delays 0\n");
 });
 
 it("replays a released failure of a scenario that awaits a file and a timer at its top level", async () => {
@@ -384,7 +384,7 @@ describe("`operations`", () => {
     const { exit, text } = await run([file, "--junit", junit, "--html", html]);
     expect(exit).toBe(12);
     expect(text.match(/no serial order gives this outcome/g)).toHaveLength(3);
-    expect(text).toContain("again  check explore operations.mjs --case add,add");
+    expect(text).toContain("repeat it: check explore operations.mjs --case add,add");
     expect(text).toContain("✗ add + add: db.n is 1, not 2");
     expect(text).not.toContain("\u001b");
     const xml = readFileSync(junit, "utf8");

@@ -51,9 +51,9 @@ describe.each(["compiled", "interpreter"])("with the engine %s", (engine) => {
   it.each<Case>([
     ["one.spec --config large --config default", 12, "2 configurations checked, 1 did not pass"],
     ["one.spec -c default -c default --strict", 0, "One holds"],
-    ["two.spec --model Fast --model Slow", 12, "again  check two.spec --model Fast\n"],
+    ["two.spec --model Fast --model Slow", 12, "repeat it: check two.spec --model Fast\n"],
     ["one.spec two.spec --model One --model Slow --strict", 0, "2 configurations checked"],
-    ["two.spec --only Low --only Positive", 12, "again  check two.spec --only Low\n"],
+    ["two.spec --only Low --only Positive", 12, "repeat it: check two.spec --only Low\n"],
     ["two.spec --only Positive", 0, "skipping Fast"],
     ["two.spec --only Positive --strict", 0, "skipping Fast"],
     ["deep.spec --all", 1, "1 scenario failed"],

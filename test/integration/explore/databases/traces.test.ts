@@ -1,7 +1,7 @@
 /** A trace with statements shows the race, in the terminal and in the data of the HTML report. */
 import { expect, it } from "vitest";
 import { explore } from "../../../../src/index.ts";
-import { explorationContent, explorationText } from "../../../../src/output/report/explore/index.ts";
+import { failureText, summarizeExploration } from "../../../../src/output/report/explore/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { mermaid } from "../../../../src/output/view/run/index.ts";
 import { standardSample } from "../../../sample.ts";
@@ -16,7 +16,7 @@ it("draws a lock wait, with the lane that holds the lock, and fits in 80 columns
   expect(run.operations.find(({ kind }) => kind === "wait")!.waitsFor).toEqual(["ann"]);
   const diagram = mermaid(run, { tone: "bad", verdict: "fails" });
   expect([diagram.match(/ activate /g)!.length, diagram.match(/ deactivate /g)!.length]).toEqual([5, 5]);
-  const text = explorationText(exploration, createPaint(false), 80, true);
+  const text = failureText(exploration, createPaint(false), 80, true);
   expect(Math.max(...text.split("\n").map(displayWidth))).toBeLessThanOrEqual(80);
   expect(text).toMatch(
     /bank\/2 +UPDATE account SET balance = 90 WHERE id = 1 +typeorm\.js:10\n +↳ waits for bank\/1\n/,
@@ -61,14 +61,14 @@ it("ends a transaction at the crash of its node, and leaves an unfinished one op
 
 it("prints the assumptions that the code has caused, and one line for the standard ones", async () => {
   const outcome = await explore(systemOf(db, [["select random()"]], { delays: 1 }));
-  const { verdict, notes } = explorationContent({ name: "draw", file: "", outcome, showPath: String });
+  const { within, leftOut } = summarizeExploration({ name: "draw", file: "", outcome, showPath: String });
   expect(outcome.assumptions.join()).toMatch(/interrupted only at a lock.*states of db were merged/);
-  expect(verdict).toContain("with at most 1 delay, without faults, under 3 assumptions");
-  expect(notes.slice(1)).toEqual([
+  expect(within).toEqual(["at most 1 delay, no faults"]);
+  expect(leftOut).toEqual([
     "assumption: random values in db follow one fixed sequence; `seeds` tries others",
-    expect.stringMatching(/^not checked: 2 standard assumptions: /),
-    expect.stringMatching(/^not checked: other schedules: /),
+    expect.stringMatching(/^2 standard assumptions: /),
+    expect.stringMatching(/^other schedules: /),
   ]);
-  const verbose = explorationContent({ name: "draw", file: "", outcome, showPath: String, isVerbose: true });
-  expect(verbose.notes.slice(1, -1)).toEqual(outcome.assumptions.map((text) => `assumption: ${text}`));
+  const verbose = summarizeExploration({ name: "draw", file: "", outcome, showPath: String, isVerbose: true });
+  expect(verbose.leftOut.slice(0, -1)).toEqual(outcome.assumptions.map((text) => `assumption: ${text}`));
 });

@@ -82,7 +82,7 @@ describe("the text report", () => {
   it("fits the width of the terminal", () => {
     for (const { object, operations } of histories) {
       for (const width of [60, 80, 120]) {
-        const lines = historyText(reportOf(operations, object), createPaint(false), width).split("\n");
+        const lines = historyText(reportOf(operations, object), { paint: createPaint(false), width }).split("\n");
         for (const line of lines) expect(displayWidth(line), line).toBeLessThanOrEqual(width);
       }
     }

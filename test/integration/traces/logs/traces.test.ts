@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { EventLine, HeaderLine, TraceLine } from "../../../../src/base/log/index.ts";
 import { createPaint } from "../../../../src/output/report/index.ts";
-import { conformanceText } from "../../../../src/output/report/traces/index.ts";
+import { logSummary, logText } from "../../../../src/output/report/traces/index.ts";
 import { standardSample } from "../../../sample.ts";
 import { byNode, checkLog, isEvent, isHeader, textOf, verdictOf, withDetail } from "../../../unit/traces/logs/logs.ts";
 import { conformanceOf, folder, generatedLogTests, logged, raft, transaction, twoPhase } from "./traces.suite.ts";
@@ -38,7 +38,10 @@ describe("a run of Raft is accepted", { tags: "slow" }, () => {
   it("or is undecided, with advice on what else to log", () => {
     const lines = withDetail(logged("raft-calm.jsonl"), { order: [], namesOnly: true });
     const conformance = conformanceOf(raft, lines, { limits: { places: 100 } });
-    const text = conformanceText({ path: "run.jsonl", conformance, mapping: {} }, createPaint(false), 200);
+    const text = logText(logSummary({ kind: "log", path: "run.jsonl", conformance, mapping: {} }), {
+      paint: createPaint(false),
+      width: 200,
+    });
     expect(conformance.result.verdict).toBe("unknown");
     expect(text.replace(/\s+/g, " ")).toContain(
       "the search would be smaller if the log included the order of events across nodes (vector clocks or timestamps); or the messages that each event receives and sends; or a variable (--advise suggests the best one)",

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { printableLines } from "../../../../src/output/report/index.ts";
-import { collisionRiskTexts } from "../../../../src/output/report/text/statistics.ts";
+import { collisionRiskText, notableRiskText } from "../../../../src/output/report/text/statistics.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
 
 async function run(file: string, text: string, args: readonly string[]): Promise<string> {
@@ -75,11 +75,12 @@ describe("a counterexample", () => {
 
 describe("a pass", () => {
   it.each([
-    [1e-12, false, []],
-    [1e-12, true, ["hash collision risk < 1e-9"]],
-    [2.85e-9, false, ["hash collision risk ≤ 2.9e-9"]],
-  ])("with a collision risk of %d, verbose: %s", (collision, isVerbose, texts) => {
-    expect(collisionRiskTexts({ collision }, isVerbose)).toEqual(texts);
+    [1e-12, "hash collision risk < 1e-9", false],
+    [2.85e-9, "hash collision risk ≤ 2.9e-9", false],
+    [2.85e-6, "hash collision risk ≤ 2.9e-6", true],
+  ])("with a collision risk of %d", (collision, text, isLeftOut) => {
+    expect(collisionRiskText({ collision })).toBe(text);
+    expect(notableRiskText({ collision })?.includes(text) ?? false).toBe(isLeftOut);
   });
 
   it("says why properties were left out", async () => {

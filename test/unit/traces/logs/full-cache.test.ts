@@ -1,6 +1,5 @@
 /** Tests that the cache for invariants follows the available memory, and that the verdict says when it is full. */
 import { expect, it } from "vitest";
-import { createPaint } from "../../../../src/output/report/index.ts";
 import { logSummary } from "../../../../src/output/report/traces/index.ts";
 import { logOf } from "./command-run.ts";
 import { checkLog } from "./logs.ts";
@@ -19,7 +18,9 @@ it.each([
 ])("with %i bytes, the cache is full: %s", (memory, isFull) => {
   const outcome = checkLog(model, log, { limits: { memory } });
   if (outcome.kind !== "held") throw new Error("the log was refused");
-  const { text, json } = logSummary({ ...outcome, kind: "log", path: "run.jsonl", mapping: {} });
-  expect(/cache for invariants was full after .*--work/s.test(text(createPaint(false), 100))).toBe(isFull);
-  expect([json().verdict, "cacheFullAfter" in json()]).toEqual(["accepted", isFull]);
+  const record = logSummary({ ...outcome, kind: "log", path: "run.jsonl", mapping: {} }).record();
+  expect(/cache for invariants was full after .*--work/s.test(record.summary.next.map(({ text }) => text).join())).toBe(
+    isFull,
+  );
+  expect([record.verdict, "cacheFullAfter" in record]).toEqual(["accepted", isFull]);
 });

@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { createPaint } from "../../../../src/output/report/index.ts";
-import { conformanceText } from "../../../../src/output/report/traces/index.ts";
+import { logSummary, logText } from "../../../../src/output/report/traces/index.ts";
 import { type CheckOptions, checkLog, verdictOf } from "./logs.ts";
 
 const header = (model: string, nodes: readonly string[], more: object = {}) =>
@@ -37,7 +37,7 @@ function reportOf(model: string, text: string, asked: CheckOptions = {}): string
   const outcome = checkLog(model, text, asked);
   if (outcome.kind === "refused") return outcome.diagnostics.map(({ message }) => message).join("\n");
   const report = { path: "run.jsonl", conformance: outcome.conformance, mapping: asked.mapping ?? {} };
-  return conformanceText(report, createPaint(false), 200);
+  return logText(logSummary({ kind: "log", ...report }), { paint: createPaint(false), width: 200 });
 }
 
 const lease = `model Lease

@@ -194,6 +194,9 @@ function protocolFacts({ results, totals, kind }: SearchesResult, verbosity: Ver
         ...growthAdvice(one),
         one.stop?.limit === "memory" && memoryAdvice(one.stop, syntax),
       ]),
+      kind === "inconclusive" &&
+        outcomes.some(({ isComplete, stop }) => !isComplete && stop?.limit !== "interrupted") &&
+        "raise the limit that was reached, or check smaller sizes",
       verbosity.verbose && matchingAdvice(matching),
     ],
   };

@@ -82,7 +82,10 @@ export function summarizeHistory(
       : partition.anomaly
         ? anomalyTitle(partition.anomaly, partition)
         : anomalyContent(partition, partition.violation!).fails,
-    next: [hintOf(report)],
+    next: [
+      hintOf(report),
+      result.verdict === "unknown" && !report.isInterrupted && "raise that limit, or check a shorter history",
+    ],
     again: verdict === "violated" ? again : undefined,
   });
 }

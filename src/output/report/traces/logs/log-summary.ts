@@ -40,10 +40,10 @@ export interface LogSummary {
 
 export type LogRecord = JsonResult & WithSummary & { readonly events: number };
 
-/** The lists that a result has even if its kind of log does not fill them. */
-const emptyLists = {
-  ...{ failures: [], undecided: [], unchecked: [], unfinished: [], assumedFaults: [] },
-  ...{ reorderedKeys: [], assumedCopies: [], sharedVersions: [], neverTaken: [] },
+/** The lists of keys, which a result has even if its log has no keys. */
+const noKeys = {
+  ...{ failures: [], undecided: [], unchecked: [], unfinished: [] },
+  ...{ reorderedKeys: [], assumedCopies: [], sharedVersions: [] },
 };
 
 export const logText = ({ evidence, record }: LogSummary, style: TextStyle): string =>
@@ -60,7 +60,7 @@ export function logSummary(report: LogReport): LogSummary {
         errors: report.conformance.damage,
         errorCode: errorCodeOf(report.conformance.isContradictory),
         evidence: (style) => logEvidence(report, style),
-        record: (wording) => ({ ...emptyLists, ...conformanceJson(report), summary: summarizeLog(report, wording) }),
+        record: (wording) => ({ ...conformanceJson(report), ...noKeys, summary: summarizeLog(report, wording) }),
       };
     case "keys":
       return {
@@ -101,7 +101,7 @@ function stoppedSummary({
     errorCode: errorCodeOf(isContradictory),
     evidence: () => ({}),
     record: () => ({
-      ...{ ...result, ...emptyLists, stopped: stop, events: events ?? 0, explained: 0 },
+      ...{ ...result, ...noKeys, assumedFaults: [], neverTaken: [], stopped: stop, events: events ?? 0, explained: 0 },
       summary: verdictSummary(checks, { headline }),
     }),
   };

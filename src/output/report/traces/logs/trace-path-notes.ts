@@ -28,7 +28,10 @@ export function pathFacts(
   const sample = "use --work N to check only a sample of the states";
   return {
     checked: [
-      path.states > 0 && path.isComplete && propertiesFact(whole, verbosity, ` in ${plural(path.states, "state")}`),
+      !isRejected &&
+        conformance.survey.events > 0 &&
+        path.isComplete &&
+        propertiesFact(whole, verbosity, ` in ${plural(path.states, "state")}`),
       isAccepted &&
         path.failsWithEveryGuess &&
         `the path uses a guess for ${plural(path.gaps, "gap")} of the log, and no other guess avoids a violation`,
