@@ -1,5 +1,5 @@
 /**
- * The command with which the user started Lockstep, for `again` lines and hints. `npx check` is used in a clone only: elsewhere npx
+ * The command with which the user started Lockstep, for the commands in verdicts and hints. `npx check` is used in a clone only: elsewhere npx
  * would offer to download the registry's `check`, which is an unrelated package.
  */
 

@@ -425,10 +425,13 @@ describe("files in src", () => {
     expect(namesOf(({ name, text }) => !text.startsWith(isProtocol(name) ? "/" : "/**"))).toEqual([]);
   });
 
-  it("word a `not checked` line in a report only from the list of checks", () => {
-    const wording = namesOf(({ name, text }) => name.startsWith("output/") && text.includes("notCheckedText"));
-    // The searches that a limit or a violation keeps from starting are undecided items.
-    expect(wording).toEqual(["output/report/checks/conclusion.ts", "output/report/conformance/compare/searches.ts"]);
+  it("lay out a verdict in one place", () => {
+    const labelling = namesOf(({ text }) => /\bverdictLabels\b/.test(text));
+    expect(labelling).toEqual([
+      "output/report/index.ts",
+      "output/report/summary/text.ts",
+      "output/view/run/summary.ts",
+    ]);
   });
 
   it("use named exports", () => {

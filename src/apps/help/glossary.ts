@@ -49,7 +49,7 @@ export const glossary: Readonly<Record<string, string>> = {
   "temporal property": 'A condition on whole behaviours, such as "every request is eventually answered".',
   vacuous: "True for a trivial reason, like an implication whose premise is never true.",
   verdict:
-    'The result of a check: it "holds", is "violated", or is "undecided". A model with a violation "fails". A command with an undecided check and no violation is "inconclusive", and exits with 3. What the user or the command leaves out is an "omission", and is printed as "not checked".',
+    'The result of a check: it "holds", is "violated", or is "undecided". A model with a violation "fails". A command with an undecided check and no violation is "inconclusive", and exits with 3. What the user or the command leaves out is an "omission", and is printed under "left out".',
   // Conformance
   "assumed fault": "A fault that a log needs in order to conform, although no line shows it.",
   Byzantine: "Able to deviate from the protocol, for example by forging messages.",

@@ -1,4 +1,4 @@
-/** Writes options as the user gives them, for advice, errors, `again` lines and the command lines of MCP tools. */
+/** Writes options as the user gives them, for advice, errors, commands that repeat a result, and the command lines of MCP tools. */
 
 import { isDate, isUrl, tagOf } from "../support/index.ts";
 import type { OptionSpec } from "./option.ts";
@@ -50,7 +50,7 @@ export const flagsFor = (command: CommandName, values: Readonly<Record<string, u
     return items.map((item) => (item === true ? [flag] : [flag, String(item)]));
   });
 
-/** Selects the values that an `again` line repeats. */
+/** Selects the values that are needed to repeat a result. */
 export const againValues = <Command extends CommandName>(
   command: Command,
   values: OptionValues<Command>,

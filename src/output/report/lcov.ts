@@ -1,7 +1,7 @@
 /** Formats coverage as an lcov tracefile (see geninfo(1)), with one record per file. */
 import { positionAt } from "../../base/source/index.ts";
 import type { Coverage, CoveredPoint } from "../../checker/counterexample/index.ts";
-import { lineCoverage } from "./coverage.ts";
+import { lineCoverage } from "./model/coverage.ts";
 import { printable } from "./text/escape.ts";
 
 /** How often a branch was taken, or `-` if its decision was never reached. */

@@ -7,7 +7,7 @@ import type { Action } from "../../language/ir/index.ts";
 
 type Show = (value: Value) => string;
 
-/** The kinds of action that reports leave out when they list what was never exercised. */
+/** The kinds of action that reports leave out when they list what was never taken. */
 export const faultActionKinds: ReadonlySet<Action["kind"]> = new Set([
   "crash",
   "restart",

@@ -24,7 +24,7 @@ export async function extendedProtocolTests(name: string): Promise<void> {
 
     it("takes every action of its model in simulation, or its README says why not", async () => {
       const readme = readFileSync(path.join(root, protocolsFolder, name, "README.md"), "utf8");
-      const reasons = readme.split("\n").filter((line) => line.includes("never exercised"));
+      const reasons = readme.split("\n").filter((line) => line.includes("never taken"));
       const unexplained = async (validate: "sample" | "all") => {
         const { neverTaken } = await simulate(protocol, { seeds: 30, validate });
         return neverTaken?.filter((action) => !reasons.some((line) => line.includes(`\`${action}\``)));

@@ -131,7 +131,7 @@ async function runCommand(kind, project, strict, queue) {
   return { passes: exit === 0, warnings, isAccepted: accepted.length > 0, omissions: textsOf(notChecked) };
 }
 
-export async function runLibrary(kind, { spec, protocol, system, log }, strict) {
+export function callLibrary(kind, { spec, protocol, system, log }, strict) {
   const load = async (path) => (await import(pathToFileURL(path).href)).default;
   const calls = {
     check: () => check(spec, { strict }),
@@ -141,9 +141,13 @@ export async function runLibrary(kind, { spec, protocol, system, log }, strict) 
     conform: () => conform(spec, log, { strict }),
     explore: async () => explore({ ...(await load(system)), strict }),
   };
+  return calls[kind]();
+}
+
+export async function runLibrary(kind, project, strict) {
   const emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   try {
-    const { report = "", warnings = [], acceptedWarnings, notChecked } = await calls[kind]();
+    const { report = "", warnings = [], acceptedWarnings, notChecked } = await callLibrary(kind, project, strict);
     return {
       passes: report === "",
       warnings: [...warnings, ...emit.mock.calls],
@@ -159,7 +163,7 @@ export async function runLibrary(kind, { spec, protocol, system, log }, strict) 
   }
 }
 
-async function runTool(kind, { spec, config, protocol, system, log, history }, strict) {
+export async function callTool(kind, { spec, config, protocol, system, log, history }, strict) {
   const tool = commandTools[kind === "compare" ? "lockstep" : kind];
   const operands = {
     check: { path: spec, config },
@@ -172,8 +176,12 @@ async function runTool(kind, { spec, config, protocol, system, log, history }, s
   const answers = [];
   const call = { ...tool.use(tool.input.parse({ ...operands, strict })), suggestSeconds: 0 };
   await answerCall(call, main, hostOf(), async ({ answer }) => void answers.push(answer));
-  const { verdict, warnings, report, notChecked } = answers.at(-1);
-  expect([kind === "simulate" ? "inconclusive" : "holds", "warning"], report.join("\n")).toContain(verdict);
+  return answers.at(-1);
+}
+
+async function runTool(kind, project, strict) {
+  const { verdict, warnings, report, notChecked } = await callTool(kind, project, strict);
+  expect(["holds", "warning"], report.join("\n")).toContain(verdict);
   return {
     passes: verdict !== "warning",
     warnings,
@@ -185,7 +193,7 @@ async function runTool(kind, { spec, config, protocol, system, log, history }, s
 const shownBy = ({ tone, warnings, notes, asked }) => ({
   passes: tone === "good",
   warnings,
-  isAccepted: notes.some(({ text }) => text.startsWith("1 accepted warning")),
+  isAccepted: notes.some(({ text }) => text.includes("1 accepted warning")),
   omissions: [
     ...notes.map(({ text }) => text),
     ...asked.map(({ name, answer }) => `${name}: ${answer.replace("not checked: ", "")}`),

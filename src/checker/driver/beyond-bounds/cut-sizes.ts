@@ -31,7 +31,7 @@ const boundsThatCut = (model: Model, { cut, cutBy }: Statistics): readonly Bound
   return cutBy ? cutBy.flatMap(({ bound }) => bounds.find(({ text }) => text === bound) ?? []) : cut > 0 ? bounds : [];
 };
 
-/** The names of the parameters under `cut by`. */
+/** The names of the parameters whose bounds have cut the search. */
 export const parametersThatCut = (model: Model, statistics: Statistics): readonly string[] => [
   ...new Set([
     ...boundsThatCut(model, statistics).flatMap(({ settings }) => settings.map(({ name }) => name)),

@@ -1,14 +1,15 @@
 /** Words what `--grow` has found at larger sizes, for the verdict of the configuration or of the violation. */
+import type { OptionSyntax } from "../../../base/options/index.ts";
 import { groupBy } from "../../../base/support/index.ts";
 import { type GrowthTrial, type JobResult, violatedTrial } from "../../../checker/driver/index.ts";
 import { undecidedFacts } from "../summary/facts.ts";
 import type { NextStep } from "../summary/summary.ts";
 import { plural } from "../text/numbers.ts";
 import { checkOfTrial, otherTrials, raisedText, reasonOf } from "../verdict/growth-checks.ts";
-import type { NoteOptions } from "../verdict/search-notes.ts";
 import { blocksOf, defaultBlockOf } from "./blocks.ts";
 
-interface GrowthWording extends NoteOptions {
+interface GrowthWording {
+  readonly syntax?: OptionSyntax;
   /** Returns the command, or the call, that repeats a trial alone. */
   readonly ofTrial?: (trial: GrowthTrial) => string;
 }

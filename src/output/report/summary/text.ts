@@ -66,7 +66,8 @@ function titleLines(summary: VerdictSummary, text: string, style: TextStyle): re
   const lines = wrap(text, width - 2).map((line, at) => `${at === 0 ? markOf(tone, paint) : " "} ${line}`);
   if (figures.length === 0) return lines;
   const size = figures.join(" · ");
-  const fits = displayWidth(`  ${wrap(text, width - 2).at(-1)}  ${size}`) <= width;
+  // The layout must not depend on whether the run took 9 or 10 seconds.
+  const fits = displayWidth(`  ${wrap(text, width - 2).at(-1)}  ${size.replace(/\b\d\.\d s/, "0$&")}`) <= width;
   return fits ? lines.with(-1, `${lines.at(-1)}  ${paint.faint(size)}`) : [...lines, ...figureLines(summary, style)];
 }
 

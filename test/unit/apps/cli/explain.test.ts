@@ -68,7 +68,7 @@ it.each([
   ["partial-order reduction", ["partial-order"]],
   ["inconclusive", ["undecided"]],
   ["violated", ["fails"]],
-  ["not checked", ["not requested", "skipped"]],
+  ["left out", ["not checked", "not requested", "skipped"]],
   ["configurations", ["configuration"]],
   ["obligations", ["obligation", "proof obligations"]],
   ["cannot be explored", ["refusal", "refused"]],

@@ -22,7 +22,7 @@ async function walk(text: string) {
 it("names what random walks left undecided, and the trace that was not written", async () => {
   const { exit, output, isWritten } = await walk(model);
   expect([exit, isWritten]).toEqual([3, false]);
-  expect(output).toContain("not checked: Busy: walks cannot decide temporal properties\n");
+  expect(output).toContain("Busy: walks cannot decide temporal properties\n");
   expect(output).toContain("not reached in any walk: Two\n");
   expect(output).toContain("nothing was written to t.json");
 });

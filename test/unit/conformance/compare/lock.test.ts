@@ -23,20 +23,21 @@ const reportOf = (process: Process) => failureOf("lock.spec", { Server: process 
 it("finds a missing write", async () => {
   const forgetful = changed((step) => ({ ...step, store: undefined }));
   expect(await reportOf(forgetful)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
+  differ
+    variable               the code  the model
+    server.holder on disk  None      Some(c1)
   #  who     what happens              model       what changed, messages
   1  c1      takes a step              ask         phase: Idle → Waiting
                                                    c1 ─Request→ server
   2  server  receives Request from c1  on Request  holder: None → Some(c1)
                                                    server ─Grant→ c1
-  differ
-    variable               the code  the model
-    server.holder on disk  None      Some(c1)
   code   if the model is right: \`step\` of Server must \`store\` holder on Request, before sending
          anything
   model  if the code is right: holder need not survive a crash, so declare it \`volatile\` instead of
          \`durable holder\` (line 13), if the invariants still hold then
-✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
-  6 product states · 0 steps of the code`);
+  within    Clients=2 · at most 1 crash (only Server), at most 4 messages in flight
+
+✗ Server does not conform to Lock: the code takes a step that the model does not allow`);
 });
 
 it.each(["c2", null])("does not take a write of the wrong value %s for a missing one", async (holder) => {
@@ -50,26 +51,30 @@ it("finds a reply that is sent before the write", async () => {
     step && "send" in step ? [{ send: step.send }, { ...step, send: undefined }] : step,
   );
   expect(await reportOf(hasty)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
+  differ
+    variable       the code  the model
+    server.holder  None      Some(c1)
   #  who     what happens                model               what changed, messages
   1  c1      takes a step                ask                 phase: Idle → Waiting
                                                              c1 ─Request→ server
   2  server  receives Request from c1,   on Request · crash  server ─Grant→ c1
                crashes after 1 of 2
                writes and messages
-  differ
-    variable       the code  the model
-    server.holder  None      Some(c1)
   code   if the model is right: \`step\` of Server must \`store\` holder on Request, before sending
          anything
   model  if the code is right: holder need not survive a crash, so declare it \`volatile\` instead of
          \`durable holder\` (line 13), if the invariants still hold then
-✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
-  7 product states · 1 step of the code`);
+  within    Clients=2 · at most 1 crash (only Server), at most 4 messages in flight
+
+✗ Server does not conform to Lock: the code takes a step that the model does not allow`);
 });
 
 it("finds an ignored message", async () => {
   const deaf = changed((step, type) => (type === "Release" ? undefined : step));
   expect(await reportOf(deaf)).toBe(`✗ the code takes a step that the model does not allow    5 steps, shortest
+  differ
+    variable       the code  the model
+    server.holder  Some(c1)  None
   #  who     what happens                model       what changed, messages
   1  c1      takes a step                ask         phase: Idle → Waiting
                                                      c1 ─Request→ server
@@ -80,9 +85,6 @@ it("finds an ignored message", async () => {
                                                      c1 ─Release→ server
   5  server  receives Release from c1    on Release
   could  the model could instead take \`on Release\`: holder: Some(c1) → None
-  differ
-    variable       the code  the model
-    server.holder  Some(c1)  None
   code   if the model is right: \`step\` of Server must set server.holder to None on Release
   model  if the code is right: \`holder := None\` in the handler of Release (line 23) must set it to
          Some(c1)

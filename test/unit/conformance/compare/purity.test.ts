@@ -8,7 +8,6 @@ import { Set as ImmutableSet } from "immutable";
 import { expect, it } from "vitest";
 import { lockstep, type Process, type Protocol, persistentMap } from "../../../../src/index.ts";
 import { resultOf } from "../../../outcome.ts";
-import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
 const refuse = (from: string) => ({ send: { type: "Refuse", to: from } });
@@ -48,9 +47,9 @@ it.each(Object.entries(impure))("finds code that %s", async (_what, [step, shows
     ...server,
     step: (state, input, me) => step(state, input, me) ?? server.step(state, input, me),
   };
-  const report = await failureOf("lock.spec", { Server: either });
-  expect(report).toContain(shows);
-  expect(report).toMatch(/\n {2}[01] product states? · 0 steps/);
+  const { message, result } = await lockstep("lock.spec", { Server: either }).catch((error) => error);
+  expect(message).toContain(shows);
+  expect([result.pairs <= 1, result.steps]).toEqual([true, 0]);
 });
 
 /**

@@ -85,7 +85,7 @@ describe("a pass", () => {
 
   it("says why properties were left out", async () => {
     const model = pings("set", "invariant I: a.n < 2\ninvariant J: a.n < 3\ncheck default { } checks I expect holds");
-    const subject = "not checked: deadlock, J";
+    const subject = "deadlock, J";
     expect(await check(model)).toContain(`${subject}: not in the configuration's`);
     expect(await check(model, "--only", "I")).toContain(`${subject}: excluded by`);
   });

@@ -40,21 +40,23 @@ describe.each([
 
   it("has the same terms in every form of a pass", async () => {
     const model = modelWith(6);
-    const texts = [
-      await printed(model, ...flags),
-      await printed(model, ...flags, "--all"),
-      await printed(model, ...flags, "--verbose"),
-      await printed(modelWith(6, "check sizes for Most in 6..7 { } expect holds"), ...flags, "-c", "sizes"),
-      await summary(model),
-    ];
-    for (const text of texts) for (const term of [/ holds /, states, /cut by|steps cut/]) expect(text).toMatch(term);
-    expect(texts.filter((text) => risk.test(text))).toEqual([texts[2]]);
-    for (const text of [texts[0], texts.at(-1)]) expect(text).toMatch(cut);
+    const family = modelWith(6, "check sizes for Most in 6..7 { } expect holds");
+    const runs = [[model], [model, "--all"], [family, "-c", "sizes"]];
+    for (const [text, ...args] of runs) {
+      const [plain, verbose] = [
+        await printed(text, ...flags, ...args),
+        await printed(text, ...flags, ...args, "--verbose"),
+      ];
+      for (const term of [/ holds /, states, cut, risk]) expect(verbose).toMatch(term);
+      for (const term of [states, cut, risk]) expect(plain).not.toMatch(term);
+      expect(plain).toContain("steps beyond `");
+    }
+    for (const term of [/ holds /, states, cut]) expect(await summary(model)).toMatch(term);
   });
 
   it("has them in a failure and in an inconclusive verdict", async () => {
     const model = modelWith(5);
-    for (const text of [await printed(model, ...flags), await summary(model)])
+    for (const text of [await printed(model, ...flags, "--verbose"), await summary(model)])
       for (const term of [/Workers fails/, states, cut]) expect(text).toMatch(term);
     const stopped = await printed(modelWith(6), ...flags, "--max-states", "4", "--verbose");
     for (const term of [/is inconclusive/, states, risk]) expect(stopped).toMatch(term);

@@ -161,7 +161,7 @@ test.each([
   [counter, "bad", "deadlock", "values hint"],
   [`${ends}reachable Far: ∃ q ∈ P: q.n > 2`, "bad", "reachable Far not reached", "wanted"],
   [`${ends}step invariant Slow: ∀ q ∈ P: q.n ≤ old(q.n) + 1`, "bad", "step invariant Slow violated", "why"],
-  [`${ends}property Ends: ∀ q ∈ P: eventually q.n ≠ 0`, "bad", "property Ends violated", "loop why hint"],
+  [`${ends}property Ends: ∀ q ∈ P: eventually q.n ≠ 0`, "bad", "property Ends violated", "why loop hint"],
   [`${ends}possible Idle: always ∀ q ∈ P: q.n = 0`, "good", "possible Idle is satisfied by this behaviour", "loop"],
   [
     `${ends}possible Far: eventually ∃ q ∈ P: q.n > 2`,
@@ -203,7 +203,7 @@ test("a passing result counts the steps of each action, and an undecided one is 
     actions: [{ name: "P.count", place: { first: 6 }, steps: 24, newStates: 8 }],
   });
   expect(data.asked.map(({ answer }) => answer)).toEqual([
-    "not checked: it cannot be false with these parameters",
+    "not checked: cannot be false at these sizes",
     "in every state",
     "in every state",
   ]);

@@ -75,7 +75,7 @@ describe("skipped lines", () => {
 
   it("are counted, with their reasons, in the text and in JSON", async () => {
     expect((await runHistory(text)).text).toContain(
-      "not checked: 4 of 6 lines: 1 comment (line 1), 2 nemesis (line 2), 1 blank (line 6)",
+      "left out 4 of 6 lines: 1 comment (line 1), 2 nemesis (line 2), 1 blank (line 6)",
     );
     const { input } = JSON.parse((await runHistory(text, ["--json"])).output).results[0];
     expect(input).toMatchObject({ lines: 6, used: 2, skipped: 4, damaged: 0 });
@@ -110,7 +110,7 @@ describe("a damaged file", () => {
   ])("with %s is undecided in every output", async (_, text) => {
     const run = await runHistory(text, ["--svg", "h.svg", "--junit", "h.xml"]);
     expect(run.exit).toBe(151);
-    expect(run.output).toMatch(/^\? linearizability of h as a register is undecided/);
+    expect(run.output).toMatch(/^\? the check of h as a register is inconclusive/);
     expect(run.files.get("h.svg")).toContain("h was not shown to be linearizable");
     const cases = readXml(String(run.files.get("h.xml"))).children.flatMap(({ children }) => children);
     expect(cases.filter(({ name, children }) => name === "testcase" && children.length === 0)).toEqual([]);

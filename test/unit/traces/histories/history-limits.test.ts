@@ -37,7 +37,7 @@ describe.each([
     [1, `${reason} while reading`],
     [2, `${reason} while preparing`],
     [3, `${reason} while preparing`],
-    [4, `as a register is undecided: ${reason}`],
+    [4, `as a register is inconclusive: ${reason}`],
   ])("in work unit %i leaves the history undecided", async (nth, message) => {
     const run = await runHistory(good, limit, { host: cancelling(nth, ended) });
     expect(run).toMatchObject({ exit, text: expect.stringContaining(message) });

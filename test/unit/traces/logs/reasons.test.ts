@@ -154,13 +154,13 @@ describe("handler coverage", () => {
     ]);
 
   it("lists each variant of a handler that was not exercised", () => {
-    expect(reportOf(lease, run(false))).toContain("never exercised: Server.on Release when msg.lease ≠ lease");
-    expect(reportOf(lease, run(true))).toContain("never exercised: Server.on Release when msg.lease = lease");
+    expect(reportOf(lease, run(false))).toContain("never taken: Server.on Release when msg.lease ≠ lease");
+    expect(reportOf(lease, run(true))).toContain("never taken: Server.on Release when msg.lease = lease");
   });
 
   it("lists a handler once if none of its variants was exercised", () => {
     expect(reportOf(lease, log(header("Lease", nodes), [{ node: "c1", action: "ask" }]))).toContain(
-      "never exercised: Server.on Ask, Server.on Release, Client.on Granted, Client.release",
+      "never taken: Server.on Ask, Server.on Release, Client.on Granted, Client.release",
     );
   });
 });

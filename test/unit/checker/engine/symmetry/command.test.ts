@@ -36,7 +36,7 @@ describe("--symmetry", () => {
   it("auto counts orbits and lists the types that are not symmetric", async () => {
     const { code, output } = await run("--symmetry", "auto");
     expect(code).toBe(0);
-    expect(output).toContain("5 representative states");
+    expect(output).toContain("5 states");
     expect((await run("--symmetry", "auto", "--verbose")).output).toContain("5 representative states");
     expect(output).toContain("symmetry not used for Colour: the initial value of line builds a sequence");
     expect(await json("--symmetry", "auto")).toMatchObject({

@@ -45,7 +45,7 @@ it("gives a declaration one line, names its instances, and folds those that are 
     process P as p[1..3] ordered { action stay when index(self) = 2 { x := x } action stop when done { x := 0 } }
     fair weak flip, P.stay
     fair strong P.stop`);
-  expect(text.split("\n").slice(0, 4)).toEqual([
+  expect(text.split("\n").slice(1, 5)).toEqual([
     "initial value: done",
     "steps 1 to 2, repeated forever",
     "weak flip: taken in step 1 · p2: P.stay: would change nothing in the loop",

@@ -77,7 +77,7 @@ it("counts skipped lines by message, and leaves a log without events undecided",
     { mapping: { read: ({ msg }) => void msg } },
   );
   expect(verdict).toBe("unknown");
-  expect(report).toContain("not checked: 3 lines: `read` returned no event\n    2  paid *\n    1  (plain text)");
+  expect(report).toMatch(/3 lines: `read` returned no event\s+2 × paid \* · 1 × \(plain text\)/);
   const unread = await conformWithOfferedGrow(orderModel, { lines }, { mapping: { read } });
   expect(unread.report).toContain("    2  (JSON record)\n");
 });

@@ -13,15 +13,7 @@ import { type Checked, exitCodeOf, fileOf, lineOf } from "../checks/checked.ts";
 import { verdictTone } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { untestedText } from "../checks/warnings.ts";
-import { diskWarnings, fallbackNotes } from "../disk.ts";
 import { growthFacts } from "../growth/facts.ts";
-import {
-  guidedWalksText,
-  smallerViolationOf,
-  smallerViolationText,
-  untakenActions,
-  walksFacts,
-} from "../simulation.ts";
 import {
   factLength,
   holdsEverywhere,
@@ -38,14 +30,16 @@ import {
 import { type NextStep, type VerdictSummary, verdictSummary } from "../summary/summary.ts";
 import { plural } from "../text/numbers.ts";
 import { notableRiskText } from "../text/statistics.ts";
-import { cannotFailReason, checksAfterSearch } from "./checks.ts";
-import { conditionalClaims } from "./conditions.ts";
-import { expectationOf } from "./expectation.ts";
-import { raisedText } from "./growth-checks.ts";
-import { cutBoundNames, heldProperties, limitFacts, mainParameters } from "./pass-scope.ts";
-import { scenarioViolationFact } from "./scenarios.ts";
+import { cannotFailReason, checksAfterSearch } from "../verdict/checks.ts";
+import { conditionalClaims } from "../verdict/conditions.ts";
+import { expectationOf } from "../verdict/expectation.ts";
+import { raisedText } from "../verdict/growth-checks.ts";
+import { cutBoundNames, heldProperties, limitFacts, mainParameters } from "../verdict/pass-scope.ts";
+import { scenarioViolationFact } from "../verdict/scenarios.ts";
+import { limitTexts, resultHeadline } from "../verdict/verdict-line.ts";
+import { diskWarnings, fallbackNotes } from "./disk.ts";
 import { limitAdvice, type NoteOptions, searchFigures } from "./search-notes.ts";
-import { limitTexts, resultHeadline } from "./verdict-line.ts";
+import { guidedWalksText, smallerViolationOf, smallerViolationText, untakenActions, walksFacts } from "./simulation.ts";
 
 /** The commands or calls that a verdict can offer. */
 export interface ResultCommands {

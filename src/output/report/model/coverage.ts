@@ -1,9 +1,9 @@
 /** Formats coverage as text and JSON: the totals, and each gap with its source line highlighted. */
-import { positionAt, type Source } from "../../base/source/index.ts";
-import type { Coverage, CoveredPoint, Gap } from "../../checker/counterexample/index.ts";
-import { excerpt, formatLocation } from "./text/diagnostics.ts";
-import { count, plural } from "./text/numbers.ts";
-import type { Paint } from "./text/paint.ts";
+import { positionAt, type Source } from "../../../base/source/index.ts";
+import type { Coverage, CoveredPoint, Gap } from "../../../checker/counterexample/index.ts";
+import { excerpt, formatLocation } from "../text/diagnostics.ts";
+import { count, plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
 
 const maxShown = 50;
 

@@ -3,9 +3,9 @@
  * taken.
  */
 
-import type { JobResult, Simulation } from "../../checker/driver/index.ts";
-import type { Model } from "../../language/ir/index.ts";
-import { count, plural } from "./text/numbers.ts";
+import type { JobResult, Simulation } from "../../../checker/driver/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import { count, plural } from "../text/numbers.ts";
 
 export const untakenActions = (model: Model, { taken }: Simulation): readonly string[] =>
   model.actions.filter((_action, at) => taken[at] === 0).map(({ name }) => name);

@@ -4,14 +4,14 @@
  * time.
  */
 
-import { positionAt } from "../../base/source/index.ts";
-import type { PartProfile, Profile } from "../../checker/search/index.ts";
-import type { Action, Model, Variable } from "../../language/ir/index.ts";
-import { type StatisticsRow, statisticsTable } from "./text/columns.ts";
-import { count, plural } from "./text/numbers.ts";
-import type { Paint } from "./text/paint.ts";
-import { networkName } from "./verdict/network-name.ts";
-import { limitTexts } from "./verdict/verdict-line.ts";
+import { positionAt } from "../../../base/source/index.ts";
+import type { PartProfile, Profile } from "../../../checker/search/index.ts";
+import type { Action, Model, Variable } from "../../../language/ir/index.ts";
+import { type StatisticsRow, statisticsTable } from "../text/columns.ts";
+import { count, plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { networkName } from "../verdict/network-name.ts";
+import { limitTexts } from "../verdict/verdict-line.ts";
 
 /** Returns a name such as `Server.timeout`, with the line number appended if several actions share it. */
 export function qualifiedName(action: Action, model: Model): string {

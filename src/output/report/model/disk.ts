@@ -1,9 +1,9 @@
 /** Reports how a search used its `--disk` folder, and what to do when memory runs out. */
 
-import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
-import type { DiskUse, JobResult } from "../../checker/driver/index.ts";
-import { byteSize, plural } from "./text/numbers.ts";
-import { statesText } from "./text/statistics.ts";
+import { type OptionSyntax, optionNamer } from "../../../base/options/index.ts";
+import type { DiskUse, JobResult } from "../../../checker/driver/index.ts";
+import { byteSize, plural } from "../text/numbers.ts";
+import { statesText } from "../text/statistics.ts";
 
 /** The field `disk` of a JSON result. */
 export const diskJson = ({

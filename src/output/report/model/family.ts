@@ -3,27 +3,27 @@
  * count and examples per verdict. Only one row per member is kept, because there may be thousands.
  */
 
-import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "../../base/source/index.ts";
-import { countsRepresentatives, verdictKind } from "../../checker/counterexample/index.ts";
-import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
-import type { Checked } from "./checks/checked.ts";
-import { allHold, outcomeCell, type Tone } from "./checks/conclusion.ts";
-import { openWarnings, untestedText, type Warning } from "./checks/warnings.ts";
+import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "../../../base/source/index.ts";
+import { countsRepresentatives, verdictKind } from "../../../checker/counterexample/index.ts";
+import type { Expectation, Family, JobResult } from "../../../checker/driver/index.ts";
+import type { Checked } from "../checks/checked.ts";
+import { allHold, outcomeCell, type Tone } from "../checks/conclusion.ts";
+import { openWarnings, untestedText, type Warning } from "../checks/warnings.ts";
+import { omissionFacts, propertiesFact, stepsBeyondFact } from "../summary/facts.ts";
+import { type VerdictSummary, verdictSummary } from "../summary/summary.ts";
+import { markOf, type TextStyle } from "../summary/text.ts";
+import { count, duration, plural } from "../text/numbers.ts";
+import { collisionRiskText, cutText, notableRiskText, statesText } from "../text/statistics.ts";
+import { displayWidth, pad, wrap } from "../text/width.ts";
+import { conditionalClaims } from "../verdict/conditions.ts";
+import { outcomeText, verdictText } from "../verdict/expectation.ts";
+import { jsonWarning } from "../verdict/json.ts";
+import { boundNames, environmentTexts, heldProperties, mainParameters } from "../verdict/pass-scope.ts";
+import { omissionsOfResult } from "../verdict/search-omissions.ts";
+import { boundTexts, limitTexts } from "../verdict/verdict-line.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
-import { omissionFacts, propertiesFact, stepsBeyondFact } from "./summary/facts.ts";
-import { type VerdictSummary, verdictSummary } from "./summary/summary.ts";
-import { markOf, type TextStyle } from "./summary/text.ts";
-import { count, duration, plural } from "./text/numbers.ts";
-import { collisionRiskText, cutText, notableRiskText, statesText } from "./text/statistics.ts";
-import { displayWidth, pad, wrap } from "./text/width.ts";
-import { conditionalClaims } from "./verdict/conditions.ts";
-import { outcomeText, verdictText } from "./verdict/expectation.ts";
-import { jsonWarning } from "./verdict/json.ts";
-import { boundNames, environmentTexts, heldProperties, mainParameters } from "./verdict/pass-scope.ts";
-import { cannotFailFact, type ResultWording } from "./verdict/result-summary.ts";
-import { partialOrderNotes } from "./verdict/search-notes.ts";
-import { omissionsOfResult } from "./verdict/search-omissions.ts";
-import { boundTexts, limitTexts } from "./verdict/verdict-line.ts";
+import { cannotFailFact, type ResultWording } from "./result-summary.ts";
+import { partialOrderNotes } from "./search-notes.ts";
 
 /**
  * `lines`: the largest family that gets one line per member. `unexpected`: in larger families, how many members are

@@ -2,12 +2,12 @@
 import { type OptionSyntax, optionNamer } from "../../../base/options/index.ts";
 import { countsRepresentatives } from "../../../checker/counterexample/index.ts";
 import { isResumable, type JobResult, linksProcesses, overriddenValues } from "../../../checker/driver/index.ts";
-import { diskText, type EngineOptions, memoryAdvice } from "../disk.ts";
-import { guidedWalksText, walkStatistics } from "../simulation.ts";
 import type { Verbosity } from "../summary/facts.ts";
 import { duration, plural } from "../text/numbers.ts";
 import { collisionRiskText, cutTexts } from "../text/statistics.ts";
-import { limitTexts, statisticsTexts } from "./verdict-line.ts";
+import { limitTexts, statisticsTexts } from "../verdict/verdict-line.ts";
+import { diskText, type EngineOptions, memoryAdvice } from "./disk.ts";
+import { guidedWalksText, walkStatistics } from "./simulation.ts";
 
 /** The options of the run that decide which notes are worth printing. */
 export interface NoteOptions extends EngineOptions, Verbosity {

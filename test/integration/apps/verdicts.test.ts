@@ -1,0 +1,171 @@
+// @module-tag essential
+/** Crosses each command with each kind of outcome: all entry points have one result, and every verdict has one form. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { explanationOf } from "../../../src/apps/help/topics.ts";
+import { verdictLabels, verdictTerms } from "../../../src/output/report/index.ts";
+import { resultOf } from "../../outcome.ts";
+import { slowIf } from "../../tiers.ts";
+import { repeatCommand, unwrapped } from "../../verdict-text.ts";
+import { observe } from "./cli/jobs/fake-queue.ts";
+import { argsOf, callLibrary, callTool, hostOf, kinds, projectOf, useProjects, without } from "./entry-points.ts";
+
+useProjects();
+
+const passingWords = ["holds", "proved", "accepted", "linearizable"];
+
+function wrongProject() {
+  const project = projectOf({ model: "invariant Dark: not lamp.lit" });
+  writeFileSync(project.code, 'export function toggle() { trace("dim"); }');
+  writeFileSync(project.history, "{:process 0 :type :invoke :f :ring}\n{:process 0 :type :ok :f :ring :value 1}\n");
+  writeFileSync(
+    project.spec,
+    readFileSync(project.spec, "utf8").replace(
+      "op ring() { rung := True }",
+      "op ring(): 0..1 { rung := True  return 0 }",
+    ),
+  );
+  return project;
+}
+
+const outcomes = [
+  { name: "a pass", project: () => projectOf({}), passes: true, of: kinds },
+  { name: "a violation", project: wrongProject, passes: false, isFailure: true, of: kinds },
+  {
+    name: "a failed scenario",
+    project: () => projectOf({ model: "run lights { lamp.toggle; expect not lamp.lit }" }),
+    passes: false,
+    isFailure: true,
+    of: ["check", "prove"],
+  },
+  {
+    name: "a missed expectation",
+    project: () => projectOf({ model: "check default { } expect states 7" }),
+    passes: false,
+    isFailure: true,
+    of: ["check", "prove"],
+  },
+  {
+    name: "a warning",
+    project: () => projectOf({ model: "action never when False { lamp.lit := True }" }),
+    passes: false,
+    of: ["check", "prove"],
+  },
+];
+
+const resultsIn = (json) => [json.lockstep ?? json.simulated ?? json.explored ?? json.results].flat();
+
+const run = (args) => observe(args, hostOf());
+
+/** Whether `explain` has an entry that is about verdicts, and not only a keyword or an option of that name. */
+const isExplained = (term) => explanationOf(term, hostOf())?.rule?.name in verdictTerms;
+
+describe.each(outcomes)("$name", ({ project: create, passes, isFailure, of }) => {
+  for (const kind of of) {
+    const tags = slowIf(kind === "prove" || kind === "code");
+
+    it(`of ${kind} has one result in JSON, the library and MCP`, tags, async () => {
+      const project = create();
+      const { exit, output } = await run([...argsOf(kind, project), "--json"]);
+      const json = JSON.parse(output);
+      const [printed] = resultsIn(json);
+      expect([exit === 0, json.verdict === "holds", passingWords.includes(printed.verdict)]).toEqual(
+        Array(3).fill(passes),
+      );
+      if (kind !== "code") {
+        const answer = await callTool(kind, project);
+        expect([answer.verdict === "holds", answer.results[0].verdict]).toEqual([passes, printed.verdict]);
+      }
+      if (!without("code", "history").includes(kind)) return;
+      const returned = await resultOf(callLibrary(kind, project));
+      const stored = JSON.parse(JSON.stringify(returned));
+      expect(stored).toEqual(returned);
+      expect(Object.getOwnPropertyNames(returned)).toEqual(Object.keys(returned));
+      const fieldsOf = (result) => Object.keys(result).filter((field) => !["report", "again"].includes(field));
+      expect(fieldsOf(stored).sort()).toEqual(fieldsOf(printed).sort());
+      expect(stored).toMatchObject({ verdict: printed.verdict, notChecked: { length: printed.notChecked.length } });
+    });
+
+    it(`of ${kind} has the common form, in terms that \`explain\` knows`, tags, async () => {
+      const args = argsOf(kind, create());
+      const { output } = await run(args);
+      const [{ summary }] = resultsIn(JSON.parse((await run([...args, "--json"])).output));
+      expect(output).toMatch(passes ? /^✓ /m : /^[✗?] /);
+      expect(summary.strength !== undefined).toBe(!isFailure && kind !== "code");
+      if (isFailure) {
+        const last = output.slice(output.lastIndexOf("\n✗ ") + 1).trimEnd();
+        expect(unwrapped(last)).toContain(unwrapped(summary.cause));
+        expect(last.endsWith(repeatCommand(last))).toBe(true);
+        const again = await run(repeatCommand(last).split(" ").slice(1));
+        expect(unwrapped(again.output)).toContain(unwrapped(summary.cause));
+      } else if (passes) {
+        const [, ...rows] = output.slice(output.search(/^✓ /m)).trimEnd().split("\n");
+        const labels = rows.map((line) => line.slice(0, 12).trim()).filter(Boolean);
+        expect(Object.values(verdictLabels)).toEqual(expect.arrayContaining(labels));
+      }
+      const verbose = kind === "code" ? output : (await run([...args, "--verbose"])).output;
+      const units = [...verbose.matchAll(/(?<=(?: {2}| · )[\d,]+ )[a-z][a-z ]+?(?= · |$)/gm)].map(([unit]) => unit);
+      expect(units.filter((unit) => !explanationOf(unit, hostOf()))).toEqual([]);
+    });
+  }
+});
+
+it("a result does not pass if its report cannot be written", async () => {
+  for (const kind of without("prove", "code")) {
+    const host = { ...hostOf(), write: () => ({ failure: "the disk is full" }) };
+    const { exit, output } = await observe([...argsOf(kind, projectOf({})), "--json", "--junit", "out.xml"], host);
+    expect([exit, passingWords.includes(resultsIn(JSON.parse(output))[0].verdict)], kind).toEqual([151, false]);
+  }
+});
+
+it("an expected violation passes, and `search` has it", async () => {
+  const { spec } = projectOf({ model: "invariant Dark: not lamp.lit\ncheck default { } expect violates Dark" });
+  const { exit, results } = JSON.parse((await run([spec, "--all", "--json"])).output);
+  expect({ exit, ...results[0] }).toMatchObject({ exit: 0, verdict: "holds", search: "violated", property: "Dark" });
+});
+
+it("a run ends with its first failure, even if later results pass and files are saved", async () => {
+  const [wrong, right] = [wrongProject(), projectOf({})];
+  const { output } = await run([wrong.spec, right.spec, "--trace-out", "bug.itf.json"]);
+  expect(output).toMatch(
+    /\n✗ Light fails: invariant Dark violated\n {2}next +repeat it: check --replay bug.itf.json\n$/,
+  );
+});
+
+it("a lasso lists the blocked actions that cannot affect its property only with `--verbose`", async () => {
+  const { spec } = projectOf({
+    model: `state key: Bool = False
+state door: Bool = False
+state other: Bool = False
+action fetch when key { key := True }
+action open when key and lamp.lit { door := True }
+action aside when other { other := False }
+fair weak fetch, open, aside
+property Opens: eventually door`,
+  });
+  const blocked = async (...flags) => (await run([spec, ...flags])).output.match(/(?<=^ {4}– +)\w+/gm);
+  expect([await blocked(), await blocked("--verbose")]).toEqual([
+    ["fetch", "open"],
+    ["fetch", "open", "aside"],
+  ]);
+});
+
+describe("`explain` knows", () => {
+  it.each([...Object.values(verdictLabels), "holds", "beyond", "untested"])("the label or term `%s`", (term) => {
+    expect(isExplained(term)).toBe(true);
+  });
+
+  const folder = "test/fixtures/golden";
+  const printed = readdirSync(folder)
+    .flatMap((name) => readFileSync(`${folder}/${name}`, "utf8").split("\n"))
+    .flatMap((line) => (line.startsWith("| ") ? line.slice(2) : []))
+    .join("\n");
+
+  it("each word that introduces a list under a label, in the golden transcripts", () => {
+    const rows = printed.match(/^ {2}(?:checked|within|sampled|left out) .*(?:\n {12}\S.*)*/gm);
+    const facts = rows.flatMap((row) => row.split("\n")).flatMap((line) => line.slice(12).split(" · "));
+    const titles = new Set(facts.flatMap((fact) => /^(?:[\d,]+ )?([a-z]+(?: [a-z]+)?)(?=:|$)/.exec(fact)?.[1] ?? []));
+    expect(titles.size).toBeGreaterThan(8);
+    expect([...titles].filter((title) => !explanationOf(title, hostOf()))).toEqual([]);
+  });
+});
