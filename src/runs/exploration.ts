@@ -82,6 +82,9 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   const saved = [trace ?? [], html === undefined ? [] : savePage(exploration, warnings, html, files)].flat();
   const unwritten = saved.flatMap(({ error }) => (error ? checkedDiagnostic(error, exitCodes.usage) : []));
   const judged = { checks: [...checks, ...unwritten], warnings, failing };
-  const record = judgedRecord(explorationRecord({ ...exploration, isVerbose: host.verbose }), judged, "error");
+  const record = {
+    ...judgedRecord(explorationRecord({ ...exploration, isVerbose: host.verbose }), judged, "error"),
+    warnings: outcome.warnings,
+  };
   return { ...exploration, ...judged, record, saved, thrown };
 }

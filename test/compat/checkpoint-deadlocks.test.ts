@@ -23,7 +23,7 @@ it.each(["bound", "redelivery"])(
 // This one was stopped with `--max-states 10`.
 it("continues a search whose model has, in every state, an action that cannot block", async () => {
   const { code, output } = await resume("covered");
-  expect([code, output]).toEqual([0, expect.stringMatching(/visited {2}49 states.*resumed at \d+ states/s)]);
+  expect([code, output]).toEqual([0, expect.stringMatching(/ 49 states.*resumed at \d+ states/s)]);
 });
 
 it.each([

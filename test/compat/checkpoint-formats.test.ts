@@ -30,7 +30,7 @@ it("version 1: resumes each stored search, or restarts it and says so if the eng
     [
       { verdict: "holds", states: 348, transitions: 801, depth: 10 },
       { verdict: "holds", states: 9, transitions: 13, depth: 5 },
-      { verdict: "violated", trace: { states: { length: 3 } } },
+      { search: "violated", trace: { states: { length: 3 } } },
     ],
   ]);
   for (const { disk } of results) expect(disk.resumedFrom > 0).toBe(!disk.restarted);

@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { wordsOf } from "../e2e/docs/session.ts";
 import type { CallResult } from "../e2e/installed/program.ts";
 import type { Project } from "./project.ts";
-import { upgrades } from "./upgrades.ts";
+import { changedFields, upgrades } from "./upgrades.ts";
 
 interface Command {
   /** Where it runs, relative to `commands.json`. Default: beside that file. */
@@ -48,6 +48,6 @@ export async function expectAsRecorded(project: Project, fixture: string, comman
   if (!fields && !values) return;
   const report = JSON.parse(output);
   const today = new Set(fieldsOf(report));
-  expect((fields ?? []).filter((field) => !today.has(field))).toEqual([]);
+  expect((fields ?? []).filter((field) => !today.has(field) && !changedFields.test(field))).toEqual([]);
   expect(report).toMatchObject(exit === command.exit ? (values ?? {}) : {});
 }

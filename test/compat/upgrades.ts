@@ -42,6 +42,10 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
   "fca27e01/logs: conform session.spec session.jsonl --map session.map.mjs": { exit: 12 },
 };
 
+/** The fields of JSON reports that have become strings, or are absent if they are empty. */
+export const changedFields =
+  /\.trace\.#meta\.(parameters|set|fault|failed)\b|^\.(lockstep|simulated)\b.*\.warnings: array$/;
+
 /** Writes a mapping with the `grow` and `sequences` of a bundled protocol, and returns the flag that names it. */
 export async function declarationsOf(protocol: string, folder: string): Promise<readonly string[]> {
   const { grow, sequences } = (await import(`../../src/protocols/${protocol}/index.ts`)).default;

@@ -104,7 +104,7 @@ const commands: Readonly<Record<string, () => Promise<void>>> = {
     expect(await run(".", "types", "examples/lock/lock.spec")).toEqual(ending(0, '"Request"'));
   },
   async compare() {
-    expect(await run(await lockExample(), "compare", ".")).toEqual(ending(0, "product states"));
+    expect(await run(await lockExample(), "compare", ".")).toEqual(ending(0, "steps of the code"));
   },
   async simulate() {
     expect(await run(await lockExample(), "simulate", ".", "--seeds", "3")).toEqual(ending(0, "3 simulated runs"));

@@ -55,7 +55,7 @@ test("the entry point is an executable script", () => {
 test("checks a model, also with Windows line endings", () => {
   for (const file of ["small.spec", "windows.spec"]) {
     const { status, stdout, stderr } = run([file]);
-    expect(stdout).toMatch(/^✓ Small holds\n.*visited {2}4 states/s);
+    expect(stdout).toMatch(/^✓ Small holds in every state {2}4 states/);
     expect([status, stderr]).toEqual([0, ""]);
   }
 });

@@ -289,7 +289,7 @@ it("does not list the field names of a skipped record", async () => {
   const result = await conform({ file: "payment.spec", text: payment }, log, { mapping: { read } }).catch(
     (error) => error.result,
   );
-  expect(result.report).toContain("1  (JSON record)");
+  expect(result.report).toContain("1 × (JSON record)");
   expect(JSON.stringify(result)).not.toMatch(leak);
 });
 

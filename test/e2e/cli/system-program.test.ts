@@ -48,7 +48,7 @@ time.sleep(600 if os.environ.get("LINGERS") else 0)`,
 
 it.each(["compare", "simulate --seeds 2"])("`%s` passes with one process, and ends it", async (command) => {
   const { node, ended } = await counter("pass");
-  const stdout = expect.stringContaining("not checked: races: a program gets one call at a time");
+  const stdout = expect.stringContaining("races: a program gets one call at a time");
   expect(node(`${cli} ${command} counter.mjs`)).toMatchObject({ status: 0, stdout, stderr: "" });
   expect(await ended()).toBe(1);
 });

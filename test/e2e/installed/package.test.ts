@@ -172,7 +172,7 @@ it("runs every command with nothing else installed", async () => {
     [0, "explain RULE", "explain"],
     [0, "lock.spec", "new", "lock"],
     [0, "door.test.mjs", "new", "system", "door"],
-    [0, "answers compared: login", "compare", "door"],
+    [0, "the answers of login", "compare", "door"],
     [0, "✓ run.jsonl conforms to OneWriter", "conform", "mine.spec", "run.jsonl"],
     [0, "export const OneWriter", "types", "mine.spec"],
     [0, "✓ two-phase-commit conforms to", "compare", "two-phase-commit", "--set", "Managers=1"],

@@ -48,7 +48,7 @@ export function lockstepEngineTests(sample: Sample): void {
       const tables = await outcomeOf(protocol, {});
       const plain = await outcomeOf(protocol, { engine: "interpreter" });
       const context = `seed ${seed}\n${text}`;
-      expect(plain.error ?? "product state", context).toContain("product state");
+      expect(plain.error ?? "✗ ", context).toMatch(/^[✗?] /m);
       const isComplete = plain.report && plain.report.pairs < pairs;
       if (!isNondeterministic || isComplete) expect(tables, context).toEqual(plain);
       else expect(headline(tables.error ?? ""), context).toBe(headline(plain.error ?? ""));

@@ -6,7 +6,8 @@ export const withoutTime = (report: string): string => report.replace(/ · [\d.]
 
 export async function outcomeOf(protocol: Protocol, options: Options) {
   try {
-    return { report: await lockstep(protocol, {}, options) };
+    const { seconds: _seconds, summary: _summary, ...report } = await lockstep(protocol, {}, options);
+    return { report };
   } catch (problem) {
     return { error: withoutTime((problem as Error).message) };
   }

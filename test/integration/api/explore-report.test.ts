@@ -22,7 +22,7 @@ const errorOf = (options) => explore(options).then(expect.unreachable, (error) =
 it("rejects with the report, and prints neither its data nor frames of Lockstep", async () => {
   const error = await errorOf({ ...racy, name: "the counter" });
   expect(error.message).toContain("why    expected 1 to be 2");
-  expect(error.message).toContain("✗ the counter fails without faults");
+  expect(error.message).toContain("✗ the counter fails: `atEnd` fails");
   expect(error.cause.stack).toContain("explore-report.test.ts");
   expect(inspect(error)).not.toMatch(/[\\/]src[\\/](?:api|base|instrumentation|explore)|evalmachine|counterexample/);
 });
@@ -58,6 +58,6 @@ it("writes a page for any verdict, and rejects if it cannot", async () => {
   expect(resultOfPage().runs[0].steps).toHaveLength(11);
   const correct = { ...racy, atEnd: ({ db }) => db.get("n") > 0 };
   await explore({ ...correct, html });
-  expect(resultOfPage()).toMatchObject({ tone: "good", verdict: "the code holds without faults" });
+  expect(resultOfPage()).toMatchObject({ tone: "good", verdict: "the code holds in every state within these limits" });
   expect((await errorOf({ ...correct, html: join(html, "below.html") })).message).toContain("cannot write `");
 });

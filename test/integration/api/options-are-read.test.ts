@@ -22,6 +22,8 @@ const ofCheckPlan = ["base/support/supervisor.ts", "runs/check/", "checker/drive
 const ofProvePlan = ["base/support/supervisor.ts", "runs/prove.ts", "prover/driver/"];
 /** Reads `strict`: these plans pass their options to `judgeWarnings`. */
 const judge = "output/report/checks/warnings.ts";
+/** Reads `verbose`: these plans pass their options to the summary. */
+const wording = "output/report/summary/facts.ts";
 
 const ofFlags: Receivers = {
   check: ["apps/cli/arguments.ts", ...ofCheckPlan],
@@ -30,8 +32,8 @@ const ofFlags: Receivers = {
   fmt: ["apps/cli/commands/fmt.ts"],
   eval: ["apps/cli/commands/eval.ts", "base/support/supervisor.ts"],
   explore: ["apps/cli/commands/explore.ts"],
-  compare: ["apps/cli/commands/compare.ts", ...ofComparePlan],
-  simulate: ["apps/cli/commands/simulate.ts", ...ofSimulatePlan],
+  compare: ["apps/cli/commands/compare.ts", ...ofComparePlan, wording],
+  simulate: ["apps/cli/commands/simulate.ts", ...ofSimulatePlan, wording],
   code: ["apps/cli/commands/code.ts"],
   cluster: ["apps/cli/cluster/cluster.ts"],
   node: ["apps/cli/cluster/node.ts"],

@@ -38,14 +38,14 @@ const verdicts = async (result: Promise<Checks>) => (await result).checks.map(({
 describe("lockstep", () => {
   const goal = { missing: () => undefined };
 
-  it("lists the checks in a non-enumerable field", async () => {
+  it("lists the checks in a field that JSON keeps", async () => {
     const result = await lockstep(protocolOf(lamp, { contract: { any: () => undefined }, goal }));
     expect(listOf(result)).toEqual([
       "conforms to Switch: holds",
       "satisfies its contract: holds",
       "reaches its goal: holds",
     ]);
-    expect(Object.keys(result)).toEqual(["pairs", "steps", "cut", "unsent", "never"]);
+    expect(JSON.parse(JSON.stringify(result)).checks).toEqual(result.checks);
   });
 
   it("lists what `partial` excludes, and still requires one step", async () => {

@@ -74,7 +74,7 @@ it("a comment accepts the warning", async () => {
 it("every output has the condition", async () => {
   const text = lock(limits.bound);
   const { exit, output, files } = await run(text, "--junit m.xml");
-  expect([exit, output]).toEqual([0, expect.stringMatching(/holds +Served, if Node.ask stops/)]);
+  expect([exit, output]).toEqual([0, expect.stringMatching(/checked +Served, if Node.ask stops/)]);
   expect(files["m.xml"]).toContain("holds, if Node.ask stops");
   expect(JSON.parse((await run(text, "--json")).output).checks[0]).toMatchObject({ condition: "if Node.ask stops" });
   for (const family of ["", "for Size in 1..2"]) {
@@ -82,7 +82,7 @@ it("every output has the condition", async () => {
       `${text}\nparam Size = 1\ncheck default { } expect holds\ncheck more ${family} { } expect holds`,
       "--all",
     );
-    expect(all.output.match(/holds +Served, if Node.ask stops/g)).toHaveLength(2);
+    expect(all.output.match(/checked +Served, if Node.ask stops/g)).toHaveLength(2);
   }
 });
 
@@ -94,5 +94,5 @@ action ask when not waiting bound asks < 2 { asks += 1; waiting := True }
 action serve when waiting { waiting := False }
 fair weak ask, serve
 property Served: waiting leadsto not waiting`);
-  expect([exit, output]).toEqual([0, expect.stringMatching(/holds +1 property: Served\n/)]);
+  expect([exit, output]).toEqual([0, expect.stringMatching(/checked +1 property: Served ·/)]);
 });

@@ -68,7 +68,7 @@ it("prints, saves and replays the witness", async () => {
 it.each([
   ["--simulate --walks 20", "reached: StepsDown"],
   ["--simulate --guided --walks 20", "reached: StepsDown"],
-  ["--profile", "1 reachability claim met"],
+  ["--profile", "1 reachability claim\n"],
 ])("reaches it with %s", async (flags, line) => {
   expect((await run(roles(stepsDown), ...flags.split(" "))).text).toContain(line);
 });

@@ -175,7 +175,7 @@ describe("code and logs", () => {
     session.files.set("run.ndjson", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
     const outcome = await session.run(["conform", "m.spec", "run.ndjson"]);
     expectOutcome(outcome, holds, "Parity, Grows: it depends on a ghost field");
-    expect(outcome.text).toContain("1 property holds");
+    expect(outcome.text).toContain("1 property in 3 states: Counted");
     const { output } = await session.run(["types", "m.spec"]);
     expect(output).toContain("value");
     expect(output).not.toMatch(/\bage\b/);

@@ -142,7 +142,7 @@ describe("a recursion through other processes", () => {
 
   it("finds the 125 labelled and 9 unlabelled rooted forests of four nodes", { tags: "slow" }, async () => {
     await expectResult(forest("shared"), 0, "125 states");
-    expect((await run(forest("shared"), "--symmetry", "auto")).text).toMatch(/\b9 representative states/);
+    expect((await run(forest("shared"), "--symmetry", "auto")).text).toMatch(/ 9 states/);
   });
 
   it("has their fields in its read set", () => {
@@ -174,7 +174,7 @@ it("proves that a `var` only accumulates, which keeps many members symmetric", a
     "--symmetry",
     "auto",
   );
-  expect(text).toContain("8 representative states");
+  expect(text).toContain("  8 states · ");
 });
 
 it("does not take a condition on a `var` for a fact about its later value", () => {

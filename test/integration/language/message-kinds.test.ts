@@ -52,7 +52,7 @@ describe("ambiguous text", () => {
       const { code, text: printed } = await run(model);
       expect(code, printed).toBe(150);
       expect(printed).toContain(`error[${rule}]`);
-      expect(printed).not.toContain("visited");
+      expect(printed).not.toMatch(/\d states? ·/);
     }
   });
 
@@ -93,8 +93,8 @@ describe("ambiguous text", () => {
 describe("a warning", () => {
   const onSet = "network set\nfault byzantine { atOnce: 1 }\n";
   const cases: [rule: string, text: string, headline: string, ...flags: string[]][] = [
-    ["never-enabled", counter("action jump when x = 3 { x := 0 }"), "for N=2: jump never runs"],
-    ["never-enabled", counter("action jump bound x > N { x := 0 }"), "for N=2: jump never runs"],
+    ["never-enabled", counter("action jump when x = 3 { x := 0 }"), "tested: jump never runs"],
+    ["never-enabled", counter("action jump bound x > N { x := 0 }"), "tested: jump never runs"],
     ["never-received", nodes("on Ping when not done and done { }"), ": Ping is never received"],
     ["empty-implication", counter("invariant Calm: x = 3 => N = x"), ": Calm holds vacuously"],
     [
@@ -198,9 +198,9 @@ invariant One: client.pending <= 1`,
 
   it("is one of at most three clauses in the headline", async () => {
     const dead = (names: string) => [...names].map((name) => `action ${name} when x = 3 { }`).join("\n");
-    expect((await run(counter(dead("ab")))).text).toContain(": a never runs, and b never runs\n");
+    expect((await run(counter(dead("ab")))).text).toContain(": a never runs, and b never runs  ");
     expect((await run(counter(dead("abcd")))).text).toContain(
-      ": a never runs, b never runs, and there are 2 more warnings\n",
+      ": a never runs, b never runs, and there are 2 more warnings  ",
     );
   });
 
@@ -237,7 +237,7 @@ describe("a pick without a choice", () => {
     });
     expect(await run(model, "--strict", "--coverage=")).toMatchObject({
       code: 15,
-      text: expect.stringContaining("M holds for N=2, but has advice"),
+      text: expect.stringContaining("within these limits, but has advice"),
     });
   });
 
@@ -250,7 +250,7 @@ describe("a pick without a choice", () => {
 
 it("does not count an invariant that cannot be false among those that hold", async () => {
   const model = counter("invariant Small: x < 3\ninvariant Typed: x <= 3");
-  expect(await run(model)).toMatchObject({ code: 0, text: expect.stringContaining("1 property: Small\n") });
+  expect(await run(model)).toMatchObject({ code: 0, text: expect.stringContaining("1 property: Small ·") });
   const { checks, notChecked } = JSON.parse((await run(model, "--json")).text);
   expect(checks).not.toContainEqual(expect.objectContaining({ name: "invariant Typed" }));
   expect(notChecked).toContainEqual(expect.objectContaining({ name: "invariant Typed" }));

@@ -45,7 +45,7 @@ describe("before the induction", () => {
       "a.spec --set Clients=2 --set Reuses=True --fault crash.total=1 --only Distinct",
     ]);
     const checked = await run({ "a.spec": broken }, ...again.split(" "));
-    expect(checked.text.split("again")[0]).toBe(text.split("again")[0]);
+    expect(checked.text.split("  within")[0]).toBe(text.split("  within")[0]);
   });
 
   it("writes JSON, JUnit and SARIF", async () => {
@@ -53,7 +53,7 @@ describe("before the induction", () => {
     const { text, files } = await run({ "a.spec": broken }, "prove", "a.spec", ...reports);
     const claims = [{ name: "Distinct", status: "violated" }, { status: "undecided" }];
     const results = [{ file: "a.spec", verdict: "violated", claims, trace: { states: [{}, {}, {}] } }];
-    expect(JSON.parse(text)).toMatchObject({ schema: "lockstep/prove/1", exit: 12, results });
+    expect(JSON.parse(text)).toMatchObject({ schema: "lockstep/prove/2", exit: 12, results });
     expect(files.get("a.xml")).toMatch(/name="invariant Distinct".*<failure.*ticket: 0 → 1/s);
     expect(JSON.parse(files.get("a.sarif") as string).runs[0].results).toMatchObject([{ ruleId: "safety" }]);
   });

@@ -52,7 +52,7 @@ describe("the included check", () => {
     const { exit, text } = await run(files, ["prove", "a.spec", "--z3=z3", "-c", "small", "--set", "Max=3", "--save"]);
     const again = repeatCommand(text).replace(/^check /, "");
     expect([exit, again, files.size]).toEqual([11, "a.spec --config small --set Max=3", 1]);
-    expect((await run(files, again.split(" "))).text.split("again")[0]).toBe(text.split("again")[0]);
+    expect((await run(files, again.split(" "))).text.split("  within")[0]).toBe(text.split("  within")[0]);
   });
 
   it("is the first that expects no failure, if none is called `default`", async () => {
@@ -95,7 +95,7 @@ property Flips: always eventually (up(node) and node.on)`).replaceAll("action up
       "an expected violation",
       counter(`${ends}\ncheck default { } expect violates Ends`),
       [],
-      /not checked: check default: it expects/,
+      /check default: it expects/,
     ],
     ["`--only`", counter(ends, ""), ["--only=Low"], /is proved for all sizes, up to the first model error/],
     ["`--set`", counter(alarm), ["--set", "Max=1"], /note\[never-enabled\]/],
@@ -104,7 +104,7 @@ property Flips: always eventually (up(node) and node.on)`).replaceAll("action up
       "many states",
       counter("check default { Max = 99999 } expect holds", ""),
       [],
-      /not checked: the rest of check default.*after 50,000 states/,
+      /the rest of check default.*after 50,000 states/,
     ],
     [
       "a large other configuration",
@@ -112,7 +112,7 @@ property Flips: always eventually (up(node) and node.on)`).replaceAll("action up
         "action alarm when x > 80000 { x := 0 }\ncheck default { } expect holds\ncheck big { Max = 99999 } expect holds",
       ),
       [],
-      /not checked: whether another configuration uses/,
+      /whether another configuration uses/,
     ],
     [
       "a full network",
@@ -120,7 +120,7 @@ property Flips: always eventually (up(node) and node.on)`).replaceAll("action up
         "message Ping from Node to Node\nnetwork unordered capacity 1\nprocess Node as node { action ping { send Ping to self }  on Ping { } }",
       ),
       [],
-      /not checked: the rest of check default.*full network/,
+      /the rest of check default.*full network/,
     ],
   ])("lets the proof pass with %s", slow, async (_, model, flags, text) => {
     expect(await prove(model, ...flags)).toEqual(ending(0, text));

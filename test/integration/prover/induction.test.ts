@@ -63,7 +63,7 @@ describe("a counterexample to induction", () => {
         on Stop { stopped := True }
       }
       invariant Runs: ∀ p ∈ Node: ¬p.stopped`;
-    const [shown] = (await failureOf(model, "Runs")).text.split("why");
+    const { text: shown } = await failureOf(model, "Runs");
     expect(shown).toContain("Stop");
     expect(shown).not.toMatch(/Noise|heard = [1-9]/);
   });

@@ -195,8 +195,8 @@ describe("a partial proof", () => {
     expect(await run([partial])).toMatchObject({ exit: 12 });
     add(all, "a.spec");
     expect([await run([".", "--all"]), await proveWith(".")]).toMatchObject([
-      { exit: 0, text: expect.stringContaining(`not checked: ${partial}`) },
-      { exit: 0, text: expect.stringContaining(`not checked: ${partial}`) },
+      { exit: 0, text: expect.stringContaining(`${partial}`) },
+      { exit: 0, text: expect.stringContaining(`${partial}`) },
     ]);
   });
 

@@ -1,4 +1,5 @@
 /** Tests what the command and the library report and save for temporal properties and `deadlock`. */
+import { repeatCommand } from "../../verdict-text.ts";
 import { execFileSync } from "node:child_process";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
@@ -45,14 +46,14 @@ async function run(input: string | ReadonlyMap<string, unknown>, command: string
   const args = command.split(" ");
   const exit = await main(args[0] === "prove" && !args.includes("--z3") ? [...args, "--z3", "z3"] : args, host);
   const output = host.written.map(({ text }) => text).join("");
-  const again = /again .*?((?:prove )?a\.spec.*)/.exec(output)?.[1];
+  const again = repeatCommand(output)?.replace(/^check /, "");
   return { exit, output, text: output.replace(/\s+/g, " "), again, files: host.files };
 }
 
 describe("a proof", () => {
   it("claims progress only by name", async () => {
     const { exit, text } = await run(turns(), "prove a.spec");
-    expect([exit, text]).toEqual([3, expect.stringMatching(/not checked: Live, deadlock: .* proves Live`/)]);
+    expect([exit, text]).toEqual([3, expect.stringMatching(/Live, deadlock: .* proves Live`/)]);
   });
 
   it.each(["Live", "deadlock"])("of %s states its fairness", { tags: "slow" }, async (claim) => {
@@ -63,7 +64,7 @@ describe("a proof", () => {
 
   it("of `deadlock` states only the fairness of recoveries", async () => {
     const { exit, output } = await run(crashing("fair weak flip, restart"), "prove a.spec --only deadlock");
-    expect([exit, output]).toEqual([0, expect.stringContaining("  fair   weak restart\n")]);
+    expect([exit, output]).toEqual([0, expect.stringContaining("fairness: weak restart\n")]);
   });
 
   it("keeps its caveat if another claim is open", { tags: "slow" }, async () => {

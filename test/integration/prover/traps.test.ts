@@ -119,7 +119,11 @@ describe("the budget of a fault", () => {
 
   it("is fixed if it is 0, because that removes the fault", async () => {
     const { exit, scope, text } = await proveModel(never);
-    expect([exit, scope.arbitrary, text]).toEqual([0, [], expect.stringContaining("fixed  Pauses=0")]);
+    expect([exit, scope.arbitrary, text]).toEqual([
+      0,
+      [],
+      expect.stringContaining("within    Pauses=0 (a budget of 0"),
+    ]);
   });
 
   it("brings the fault back if it is set", async () => {

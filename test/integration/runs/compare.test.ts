@@ -47,7 +47,7 @@ const cases: readonly Case[] = [
   { title: "a correct system", definition: system(), exit: 0 },
   { title: "wrong processes", definition: `${processes({ condition: "n <= Max" })}, grow: []`, exit: 12 },
   { title: "a wrong system", definition: system("box.n < 1"), exit: 12 },
-  { title: "correct named searches", definition: `${processes()}, ${searches}`, exit: 0, says: "in 2 searches" },
+  { title: "correct named searches", definition: `${processes()}, ${searches}`, exit: 0, says: "of 2 searches" },
   { title: "a bug in a named search", definition: `${wrongWhenLarge}, ${searches}`, exit: 12, says: "large:" },
   {
     title: "a search that the user selects",

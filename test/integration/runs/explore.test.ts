@@ -131,7 +131,7 @@ it.each(["seeds: 2, delays: 1", "maxStates: -1", `accept: ["a"]`, `accept: [["a"
 for (const [name, options] of Object.entries(warned))
   it(`prints the line that accepts ${name}`, slowIf(name.includes("cache")), async () => {
     const { text } = await runCommand(moduleWith(options));
-    expect(text).toMatch(/^\? it does not pass/);
+    expect(text).toMatch(/^\? it is not fully tested/);
     const [, line] = /to accept it, add +(.*)/.exec(text)!;
     const { found } = await runLibrary(moduleWith(options));
     expect(found).toMatchObject({ verdict: "inconclusive", message: expect.stringContaining(line) });

@@ -50,10 +50,10 @@ const selling = (model: string, Shop: Process, more: Partial<Protocol> = {}): Pr
 });
 
 describe.each(Object.entries(commands))("%s", (_name, run) => {
-  it("requires the requests of a model without messages, and ends with the line that lets the code decline", async () => {
+  it("requires the requests of a model without messages, and gives the line that lets the code decline", async () => {
     const model = stock("");
     expect(await run(selling(model, shop(3)))).toBe("passes");
-    expect(await run(selling(model, shop(2)))).toMatch(/add to Shop: matching: "inferred",$/);
+    expect(await run(selling(model, shop(2)))).toMatch(/add to Shop: matching: "inferred", repeat it: /);
     expect(await run(selling(model, shop(2, { matching: "inferred" })))).toBe("passes");
     expect(await run(selling(model, shop(2, { matching: "exact" })))).toMatch(/^✗(?!.*inferred)/);
   });
@@ -150,7 +150,7 @@ describe.each([
   ])("an invariant %s is evaluated, unless it is `unchecked`", async (_which, claim, effect, variables) => {
     const model = stock(`${claim}\ninvariant Other: shop.sold < 9`, effect, variables);
     expect(await run(model, { unchecked: ["Other"] })).toMatch(
-      /the invariant Few of Stock is violated.* unchecked: \["Other", "Few"\],$/,
+      /the invariant Few of Stock is violated.* unchecked: \["Other", "Few"\], repeat it: /,
     );
     expect(await run(model, { unchecked: ["Few"] })).toBe("passes");
     expect(await run(model, { unchecked: "all" })).toBe("passes");
@@ -170,7 +170,7 @@ describe.each([
 
   it("an assertion is evaluated, unless all is `unchecked`", async () => {
     const model = stock("", 'assert sold < 3, "one is left"');
-    expect(await run(model)).toMatch(/an assertion of Stock fails.* unchecked: "all",$/);
+    expect(await run(model)).toMatch(/an assertion of Stock fails.* unchecked: "all", repeat it: /);
     expect(await run(model, { unchecked: "all" })).toBe("passes");
   });
 
@@ -187,7 +187,7 @@ describe.each([
       const report = await run(text);
       expect(report).toContain(`${subject} could not be evaluated to the end of every run: sales becomes 2`);
       expect(report).toContain(`accept: ["incomplete-simulation ${subject}"],`);
-      expect(report).toMatch(/runs satisfy Other /);
+      expect(report).toMatch(/in these runs: Other /);
       expect(await run(text, { accept: [`incomplete-simulation ${subject}`] })).toBe("passes");
     });
 

@@ -22,7 +22,7 @@ import { boundNames, environmentTexts, heldProperties, mainParameters } from "..
 import { omissionsOfResult } from "../verdict/search-omissions.ts";
 import { boundTexts, limitTexts } from "../verdict/verdict-line.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
-import { cannotFailFact, type ResultWording } from "./result-summary.ts";
+import { cannotFailFact, notWalkedFact, type ResultWording } from "./result-summary.ts";
 import { partialOrderNotes } from "./search-notes.ts";
 
 /**
@@ -216,7 +216,7 @@ export class FamilySummary {
       leftOut: [
         !isWhole && this.#leftText,
         isSearched && stepsBeyondFact([...this.#cutBy]),
-        this.#unwalked.size > 0 && `${[...this.#unwalked].join(", ")} in the random walks`,
+        notWalkedFact([...this.#unwalked], wording),
         isSearched && notableRiskText(this.#total),
         isWhole && cannotFailFact(this.#cannotFail, wording),
         ...omissionFacts(checks, wording),

@@ -67,7 +67,7 @@ export function summarizeResult(result: JobResult, checks: readonly Checked[], w
   // A violation is real, whatever was left out.
   const claimsNothing = isViolated && verdictTone(checks) === "bad" && heldProperties(result).properties.length === 0;
   return verdictSummary(checks, {
-    headline: headlineOf(result, checks, limits),
+    headline: headlineOf(result, checks, [...limits, ...cutBoundNames(job.model, verdict.statistics)]),
     ...(isPass && { strength: "every state" }),
     figures: searchFigures(result, wording),
     checked: [
@@ -197,10 +197,10 @@ function unexploredFacts(
   const walked = beyondBounds?.raised.map(({ name }) => name) ?? [];
   const stated = [model.properties, model.behaviours.properties, model.runs, model.exceptions];
   const statesNothing = !expectation && !job.wanted && stated.every((items) => items.length === 0);
-  const except = beyondBounds?.except ?? [];
+  const bounds = cutBoundNames(model, verdict.statistics).filter((name) => !walked.includes(name.split(" = ")[0]!));
   return [
-    isSearched && stepsBeyondFact(cutBoundNames(model, verdict.statistics).filter((name) => !walked.includes(name))),
-    except.length > 0 && `${nameList(except, factLength, verbosity)} in the random walks`,
+    isSearched && stepsBeyondFact(bounds),
+    notWalkedFact(beyondBounds?.except, verbosity),
     isSearched && notableRiskText(verdict.statistics),
     cannotFailFact(cannotFail, verbosity),
     statesNothing && verdictKind(verdict) === "holds" && "the model declares no properties",
@@ -210,6 +210,10 @@ function unexploredFacts(
     ),
   ];
 }
+
+/** Names the properties that the walks beyond the bounds have left out. */
+export const notWalkedFact = (names: readonly string[] = [], verbosity?: Verbosity): string | undefined =>
+  names.length > 0 ? `${nameList(names, factLength, verbosity)}: not checked in the random walks` : undefined;
 
 /** Names the invariants that hold whatever the actions do. */
 export const cannotFailFact = (names: readonly string[] = [], verbosity?: Verbosity): string | undefined =>

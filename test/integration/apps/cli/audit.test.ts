@@ -266,9 +266,7 @@ describe("a pass", () => {
   it.each([live, `param N = 1 ${live} check sizes for N in 1..2 { } expect holds`])(
     "names --audit off",
     async (text) => {
-      expect((await run(text, "--audit", "off")).output).toContain(
-        "not checked: the engine's work: with `--audit off`",
-      );
+      expect((await run(text, "--audit", "off")).output).toContain("the engine's work: with `--audit off`");
     },
   );
 
@@ -276,13 +274,13 @@ describe("a pass", () => {
     const text = `state x: 0..1 = 0 action look when ∀ i ∈ 0..1200: ∀ j ∈ 0..1200: i + j + x ≥ 0 { x := 1 }`;
     expect(await run(text)).toMatchObject({
       code: 0,
-      output: expect.stringContaining("not checked: the engine's work: no state"),
+      output: expect.stringContaining("the engine's work: no state"),
     });
   });
 
   it("names a claim whose witness is too large for the interpreter", async () => {
     const text = `${count} reachable Huge: x = 3 ∧ ∃ m ∈ Map<1..9, 0..3>: m[9] = x ${ends}`;
-    expect((await run(text)).output).toContain("not checked: the engine's work on Huge");
+    expect((await run(text)).output).toContain("the engine's work on Huge");
     expect(await audits(text)).toEqual([{ states: 4, skippedClaims: ["Huge"] }]);
   });
 

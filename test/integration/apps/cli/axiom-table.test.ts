@@ -74,7 +74,7 @@ describe.each(["compiled", "interpreter"])("with the engine %s", (engine) => {
     ["stale", "spec", 1, "holds, but is expected to be violated"],
     ["known", "spec --set Max=2", 0, "✓ M"],
     ["known", "spec --set Max=2 --all", 1, "holds, but is expected to be violated"],
-    ["sizes", "spec --all", 0, "not checked: M (large): needs --all on the models\n"],
+    ["sizes", "spec --all", 0, "left out: M (large): needs --all on the models\n"],
     ["sizes", "spec --all --json", 0, '"name": "the axioms in M (large)"'],
     ["trivial", "spec --all", 0, "M, V hold trivially"],
   ])("%s: %s exits with %i", async (name, line, exit, text) => {

@@ -69,7 +69,7 @@ describe("a violation beyond a bound", () => {
     expect(await outcome(text)).toEqual({ exit, failed });
     expect((await run(text, "--grow=")).exit).toBe(0);
     const { output } = await run(text);
-    expect(output).toContain(`fails with ${Object.entries(failed)[0]!.join("=")}; it holds at its own sizes`);
+    expect(output).toContain(`fails with ${Object.entries(failed)[0]!.join("=")}: `);
     expect((await runLine(`${againOf(output)} --grow=`, { "m.spec": text })).exit).toBe(exit);
     const saved = await run(text, "--trace-out t.json");
     const replayed = await runLine("--replay t.json", { ...saved.files, "m.spec": text });
@@ -102,13 +102,13 @@ ${counter("")}model Checked from Counter\nrefines Small with { k = n }`;
     });
   });
 
-  it("says whose counts it shows, and ends with the line that declares a limit", async () => {
+  it("says whose counts it shows, and gives the line that declares a limit", async () => {
     const { output } = await run(counter(low));
     expect(output).toContain("at its own sizes: 3 states");
     expect(output.replace(/\s+/g, " ")).toMatch(
-      /`assume Max <= 2`\. To check only within the bounds, use `--grow ""`\. $/,
+      /`assume Max <= 2`; to check only within the bounds, use `--grow ""` repeat it: /,
     );
-    expect((await check({ file: "m.spec", text: counter(low) })).report).toMatch(/`grow:\s+\[\]`\.$/);
+    expect((await check({ file: "m.spec", text: counter(low) })).report).toMatch(/`grow:\s+\[\]`\n/);
     expect((await run(counter(low), "--grow Max")).output).not.toContain("assume");
   });
 
@@ -304,7 +304,7 @@ invariant Few: len(ids) <= 2`;
     expect(await outcome(counter(""))).toEqual({ exit: 0, passed: { Max: 3 } });
     const room = "invariant Room: Max <= 2";
     expect(await outcome(counter(room))).toMatchObject({ exit: 0, passed: { Max: 3 }, except: ["Room"] });
-    expect((await run(counter(room))).output).toMatch(/walks with Max=3 \(not for Room\)/);
+    expect((await run(counter(room))).output).toMatch(/walks with Max=3.*Room: not checked in the random walks/s);
     expect(await outcome(counter(`${room}\n${low}`))).toMatchObject({ exit: 12, failed: { Max: 3 } });
   });
 
@@ -425,7 +425,7 @@ check three { Max = 3 } expect violates Low`);
 
   it("says how many members of a large family had walks", async () => {
     const { output } = await run(counter("param K = 1\ncheck many for K in 1..14 { } expect holds"), "--config many");
-    expect(output).toContain("walks went beyond the bounds of 1 of 14 members");
+    expect(output).toContain("random walks beyond the bounds of 1 of 14 members");
   });
 
   it("blames only the last member of a family, with a command that runs", async () => {
@@ -445,9 +445,9 @@ fault restart { total: 1 }`);
   it("says what the walks have raised, and suggests the rest", async () => {
     const { output } = await run(text);
     expect(output).toMatch(
-      /^ {2}beyond +[\d,]+ walks with Max=3\n {2}try +check m.spec --grow Nodes --grow restart.total /m,
+      /sampled +[\d,]+ random walks with Max=3.*check larger sizes: check m.spec --grow Nodes --grow restart.total /s,
     );
-    expect((await run(text, "--grow=")).output).not.toContain("beyond");
+    expect((await run(text, "--grow=")).output).not.toContain("walks");
     for (const grow of [[], [""]])
       expect((await check({ file: "m.spec", text }, { grow })).beyondBounds).toBeUndefined();
   });

@@ -37,11 +37,13 @@ it("reports how much was compared, and what was not", async () => {
   const { exit, text } = await run([right, "--set", "Clients=1"]);
   expect([exit, text]).toEqual([
     0,
-    `✓ right conforms to Lock for Clients=1, crash ≤ 1, network ≤ 4
-  30 product states · 22 steps of the code · 0.0 s
-  the design satisfies OneHolder
-  not checked: 2 crashes between a write and a send: the model's budget for
-    lost messages is used up
+    `✓ right conforms to Lock in every state within these limits  0.0 s
+  checked   the state and the messages after each of 22 steps of the code
+            1 property of the model: OneHolder
+  within    Clients=1
+            at most 1 crash (only Server), at most 4 messages in flight
+  left out  crashes between a write and a send: the model's budget for lost
+              messages is used up
 `,
   ]);
 });
@@ -58,7 +60,7 @@ it("is inconclusive when stopped, even if the definition allows a partial search
   const enough = definition("enough", "server", "maxStates: 40, partial: true");
   expect(await run([enough])).toMatchObject({
     exit: 0,
-    text: expect.stringContaining("the `--max-states` limit on product states was reached"),
+    text: expect.stringContaining("product states beyond the first 41: `partial` excludes them"),
   });
   expect(await run([enough, "--max-time", "0"])).toMatchObject({
     exit: 3,
@@ -71,7 +73,7 @@ it("is inconclusive when stopped, even if the definition allows a partial search
 it("saves the counterexample as a test with the same settings", async () => {
   const saved = path.join(home, "again.test.mjs");
   const { exit, text } = await run([forgetful, "--set", "Clients=1", "--fault", "crash.total=2", "--test-out", saved]);
-  expect([exit, text.split("\n").at(-2)]).toEqual([12, `  test saved to ${saved}`]);
+  expect([exit, text]).toEqual([12, expect.stringContaining(`  test saved to ${saved}\n`)]);
   const test = new TextDecoder().decode(disk.read(saved) as Uint8Array);
   expect(test.slice(test.indexOf("import"))).toBe(`import { lockstep } from "lockstep";
 import { test } from "node:test";

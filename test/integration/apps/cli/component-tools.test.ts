@@ -41,7 +41,7 @@ function project(others: Readonly<Record<string, string>> = {}) {
   };
 }
 const result = (exit: number, text: string) => ({ exit, text: expect.stringContaining(text) });
-const statesIn = ({ text }: { readonly text: string }): string => /visited +([\d,]+)/.exec(text)![1]!;
+const statesIn = ({ text }: { readonly text: string }): string => /([\d,]+) states? ·/.exec(text)![1]!;
 
 it.each([
   ["replace include Pair as Y with { Workers = 1 }", "model V  // Pairs"],
@@ -82,7 +82,7 @@ it("takes qualified names in the value of a setting", async () => {
     ),
   });
   const { text } = await run("v.spec", "--set", "Start=X.Busy", "--set", "crash.of=Y.Worker");
-  expect(text).toMatch(/holds for .*Start=X\.Busy.*only Y\.Worker/s);
+  expect(text).toMatch(/within .*Start=X\.Busy.*only Y\.Worker/s);
 });
 
 it("finds the symmetry of the written-out twin", async () => {

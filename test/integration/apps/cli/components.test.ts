@@ -148,7 +148,7 @@ it("checks a log in Lockstep's format", async () => {
 it("names each component's network, and never suggests a parameter that `with` binds", async () => {
   const { text } = await run(voters, "--set", "A.Clients=3");
   expect(text).toContain("in flight on Model.network");
-  expect(text).toMatch(/cut by +A\.network\.capacity = 2/);
+  expect(text).toMatch(/walks with A\.network\.capacity=3/);
   expect((await run(counters)).text).not.toContain("--grow X.Max");
 });
 

@@ -25,16 +25,16 @@ const statistics = "16,807 states · 72,031 transitions · depth 31";
 test("the compiled engine and the interpreter agree", async () => {
   const fast = await run();
   expect(fast).toMatchObject({ code: 0, errors: "" });
-  expect(fast.output).toContain(`${statistics} · 0.0 s\n           hash collision risk < 1e-9`);
+  expect(fast.output).toContain(`${statistics} · 0.0 s\n  hash collision risk < 1e-9`);
   const slow = await run("--engine", "interpreter");
-  expect(slow.output).toContain(`${statistics} · 0.0 s\n`);
+  expect(slow.output).toContain(`${statistics} · 0.0 s`);
   expect(slow.output).not.toContain("collision");
   expect(slow.code).toBe(0);
 });
 
 test("`--exact` reports no collision probability, and the hash seed does not change the counts", async () => {
   const exact = await run("--exact");
-  expect(exact.output).toContain(`${statistics} · 0.0 s\n`);
+  expect(exact.output).toContain(`${statistics} · 0.0 s`);
   expect(exact.output).not.toContain("collision");
   for (const seed of ["1", "4000000000", "9007199254740991"])
     expect((await run("--seed", seed)).output).toContain(statistics);

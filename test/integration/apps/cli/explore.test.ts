@@ -92,7 +92,7 @@ it("saves a failure and replays it", async () => {
   const saved = await run([racy, "--trace-out", inFolder("saved.json")]);
   expect(saved.text).toContain("repeat it: check explore racy.mjs --replay saved.json\n");
   const replayed = await run([racy, "--replay", inFolder("saved.json")]);
-  const steps = ({ text }) => text.match(/^ {2}\d+ .*/gm).slice(0, -1);
+  const steps = ({ text }) => text.match(/^ +\d+ {2}.*/gm);
   expect([replayed.exit, steps(replayed)]).toEqual([12, steps(saved)]);
   expect(replayed.text).toContain("steps, replayed");
   expect((await run([both, "--replay", inFolder("saved.json")])).text).toContain("select one with `--only`: one, two");
@@ -120,8 +120,8 @@ export default { stores: { db: new Map([["starts", 0]]) }, nodes: { app }, fault
 it("says that random runs leave schedules unchecked", async () => {
   const { exit, text } = await run([both, "--only", "one", "--seeds", "3"]);
   expect(exit).toBe(0);
-  expect(text).toContain("✓ one: found no failure in 3 random schedules without faults");
-  expect(text).toContain("not checked: other schedules: random runs are a sample");
+  expect(text).toContain("✓ one: found no failure in a sample of 3 random schedules");
+  expect(text).toContain("other schedules: random runs are a sample");
 });
 
 it("states the bound of --delays, which replaces the search that the file selects", async () => {
@@ -271,7 +271,7 @@ describe("finds the system", () => {
   ])("in a script that calls explore, with %s", async (name, calls) => {
     const path = write(`${name}.ts`, `import { explore } from "lockstep";\n${counter}${calls}\n`);
     const { exit, text } = await run([path]);
-    expect([exit, text.match(/^. .*\.ts.* (holds|fails)/gm)]).toEqual([
+    expect([exit, text.match(/^. .*\.ts.*? (holds|fails)/gm)]).toEqual([
       12,
       [`✓ ${name}.ts holds`, `✗ ${name}.ts (call 2) fails`],
     ]);

@@ -78,7 +78,7 @@ describe("a family's expectation is unchecked if it is stopped", () => {
     const { exit, families, junit } = await check(text, ["--max-time", "1"], { tick: 10 });
     expect([exit, families]).toMatchObject([3, [{ met: "unchecked", limit: "time" }]]);
     expect(junit).toContain("expect violates P for N=1");
-    expect(junit).toContain("members not checked");
+    expect(junit).toContain("family members: the time limit was reached");
   });
 
   it("by the user", async () => {

@@ -110,11 +110,11 @@ it("lists the capacity with the cuts, counts no step as cut, and fails no strict
   session.files.set("f.spec", `${session.files.get("m.spec")}${family}`);
   expect(await session.run(["m.spec"])).toMatchObject({
     code: 0,
-    output: expect.stringMatching(/cut by +Room = 2\n/),
+    output: expect.stringMatching(/steps beyond Room\b/),
   });
   expect((await session.run(["m.spec", "--verbose"])).output).toContain("Room = 2 (dropped a send)");
-  expect((await session.run(["m.spec", "--max-depth", "3"])).output).toContain("cut by Room = 2");
-  expect((await session.run(["f.spec", "--all"])).output).toContain("cut by Room");
+  expect((await session.run(["m.spec", "--max-depth", "3"])).output).toContain("steps beyond Room");
+  expect((await session.run(["f.spec", "--all"])).output).toContain("steps beyond Room");
   const [result] = JSON.parse((await session.run(["m.spec", "--json"])).output).results;
   expect(result).toMatchObject({ cut: 0, fullNetworks: [{ parameters: ["Room"] }] });
   expect(result.cutBy).toBeUndefined();

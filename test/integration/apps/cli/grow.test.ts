@@ -64,7 +64,7 @@ check default {} expect holds, states 9`);
     const { exit, output } = await run(text, "--grow A");
     expect(exit, output).toBe(0);
     expect(blocksIn(output)).toEqual(["    check moreA { A = 3 } checks Within, deadlock expect holds  // 12 states"]);
-    expect(output).toContain("not checked: Half for A=3: not met there");
+    expect(output).toContain("Half for A=3: not met there");
     expect((await run(text + blocksIn(output).join("\n"), "--all")).exit).toBe(0);
   });
 
@@ -280,7 +280,7 @@ check long { Rounds = 3 } expect holds`;
 
   it("suggests a command with the integer parameters that cut it, if no walks raised them", async () => {
     const { output } = await run(bounded, "--model Senders --config long --set Spare=6 --grow=");
-    const [, line] = /^ {2}try +check (.*)/m.exec(output)!;
+    const [, line] = /check larger sizes:\s+check (.*)/.exec(output)!;
     expect(line).toBe("m.spec --model Senders --config long --set Spare=6 --grow Rounds --grow InFlight --max-time 60");
     expect((await runLine(line!, { "m.spec": bounded })).exit).toBe(12);
   });

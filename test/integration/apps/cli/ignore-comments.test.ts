@@ -111,11 +111,11 @@ it("a comment that lists `unused-ignore` is never stale", async () => {
   });
 });
 
-it("the verdict counts an accepted warning once for all configurations", async () => {
+it("the verdict counts an accepted warning in the verdict of each configuration", async () => {
   const text = `${counter}${comment}\n${down}\n${standard}\ncheck same { Max = 1 } expect holds`;
   const { exit, output, errors } = await runLine("m.spec --all --strict", { "m.spec": text });
   expect([exit, errors]).toEqual([0, ""]);
-  expect(output).toMatch(/all passed\n {2}1 accepted warning: never-enabled \(m.spec:7\)\n$/);
+  expect(output.match(/left out {2}1 accepted warning: never-enabled \(m.spec:7\)\n/g)).toHaveLength(2);
   expect(output).not.toContain("warning[");
 });
 

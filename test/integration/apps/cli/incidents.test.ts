@@ -1,7 +1,9 @@
 /** Tests the way from known steps to a trace: scenarios, `--as-run`, `--replay` with other settings, and witnesses. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { repeatCommand } from "../../../verdict-text.ts";
 import { runLine } from "./option-effects.ts";
 
 const design = `model Stock
@@ -47,7 +49,7 @@ describe("a scenario that violates a property", () => {
     );
     expect(await run("--scenario r", files)).toMatchObject({
       exit: 0,
-      output: expect.stringContaining("not checked: deadlock, Low"),
+      output: expect.stringContaining("deadlock, Low"),
     });
   });
 
@@ -105,7 +107,7 @@ describe("a scenario that violates a property", () => {
     expect(output).toContain("✗ invariant NoOversell violated    6 steps, may not be the shortest");
     expect(output).toContain("the counterexample is from run incident");
     expect(exit).toBe(12);
-    expect((await run(/again .*m\.spec (.*)/.exec(output)![1])).exit).toBe(12);
+    expect((await run(repeatCommand(output).replace(/.*m\.spec /, ""))).exit).toBe(12);
   });
 
   it("is no counterexample for the fixed design, or for a property that is not checked", async () => {
@@ -153,7 +155,7 @@ describe("a scenario that violates a property", () => {
       "action jump { pick n in 6..7; x := n }\naction require {}\ninvariant P: x != 7\nrun r { jump; require x = 6\nrequire\nexpect x = 6 }";
     const files = counter(`${text}\nrun none { jump; require x = 8 }`);
     expect((await run("--scenario r", files)).output).toContain(
-      "run r passed\n  its steps violate no checked property",
+      "run r passed\n  checked   its steps violate no checked property",
     );
     expect((await run("--scenario none", files)).exit).toBe(1);
   });
@@ -226,7 +228,7 @@ describe("the settings of a scenario", () => {
 
   it("may add members, and say so if other settings lack them", async () => {
     const files = withText("run r in two { p2.go }\nrun s with { N = 3 } { p3.go }", sized);
-    expect((await run("--strict", files)).output).toContain("2 scenarios passed");
+    expect((await run("--strict", files)).output).toContain("no deadlock · 2 scenarios");
     const { exit, errors } = await run("--scenario r -c default", files);
     expect(errors).toContain("run r is invalid with these settings: unknown process `p2`");
     expect(exit).toBe(151);
@@ -363,7 +365,7 @@ describe("--replay with other settings", async () => {
     ["--set Checks=False", "-c default"],
   ])("finds that a trace of `%s` is impossible with `%s`", async (saved, flags) => {
     const { exit, output, errors } = await replay(saved, flags);
-    expect(output).toMatch(/step 6 \(Buyer.buy\) is no longer possible.*\n {2}with Checks=True \(saved with False\)/s);
+    expect(output).toMatch(/step 6 \(Buyer.buy\) is no longer possible.*within +Checks=True \(saved with False\)/s);
     expect([exit, errors]).toEqual([0, ""]);
   });
 
@@ -443,7 +445,8 @@ describe("a reachable claim", () => {
 
   it("is listed by an inconclusive search", async () => {
     const { exit, output } = await run("--max-depth 3", counter("reachable Near: x = 1\nreachable Far: x = 5"));
-    expect(output).toContain("  reached: Near\n  not reached so far: Far\n");
+    expect(output).toContain("checked   reached: Near\n");
+    expect(output).toContain("never reached: Far\n");
     expect(exit).toBe(3);
   });
 });

@@ -72,15 +72,10 @@ describe("the command", () => {
     const { exit, text } = await run([right]);
     expect([exit, text]).toEqual([
       0,
-      `✓ small: right conforms to Dial for Last=2, Resets=False, Rings=False
-  3 product states · 2 steps of the code · 0.0 s
-✓ long: right conforms to Dial for Last=5, Resets=False, Rings=False
-  6 product states · 5 steps of the code · 0.0 s
-✓ reset: right conforms to Dial (resetting) for Last=2, Resets=True, Rings=False
-  4 product states · 5 steps of the code · 0.0 s
-✓ right conforms to Dial in 3 searches
-  13 product states · 12 steps of the code · 0.0 s
-  never taken by the code: ring
+      `✓ right conforms to Dial in every state of 3 searches  0.0 s
+  checked   the state and the messages after each of 12 steps of the code
+  within    Last=2|5
+  left out  never taken: ring · other combinations of these limits
 `,
     ]);
   });
@@ -133,7 +128,7 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
     expect(text).toContain(`compare ${wrong} --search long\n`);
     expect(text.match(/wrong does not conform/g)).toHaveLength(1);
     expect((await run([wrong, "--verbose"])).text).toContain("✗ wrong does not conform to Dial in the search long");
-    expect(text).toContain("not checked: search reset: a violation was found");
+    expect(text).toContain("search reset: the check stopped at the first failure");
     expect(readFileSync(test, "utf8")).toContain('search: "long"');
     expect(readFileSync(junit, "utf8")).toMatch(/wrong, search small.*wrong, search long.*<failure/s);
     expect(events.flatMap((event) => answerPartOf(event).results ?? [])).toMatchObject([
@@ -175,7 +170,7 @@ export default { ...base, [Symbol.for("lockstep.bundledProtocol")]: base, ${more
     });
     expect([limited, kinds]).toEqual([3, ["holds", "holds", "inconclusive"]]);
     const { exit, text } = await run([right], { interruptAfter: 1 });
-    expect([exit, text]).toEqual([130, expect.stringContaining("not checked: searches long, reset: interrupted")]);
+    expect([exit, text]).toEqual([130, expect.stringContaining("searches long, reset: interrupted")]);
   });
 
   it("shows the name of the search in the progress line", async () => {
@@ -233,7 +228,7 @@ export default { ...dial, searches: { ...searches }, [Symbol.for("lockstep.bundl
 describe("the function", () => {
   it("runs all named searches, unless the options select", async () => {
     const protocol = await load(right);
-    expect(await lockstep({ ...protocol, searches: undefined })).toEqual({
+    expect(await lockstep({ ...protocol, searches: undefined })).toMatchObject({
       pairs: 3,
       steps: 2,
       cut: 0,

@@ -26,7 +26,10 @@ it("writes a folder whose code conforms to its model", async () => {
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("node --test") });
   expect(readdirSync(folder)).toEqual(["README.md", "index.mjs", "my-lock.spec", "my-lock.test.mjs"]);
   expect(await run(path.join(folder, "my-lock.spec"))).toMatchObject({ exit: 0 });
-  expect(await run("compare", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("738 product states") });
+  expect(await run("compare", folder)).toMatchObject({
+    exit: 0,
+    text: expect.stringContaining("688 steps of the code"),
+  });
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 151 });
 });
 

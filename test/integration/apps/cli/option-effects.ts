@@ -64,7 +64,7 @@ export function testOptionEffects(
     const result = await runLine(line, files);
     expect(result.exit, line).not.toBe(70);
     // The `again` line repeats flags whether or not they were used.
-    return { ...result, output: result.output.replace(/^ *"?again\b.*|\d+(\.\d+)? m?s\b/gm, "") };
+    return { ...result, output: result.output.replace(/^ *"again".*|repeat it:\s+.*|\d+(\.\d+)? m?s\b/gm, "") };
   };
   it.each(Object.entries(cases.modes))(
     `every flag of \`${command}\` counts in %s`,

@@ -1,7 +1,9 @@
 /** Tests that a pass of `check` says what was checked, what cut the search, and what was not checked. */
+
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { unwrapped } from "../../../verdict-text.ts";
 
 async function run(text: string, ...args: readonly string[]) {
   const host = createFakeHost(new Map([["my models/m.spec", text]]));
@@ -28,11 +30,9 @@ describe("properties", () => {
 
   it("counts neither claims nor properties that were not selected", async () => {
     const text = `${roomy}invariant Other: x ≠ 3\nreachable One: x = 1\npossible Rises: ◇ x = 1`;
-    expect(await outputOf(text)).toContain(
-      "2 properties: Small, Other\n  also     no deadlock · 2 reachability claims met",
-    );
+    expect(await outputOf(text)).toContain("2 properties: Small, Other · no deadlock · 2 reachability claims\n");
     const only = await outputOf(text, "--only", "Small");
-    expect(only).toContain("holds    1 property: Small\n  visited");
+    expect(only).toContain("checked   1 property: Small\n");
   });
 
   it("stays short and narrow with many long names, and lists all with --verbose", { tags: "slow" }, async () => {
@@ -64,7 +64,7 @@ it("lists the parameters that set a size or were changed, wherever they are decl
     process Node as n[1..Nodes] { durable log: Seq<Bool, Length> = [] }
     terminal when P7 > 0`;
   expect((await outputOf(text, "--set", "P7=1")).replace(/\s+/g, " ")).toContain(
-    "M holds for P0=0, P1=1, P2=2, P7=1, Nodes=2, Length=1 and 5 more parameters",
+    "within P7=1, Nodes=2, Length=1 left out",
   );
   expect(await outputOf(text, "--verbose")).toContain("P8=8");
 });
@@ -79,7 +79,7 @@ it("lists the parameters that set a size indirectly, or occur in a bound that is
     state z: 0..9 in 1..Starts
     action put(v in 1..Values) bound z + Step ≤ 3 { z := v }`;
   expect((await outputOf(text)).replace(/\s+/g, " ")).toContain(
-    "M holds for Retries=1, Keys=1, Total=2, Starts=2, Values=2, Step=1 and 9 more",
+    "within Retries=1, Keys=1, Total=2, Starts=2, Values=2, Step=1 left out",
   );
 });
 
@@ -103,7 +103,7 @@ it.each([
     process Client as c { }
     fault ${fault}
     terminal when True`;
-  expect((await outputOf(text)).replace(/\s+/g, " ")).toContain(`with ${expected}, at most 8`);
+  expect((await outputOf(text)).replace(/\s+/g, " ")).toContain(`within ${expected}, at most 8`);
 });
 
 it.each([[[]], [["--continue"]]])("a violation before an expected deadlock fails `--all` with %j", async (options) => {
@@ -113,7 +113,7 @@ it.each([[[]], [["--continue"]]])("a violation before an expected deadlock fails
     invariant Small: x < 2
     check stuck { } expect deadlocks`;
   const { exit, output } = await run(text, "--all", "--engine", "interpreter", ...options);
-  expect(output).toContain("expected deadlocks; found violates Small");
+  expect(unwrapped(output)).toContain("expected deadlocks; found violates Small");
   expect(exit).toBe(1);
 });
 
@@ -124,7 +124,7 @@ describe("`--all --only`", () => {
     "does not judge `%s` unchecked",
     async (outcome) => {
       const { exit, output } = await run(expecting(outcome), "--all", "--only", "Small");
-      expect(output).toContain(`not checked: expect ${outcome}: excluded by`);
+      expect(output).toMatch(new RegExp(`expect ${outcome}.*: excluded by`));
       expect(output).not.toContain("found holds");
       expect(exit).toBe(0);
     },
@@ -188,12 +188,14 @@ describe("other configurations", () => {
   const checks = (...names: string[]) => counter + names.map((name) => `check ${name} { } expect holds\n`).join("");
 
   it.each([
-    [["default", "wider"], [], "configuration wider: not selected. To check it:", "--all"],
-    [["default", "wider"], ["--config", "wider"], "configuration default: not selected. To check it:", "--all"],
-    [["default", "deep"], ["--set", "Max=0"], "configuration deep: not selected. To check it:", "--config deep"],
-    [["default", "a", "deep"], ["--model", "M"], "a, deep: not selected. To check all but `deep`:", "--model M --all"],
+    [["default", "wider"], [], "configuration wider: not selected", "--all"],
+    [["default", "wider"], ["--config", "wider"], "configuration default: not selected", "--all"],
+    [["default", "deep"], ["--set", "Max=0"], "configuration deep: not selected", "--config deep"],
+    [["default", "a", "deep"], ["--model", "M"], "a, deep: not selected", "--model M --all"],
   ])("of %j are named with %j", async (names, args, text, options) => {
-    expect(await outputOf(checks(...names), ...args)).toContain(`${text}\n    check 'my models/m.spec' ${options}\n`);
+    const output = await outputOf(checks(...names), ...args);
+    expect(output).toContain(text);
+    expect(output).toContain(` check 'my models/m.spec' ${options}\n`);
   });
 
   it("are not advertised if the run has checked them", async () => {

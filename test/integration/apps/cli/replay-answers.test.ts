@@ -78,7 +78,7 @@ invariant Small: n < 3`);
 
 describe("the saved fields denote another message", () => {
   it.each([
-    [12, ["token: n + 1", "token: n + 2"], /still a counterexample.*step 3 has another message/s],
+    [12, ["token: n + 1", "token: n + 2"], /step 3 has another message.*still a counterexample/s],
     [
       12,
       ["token: n + 1", "token: n + 2", "on Write", "on Write when msg.token != 3 or last = 0"],
@@ -98,7 +98,7 @@ describe("the saved fields denote another message", () => {
 
 it("says that only the saved steps were tried, if a deadlock is only postponed", async () => {
   expect((await replayAfter(stuck, ["n < 2", "n < 3"])).text).toContain(
-    "not checked: other runs: a replay tries only the saved steps",
+    "other runs: a replay tries only the saved steps",
   );
 });
 
@@ -148,7 +148,7 @@ describe("a step is no longer possible", () => {
       0,
       stock,
       ["when hasSeen", "when hasSeen and left > 0"],
-      /step 4 \(Buyer.buy\) is no longer possible: left > 0 is false\n {2}at m.spec:7:\d+\n {2}where left = 0/,
+      /step 4 \(Buyer.buy\) is no longer possible: left > 0 is false\n.* at m.spec:7:\d+ · where left = 0/,
     ],
     [0, overflowing, ["up {", "up when n < 3 {"], /step 4 \(up\) is no longer possible: n < 3 is false/],
     [0, rising, ["{ n += 1 }", "{ require n < 1; n += 1 }"], /step 2 \(up\) is no longer possible: .*n < 1/],

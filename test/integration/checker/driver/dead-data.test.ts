@@ -30,7 +30,7 @@ it("puts elided deliveries back into a trace, and does not call it shortest", as
   const result = await checked("drained", { reduce: "auto", maxStates: 8 });
   expect(result).toMatchObject({ verdict: "deadlock", shortest: false, reduced: { messages: ["Note"] } });
   expect(result.report).toContain("10 steps, may not be the shortest");
-  expect(result.report).toContain("6 representative states");
+  expect(result.states).toBe(6);
 });
 
 it("resets the sender and the receiver of a handshake", async () => {

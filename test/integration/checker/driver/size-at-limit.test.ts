@@ -25,7 +25,7 @@ it.each(["compiled", "interpreter"])("shows the queue with the %s engine", async
   const { exit, output } = await run(dials(), limit);
   expect(exit).toBe(3);
   // The states of depth 8 are the 792 ways to divide seven turns among six dials.
-  expect(output).toContain("1,716 states · 792 in the queue");
+  expect(output).toMatch(/1,716 states.*left out {2}792 states in the queue/s);
 });
 
 it("gives the queue to the library", async () => {

@@ -112,7 +112,7 @@ it.each([
     );
     const printed = await session.run(args);
     expect(printed.code).toBe(3);
-    expect(printed.output).toContain(`\n  again  ${smaller.again}\n`);
+    expect(printed.output).toContain(` ${smaller.again}\n`);
     expect((await session.run(smaller.again.split(" ").slice(1))).code).toBe(code);
   },
 );

@@ -204,7 +204,7 @@ it("names what was and was not checked in every report", async () => {
   const junit = path.join(home, "report.xml");
   expect(await compare("--junit", junit)).toEqual({
     exit: 0,
-    text: expect.stringMatching(/the design satisfies Fits\n.*not checked: Used/),
+    text: expect.stringMatching(/1 property of the model: Fits\n.*left out {2}Used/s),
   });
   expect(readFileSync(junit, "utf8")).toMatch(/name="invariant Fits".*\/>\n.*name="Used".*\n *<skipped/);
   expect(JSON.parse((await compare("--set=Guests=3", "--json")).text)).toMatchObject({

@@ -213,7 +213,7 @@ process Box as box {
     return session.run([...command, `${model}.mjs`, ...flags]);
   };
   const { code, text } = await run();
-  expect(text).toContain("declined or deferred: 1 dim\n");
+  expect(text).toContain("declined or deferred: dim\n");
   expect(code).toBe(0);
   expect(JSON.stringify(JSON.parse((await run("--json")).output))).toContain(
     '"declinedRequests":[{"process":"Box","action":"dim","declined":1,"hidden":0}]',

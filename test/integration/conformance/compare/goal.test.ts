@@ -53,7 +53,7 @@ it("finds code that stops making progress", async () => {
   );
   expect(report).toMatch(/ {2}end {4}after \d+ steps? without faults: no message is in flight and no timer is running/);
   expect(report.replace(/\s+/g, " ")).toContain(
-    "does not reach its goal when checked against TwoPhase (recovers) for Managers=2, crash ≤ 1",
+    "fails when checked against TwoPhase (recovers): the code does not reach its goal",
   );
 });
 

@@ -57,10 +57,11 @@ const pureOf = (Class: typeof Server): Process => ({
 
 describe("lock-step", () => {
   it.each(["id", "shows"])("explores what it does for pure functions, with states merged by %s", async (identity) => {
-    const { merged, checks, ...counts } = await lockstep(lockModel, {
+    const { merged, pairs, steps, cut, unsent, never, actions } = await lockstep(lockModel, {
       Server: serverOf(Server, { identity }).process,
     });
-    expect(counts).toEqual({ ...(await lockstep(lockModel, { Server: pureOf(Server) })) });
+    const counts = { pairs, steps, cut, unsent, never, actions };
+    expect(await lockstep(lockModel, { Server: pureOf(Server) })).toMatchObject(counts);
     expect(merged).toEqual([
       { process: "Server", by: identity, merges: merged![0]!.tested, tested: expect.any(Number) },
     ]);

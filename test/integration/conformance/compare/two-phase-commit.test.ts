@@ -10,7 +10,7 @@ const right = { Coordinator: coordinator, ResourceManager: manager };
 
 it("conforms to the model, with crashes", async () => {
   const report = await lockstep(model, right, options);
-  expect(report).toEqual({ pairs: 632, steps: 2305, cut: 0, unsent: 0, never: [] });
+  expect(report).toMatchObject({ pairs: 632, steps: 2305, cut: 0, unsent: 0, never: [] });
 });
 
 type Changes = {

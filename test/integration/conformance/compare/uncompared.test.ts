@@ -1,8 +1,10 @@
 /** Tests variables that the code does not expose, and whose values the model has to infer. */
+
 import { describe, expect, it } from "vitest";
 import { lockstep, type Process, simulate } from "../../../../src/index.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
 import { failureOf } from "../../../unit/conformance/compare/failure.ts";
+import { repeatCommand } from "../../../verdict-text.ts";
 
 const guessModel = "test/unit/conformance/compare/guess.spec";
 const optionalSecretModel = "test/unit/conformance/compare/optional-secret.spec";
@@ -84,7 +86,7 @@ describe("`--uncompared`", () => {
   it("is kept in the JSON document, the command to run again, and a saved test", async () => {
     const session = createSession(300);
     const { text } = await compare(session, "--uncompared", "Keeper.secret", "--test-out", "again.test.mjs");
-    expect(text).toMatch(/again .* --uncompared Keeper\.secret/);
+    expect(repeatCommand(text)).toContain(" --uncompared Keeper.secret");
     expect(session.files.get("again.test.mjs")).toMatch(
       /Keeper: \{ \.\.\.program\(.*\), uncompared: \["Keeper\.secret"\] \}/,
     );

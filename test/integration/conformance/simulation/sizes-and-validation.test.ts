@@ -95,7 +95,7 @@ describe("cluster sizes", () => {
     const wrong = ballot({ isMajority: twoSuffice, properties: majorities });
     const message = await messageOf(sizesOnly(wrong));
     expect(message).toMatch(/Majority does not hold: a minority won seed 1 with Voters=4.*set `sizes: \[\]`/);
-    expect(message).toContain("again simulate(…, { seed: 1, seeds: 1, set: { Voters: 4 } })");
+    expect(message).toContain("repeat it: simulate(…, { seed: 1, seeds: 1, set: { Voters: 4 } })");
     expect(await messageOf(simulate(wrong, { seed: 1, seeds: 1, set: { Voters: 4 } }))).toContain("a minority won");
   });
 

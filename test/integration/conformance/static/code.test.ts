@@ -74,9 +74,8 @@ describe("a user's project", () => {
     const { code, output } = await check(filesIn(project), ...projectArguments);
     expect(output).toBe(
       [
-        `✓ ${project} conforms to OneVote, as far as static analysis can tell`,
-        "  3 files · 4 actions · 4 trace points · 2 sends · 1 write",
-        "  persistence checked for: term, votedFor",
+        `✓ ${project} conforms to OneVote, as far as static analysis can tell  3 files`,
+        "  checked   4 trace points against 4 actions · the order of 2 sends and 1 write · persistence of term, votedFor",
         "",
       ].join("\n"),
     );
@@ -195,7 +194,7 @@ describe("a user's project", () => {
     expect(output).toMatch(
       /voter\.ts:47:15: calls onAsk\n(.*\n)*.*voter\.ts:60:7: `term` changes\n(.*\n)*.*voter\.ts:66:7: `vote`/,
     );
-    expect(output).toContain("✗ examples/vote does not conform to OneVote: 1 finding");
+    expect(output).toContain("✗ examples/vote does not conform to OneVote (1 finding)");
   });
 
   it("names the state that it cannot follow, without failing", async () => {
@@ -203,7 +202,7 @@ describe("a user's project", () => {
     const [place, reason] = [`${project}/reset.js:1`, "its object is replaced"];
     expect(await check(files, ...projectArguments)).toMatchObject({
       code: 0,
-      output: expect.stringContaining(`not checked: votedFor at ${place}: ${reason}`),
+      output: expect.stringContaining(`votedFor at ${place}: ${reason}`),
     });
     const { output } = await check(files, ...projectArguments, "--json");
     expect(JSON.parse(output).results[0].notFollowed).toEqual([{ variable: "votedFor", place, reason }]);

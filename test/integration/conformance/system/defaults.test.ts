@@ -27,7 +27,7 @@ const checks = [
   ["simulate", (definition, options = {}) => simulate(definition, { seeds: 7, ...options })],
 ];
 /** The lines about defaults, if they end the report of the failing run. */
-const optOutsIn = ({ message }) => /(?:\n +option .*)*(?=\n✗)/.exec(message)[0].match(/`[^`]*`$/gm) ?? [];
+const optOutsIn = ({ message }) => message.match(/(?<=^ +option .*)`[^`]*`$/gm) ?? [];
 
 describe.each(checks)("%s", (_, check) => {
   it.each([

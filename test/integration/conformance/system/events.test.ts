@@ -41,7 +41,7 @@ describe("events", () => {
       alarm(),
       changed((events) => events.filter((one) => one !== "Rang")),
     );
-    expect(text).toMatch(/at tick, the system emits other events.* arm emits \[Armed\] .* fired \[\] \[Rang\]/);
+    expect(text).toMatch(/at tick, the system emits other events.* fired \[\] \[Rang\] .* arm emits \[Armed\]/);
   });
 
   it("count in their order for a sequence, and with their repetitions for a set too", async () => {

@@ -277,7 +277,7 @@ it("stops the system after a hang, starts no further call, and names the call th
   const clear = () => new Promise((resolve) => (finish = resolve));
   const calls = ["incr {}", "+0ms clear {}", "+after read {}"];
   const { text } = await rejectionOf(replayed(model, counter({ clear, read }, { stop, timeout: 1000 }), ...calls));
-  expect(text).toMatch(/the handler of clear did not finish.*does not return.*clear had not returned after `stop`/);
+  expect(text).toMatch(/the handler of clear did not finish.*clear had not returned after `stop`.*does not return/);
   finish();
   await setImmediate();
   expect([stop.mock.calls.length, read.mock.calls.length]).toEqual([1, 0]);

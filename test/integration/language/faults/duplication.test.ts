@@ -51,7 +51,7 @@ it.each(["block", "drop", "bound"])("the engines take the same steps with `overf
 it("cuts no step if each reply replaces its request, and refuses a duplicate once the replies pile up", async () => {
   const { code, text } = await run(model("unordered capacity 3"), "--verbose");
   expect(code, text).toBe(holds);
-  expect(text).toMatch(/cut by +`network unordered capacity 3` \(line 4\) \(refused a duplicate\)\n/);
+  expect(text).toMatch(/full network: `network unordered capacity 3` \(line 4\) \(refused a duplicate\)/);
 });
 
 it.each([

@@ -82,7 +82,7 @@ terminal when True
     expectOutcome(await check(text), violated, "fails with InFlight=2");
     const outcome = await run(text, "--grow", "");
     expectOutcome(outcome, holds, "at most 2 waiting, after the first 2 only within capacity");
-    expect(outcome.text).toMatch(/cut by +InFlight = 1/);
+    expect(outcome.text).toMatch(/steps beyond InFlight/);
     expectOutcome(await run(text, "--verbose", "--grow", ""), holds, "InFlight = 1 (refused a duplicate)");
     expectOutcome(await run(text, "--set", "InFlight=3"), violated);
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { holds, run, warned } from "./check.ts";
 
 /** Checks a model that holds, and expects this warning or none about faults. */
-async function expectPass(model: string, warning: string | false, remark = "visited"): Promise<void> {
+async function expectPass(model: string, warning: string | false, remark = "checked"): Promise<void> {
   for (const flags of [
     ["--engine", "interpreter"],
     ["--symmetry", "off"],

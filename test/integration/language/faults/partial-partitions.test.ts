@@ -41,7 +41,7 @@ const byHand = (guard: string): string => `state cut: Set<Set<Node>> = {}
 async function statesOf(model: string, ...flags: readonly string[]): Promise<string | undefined> {
   const { code, text } = await run(model, ...flags);
   expect(code, text).toBe(holds);
-  return /visited +([\d,]+)/.exec(text)![1];
+  return /([\d,]+) states? ·/.exec(text)![1];
 }
 
 it("finds a failure that needs a node that reaches both ends, and says which partitions a pass covers", async () => {

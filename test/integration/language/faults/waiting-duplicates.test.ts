@@ -92,7 +92,7 @@ it("finds an order that is handled twice, although any message may be duplicated
 it("meets the `expect` clause of a configuration, and runs its scenarios at the declared capacity", async () => {
   const scenario = "run waits { client.order\nduplicate Order\ndeliver Order\nexpect disabled deliver Order }";
   const text = `${shop("overflow block")}${scenario}\ncheck default { } expect violates Once`;
-  expectOutcome(await run(text, "--all"), holds, "1 scenario passed");
+  expectOutcome(await run(text, "--all"), holds, "checked   1 scenario");
 });
 
 it.each(["", "overflow block", "overflow drop"])(

@@ -38,11 +38,11 @@ const reader = `history ops: Cell by C invariant I: linearizable(ops)
   process C as c { action get { invoke ops.get(); respond ops with 1 } }`;
 
 it.each([
-  [below4, "", 0, "for MaxTerm=2"],
-  [below4, "MaxTerm=3", 0, "for MaxTerm=3"],
+  [below4, "", 0, "within    MaxTerm=2"],
+  [below4, "MaxTerm=3", 0, "within    MaxTerm=3"],
   [below4, "MaxTerm=4", 12, ""],
   [below4, "Terms.MaxTerm=4", 12, ""],
-  [`${below4} check default { Terms.MaxTerm = 1 } expect holds`, "MaxTerm=3", 0, "for MaxTerm=3"],
+  [`${below4} check default { Terms.MaxTerm = 1 } expect holds`, "MaxTerm=3", 0, "within    MaxTerm=3"],
   [
     `${below4} param Q = MaxTerm + 1 param N = 2 check default { MaxTerm = N + 1 } expect holds`,
     "",
@@ -51,11 +51,11 @@ it.each([
   ],
   [`${below4} param MaxTerm = 2`, "MaxTerm=4", 12, ""],
   [`${below4} param MaxTerm = Terms.MaxTerm`, "MaxTerm=4", 12, ""],
-  [`${below4} param MaxTerm = 2`, "Terms.MaxTerm=1 MaxTerm=4", 0, "for MaxTerm=4, Terms.MaxTerm=1"],
+  [`${below4} param MaxTerm = 2`, "Terms.MaxTerm=1 MaxTerm=4", 0, "within    MaxTerm=4, Terms.MaxTerm=1"],
   [`${below4} param MaxTerm = 5`, "", 150, "error[hidden-parameter]"],
-  [`${below4} define MaxTerm = 5`, "", 0, "for Terms.MaxTerm=2"],
+  [`${below4} define MaxTerm = 5`, "", 0, "within    Terms.MaxTerm=2"],
   ["param N = 1 state x: Term = start.term invariant I: x = 0", "start={term:N}", 12, ""],
-  ["state x: 0..9 = 3 satisfies Limit with { level = x }", "", 0, "for Most=3"],
+  ["state x: 0..9 = 3 satisfies Limit with { level = x }", "", 0, "within    Most=3"],
   ["state x: 0..9 = 3 param Most = 3 satisfies Limit with { level = x }", "Most=2", 12, ""],
   ["state v: Vote in Vote refines A with { w = v } model A state w: Vote in Vote", "MaxTerm=4", 0, "6 states"],
   [`${below4} refines A with { y = x } model A param MaxTerm = 2 state y: 0..9 in 0..MaxTerm`, "MaxTerm=3", 0, ""],
@@ -69,9 +69,9 @@ it.each([
     "network set message A { MaxTerm: 0..9 } process P as p { action a { send A { MaxTerm } to p } on A { } }",
     "MaxTerm=3",
     0,
-    "for MaxTerm=3",
+    "within    MaxTerm=3",
   ],
-  [reader, "", 0, "for Size=1"],
+  [reader, "", 0, "within    Size=1"],
   [reader, "Size=2", 12, ""],
 ])("%s, with the settings `%s`, exits with %i %s", async (body, settings, expected, message) => {
   const { code, text } = await run(body, settings);

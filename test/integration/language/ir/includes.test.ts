@@ -188,21 +188,21 @@ describe("with", () => {
       150,
       "A.Reply is sent to B.Server",
     ],
-    ["`cut by` with a bound parameter", M, "", 0, "cut by   Max = 1"],
-    ["`cut by` after a setting", M, "--set L.Slots=1", 0, "cut by   L.Slots = 1"],
+    ["the bound that cuts, with a bound parameter", M, "", 0, "walks with Max=2"],
+    ["the bound that cuts, after a setting", M, "--set L.Slots=1", 0, "walks with L.Slots=2"],
     [
-      "`cut by` with a number",
+      "the bound that cuts, with a number",
       "model M param Slots = 7 include Log as L with { Slots = 1 }",
       "",
       0,
-      "cut by   L.Slots = 1",
+      "walks with L.Slots=2",
     ],
     [
-      "`cut by` through two levels",
+      "the bound that cuts, through two levels",
       "model M param N = 1 include Outer as O with { Size = N }",
       "",
       0,
-      "cut by   N = 1",
+      "walks with N=2",
     ],
   ]);
 });

@@ -16,7 +16,7 @@ it("names the open orders and the remedy in every output of a pass", async () =>
   const saved = { junit: "h.xml", sarif: "h.sarif", svg: "h.svg" };
   const flags = Object.entries(saved).flatMap(([format, file]) => [`--${format}`, file]);
   const { exit, text, files } = await runHistory(staleRead(2), [...flags]);
-  expect([exit, text]).toEqual([0, expect.stringMatching(`not checked: ${note}: .*shared counter`)]);
+  expect([exit, text]).toEqual([0, expect.stringMatching(`${note}: .*shared counter`)]);
   for (const file of Object.values(saved)) expect(String(files.get(file)), file).toContain(note);
   const { output } = await runHistory(staleRead(2), ["--json"]);
   expect(JSON.parse(output).notChecked).toMatchObject([{ name: note }]);

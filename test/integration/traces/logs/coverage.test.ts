@@ -244,7 +244,7 @@ describe("the events of a process", () => {
     const { report } = await checkModel(model, [{ action: "restart" }, { key: "a", action: "ping" }], {
       required: true,
     });
-    expect(report).toContain("not checked: 1 crash or restart");
+    expect(report).toContain("1 crash or restart");
   });
 });
 

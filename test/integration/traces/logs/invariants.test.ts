@@ -39,7 +39,7 @@ describe("invariants", () => {
   it("are not requested in the states that --work skips", async () => {
     const { code, checks, text } = await runConform(counter(brief), ups(200), ["--work", "0"]);
     expect([code, checks["invariant Brief"]]).toEqual([0, "not requested"]);
-    expect(text).toContain("not checked: invariant Brief: --work skipped 200 of 201 states");
+    expect(text).toContain("invariant Brief: --work skipped 200 of 201 states");
   });
 
   it("are evaluated in the last state under any --work", async () => {
@@ -82,7 +82,7 @@ describe("the checks that a log cannot decide", () => {
     const { code, checks, text } = await runConform(model, ups(2));
     expect(code).toBe(0);
     expect(checks).toMatchObject({ "reachable Full": "not requested", "property Ends": "not requested" });
-    expect(text).toContain("not checked: Full, Ends: no finite log can show a violation");
+    expect(text).toContain("Full, Ends: no finite log can show a violation");
   });
 
   it("include conformance, if the event that would explain the rest is damaged", async () => {

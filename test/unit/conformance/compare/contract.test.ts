@@ -55,7 +55,7 @@ it("also checks steps that change nothing, and the start of a node", async () =>
   const strict = {
     "a node starts with a holder": ({ input, after }: Call) => (input || after.holder ? undefined : "none"),
   };
-  expect(await failureOf({ Server: server }, strict)).toMatch(/contract: none .*\n +in the initial state/);
+  expect(await failureOf({ Server: server }, strict)).toMatch(/contract: none .*\n +in the initial state/s);
   const patient = {
     "the server is never started": ({ input }: Call) => (input?.type === "start" ? "it was started" : undefined),
   };

@@ -6,7 +6,7 @@ import { server } from "./lock.ts";
 
 it("conforms to lock.spec", async () => {
   const report = await lockstep(new URL("lock.spec", import.meta.url), { Server: server });
-  expect(report).toEqual({ pairs: 129, steps: 131, cut: 0, unsent: 10, never: [] });
+  expect(report).toMatchObject({ pairs: 129, steps: 131, cut: 0, unsent: 10, never: [] });
   // The form of the model that `check types` generates.
   expect(await lockstep({ file: "lock.spec" }, { Server: server }, { set: { Clients: 1 } })).toMatchObject({
     pairs: 30,

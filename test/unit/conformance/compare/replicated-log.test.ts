@@ -34,7 +34,7 @@ it("accepts code on queues with losses and crashes, up to the model's bounds", a
   const both = { Leader: leader, Follower: follower };
   const report = await lockstep("replicated-log.spec", both, options);
   // There is one product state per model state, so the code exercises the whole model.
-  expect(report).toEqual({ pairs: 151, steps: 143, cut: 60, unsent: 0, never: [] });
+  expect(report).toMatchObject({ pairs: 151, steps: 143, cut: 60, unsent: 0, never: [] });
   const alone: readonly Processes[] = [{ Leader: leader }, { Follower: follower }];
   for (const one of alone) expect((await lockstep("replicated-log.spec", one, options)).pairs).toBe(151);
 });

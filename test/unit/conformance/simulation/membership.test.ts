@@ -42,7 +42,7 @@ it("finds a bug that needs a change, shrinks the changes, and repeats it from th
   const { message } = await simulate(wrong, { seeds: 6, validate: "none" }).catch((error) => error);
   expect(message).toMatch(/operator-1 +invokes join v3/);
   expect(message).toMatch(/\b[1-3] membership change/);
-  expect(message).toContain("`simulate: false`");
+  expect(message).toMatch(/`simulate:\s+false`/);
   const seed = Number(/fails with seed (\d+)/.exec(message)![1]);
   expect(simulatorOf(wrong).run(seed).violation).toMatchObject({ rule: "Rule" });
   await simulate(club({ properties: neverThree, membership: { simulate: false } }), { seeds: 6, validate: "none" });

@@ -57,7 +57,7 @@ it("prints the list, and has it in the JSON report", async () => {
     expect(await main(["simulate", file, "--seeds=3", ...flags], host)).toBe(0);
     return host.written.map(({ text }) => text).join("");
   };
-  expect(await output()).toContain("never exercised: Door.unlock; the sample may have missed some");
-  expect(await output("--validate=all")).toContain("never exercised: Door.unlock\n");
+  expect(await output()).toMatch(/never taken: Door.unlock\n.*use `--validate all`/);
+  expect(await output("--validate=all")).toContain("never taken: Door.unlock\n");
   expect(JSON.parse(await output("--json")).simulated.neverTaken).toEqual(["Door.unlock"]);
 });

@@ -62,14 +62,6 @@ export function undecidedTraceOf({ system, statistics }: ComparisonResult): Dive
     : statistics.undecidedGoalExplanation;
 }
 
-const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
-  model: "does not conform to",
-  contract: "violates its contract when checked against",
-  goal: "does not reach its goal when checked against",
-  output: "has a wrong final output when checked against",
-  call: "fails when checked against",
-};
-
 /** Names the code as a singular subject. Code without a name of its own is called by the list of its process types. */
 export const codeSubject = (code: string): string => (code.includes(", ") ? `the code of ${code}` : code);
 
@@ -87,8 +79,8 @@ function headlineOf(total: SearchesResult, limits: readonly string[]): Pick<Summ
   if (fixed) return failed(`${fixed} in ${code}`);
   if (design?.violation) return failed(`the design of ${code} is broken`);
   if (explanation) {
-    const phrase = explanation.isUncheckable ? "cannot be checked against" : failurePhrases[explanation.kind];
-    return failed(`${subject} ${phrase} ${name}`);
+    const phrase = explanation.kind === "model" ? "does not conform to" : "fails when checked against";
+    return failed(`${subject} ${explanation.isUncheckable ? "cannot be checked against" : phrase} ${name}`);
   }
   if (kind !== "holds") {
     const passed = results.filter((one) => one.kind === "holds").length;
@@ -109,7 +101,7 @@ function headlineOf(total: SearchesResult, limits: readonly string[]): Pick<Summ
   if (limit) return { headline: `${subject} conforms to ${name} in a part of its states${all}`, strength: "sample" };
   const scope = searches
     ? `in every state of ${plural(searches, "search", "searches")}`
-    : holdsEverywhere(limits) + where;
+    : holdsEverywhere([...limits, ...boundsOf(total)]) + where;
   return { headline: `${subject} conforms to ${name} ${scope}`, strength: "every state" };
 }
 
@@ -125,6 +117,9 @@ function figuresOf({ results, totals, extent, seconds }: SearchesResult, { verbo
     ...(seconds === undefined ? [] : [duration(seconds)]),
   ];
 }
+
+const boundsOf = ({ extent }: SearchesResult): readonly string[] =>
+  [...extent.cutBy, ...(extent.fullNetworks ?? [])].flatMap(boundNames);
 
 type Facts = Omit<SummaryParts, "headline">;
 
@@ -143,7 +138,6 @@ function scopeFacts(total: SearchesResult, verbosity: Verbosity): Facts {
   // With several searches, what the code never does is judged across all of them.
   const isWhole = skipped.length === 0 && !(results.length === 1 && decisive.search?.isOneOfSeveral);
   const isSearched = results.every((one) => (one.system ? one.statistics.isComplete : one.statistics.isSearched));
-  const bounds = [...extent.cutBy, ...(extent.fullNetworks ?? [])];
   return {
     ...own,
     checked: [...(own.checked ?? []), ...designFacts(results, verbosity)],
@@ -159,9 +153,7 @@ function scopeFacts(total: SearchesResult, verbosity: Verbosity): Facts {
       isWhole && isSearched && neverTakenFact(totals.never),
       ...(isWhole && isSearched ? unreachedFacts(extent) : []),
       ...(own.leftOut ?? []),
-      results.length > 1 && decisive.search
-        ? "other combinations of these limits"
-        : stepsBeyondFact(bounds.flatMap(boundNames)),
+      results.length > 1 && decisive.search ? "other combinations of these limits" : stepsBeyondFact(boundsOf(total)),
       ...omissionFacts(omissionsOfSearches(total), verbosity),
     ],
   };
@@ -177,7 +169,7 @@ function protocolFacts({ results, totals, kind }: SearchesResult, verbosity: Ver
   const isShort = verbosity.verbose || texts.join("; ").length <= factLength;
   return {
     checked: [
-      `the state and the messages after each of ${plural(totals.steps, "step")} of the code`,
+      totals.steps > 0 && `the state and the messages after each of ${plural(totals.steps, "step")} of the code`,
       ...(kind === "holds"
         ? claimFacts(
             results.flatMap(({ checks }) => checks),

@@ -133,7 +133,7 @@ describe("a premise that the parameters disable", () => {
 
 describe("an invariant that cannot be false", () => {
   const small = "invariant Few: len({ n for n in Node where n.busy }) <= 2";
-  const note = "untested: Few cannot be false with these parameters";
+  const note = "Few: cannot be false at these sizes";
 
   it("is named under a pass, and fails nothing", { tags: "slow" }, async () => {
     const text = model(small, "invariant Low: x < 2");

@@ -142,7 +142,7 @@ const logOf = (text: string) => {
 it.each(["restart", "crash"])("rejects a log in Lockstep's format that no %s explains", async (kind) => {
   const check = (text: string) => checkModel(worker(`fault ${kind} { total: 1 }`), logOf(text), { read: undefined });
   expect((await check(keys.bad)).verdict).toBe("rejected");
-  expect((await check(keys.twice)).report).toMatch(/undecided.*--fault/s);
+  expect((await check(keys.twice)).report).toMatch(/inconclusive.*--fault/s);
 });
 
 it("lists the faults that a log in Lockstep's format needs", async () => {
