@@ -44,6 +44,7 @@ const ofFlags: Receivers = {
     "runs/history-phases.ts",
     "traces/histories/",
     "base/support/supervisor.ts",
+    wording,
   ],
   merge: ["apps/cli/cluster/merge.ts"],
   new: ["apps/cli/commands/new.ts"],

@@ -1,6 +1,8 @@
 /** Crosses each thing that a verdict can leave out with each entry point: it must be named, and must fail no strict run. */
+
 import { describe, expect, it } from "vitest";
 import { slowIf } from "../../tiers.ts";
+import { unwrapped } from "../../verdict-text.ts";
 import { observe } from "./cli/jobs/fake-queue.ts";
 import { argsOf, entryPoints, hostOf, projectOf, useProjects, without } from "./entry-points.ts";
 
@@ -92,7 +94,7 @@ it("omissions with one reason share a line, and each has its own item", async ()
   });
   const args = argsOf("check", project);
   expect(await printed(args)).toContain(` more: not in the`);
-  expect(await printed([...args, "--verbose"])).toContain(`${names.join(", ")}: not in the`);
+  expect(unwrapped(await printed([...args, "--verbose"]))).toContain(`${names.join(", ")}: not in the`);
   const { notChecked } = JSON.parse((await observe([...args, "--json"], hostOf())).output);
   expect(notChecked.map(({ name }) => name)).toEqual(["invariant Defined", ...names]);
 });

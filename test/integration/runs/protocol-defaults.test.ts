@@ -53,7 +53,7 @@ describe.each(Object.entries(commands))("%s", (_name, run) => {
   it("requires the requests of a model without messages, and gives the line that lets the code decline", async () => {
     const model = stock("");
     expect(await run(selling(model, shop(3)))).toBe("passes");
-    expect(await run(selling(model, shop(2)))).toMatch(/add to Shop: matching: "inferred", repeat it: /);
+    expect(await run(selling(model, shop(2)))).toMatch(/add to Shop: matching: "inferred",( repeat it: |$)/);
     expect(await run(selling(model, shop(2, { matching: "inferred" })))).toBe("passes");
     expect(await run(selling(model, shop(2, { matching: "exact" })))).toMatch(/^✗(?!.*inferred)/);
   });

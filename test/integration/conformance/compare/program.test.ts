@@ -67,13 +67,15 @@ it("includes the request and the trace in the report", async () => {
     await failureOf("lock.spec", { Server: dying }),
   ).toBe(`✗ server: \`sh -c 'while read line; do case $line in *Request*) exit 3;; esac; echo "{}"; done'\`
   exited with code 3    2 steps, shortest
+  asked    {"state":{},"input":{"type":"Request","from":"c1"},"me":{"name":"server","names":{"Server":"server"},"peers":[],"nodes":{"Server":["server"],"Client":["c1","c2"]},"parameters":{"Clients":2}}}
   #  who     what happens              model  what changed, messages
   1  c1      takes a step              ask    phase: Idle → Waiting
                                               c1 ─Request→ server
   2  server  receives Request from c1  –
-  asked    {"state":{},"input":{"type":"Request","from":"c1"},"me":{"name":"server","names":{"Server":"server"},"peers":[],"nodes":{"Server":["server"],"Client":["c1","c2"]},"parameters":{"Clients":2}}}
-✗ Server fails when checked against Lock for Clients=2, crash ≤ 1, network ≤ 4
-  6 product states · 0 steps of the code`);
+  within    Clients=2 · at most 1 crash (only Server), at most 4 messages in flight
+
+✗ Server fails when checked against Lock: server: \`sh -c 'while read line; do case $line in
+  *Request*) exit 3;; esac; echo "{}"; done'\` exited with code 3`);
 });
 
 it("treats null fields as absent", () => {

@@ -72,6 +72,7 @@ it("finds a reply that is sent before the write", async () => {
 it("finds an ignored message", async () => {
   const deaf = changed((step, type) => (type === "Release" ? undefined : step));
   expect(await reportOf(deaf)).toBe(`✗ the code takes a step that the model does not allow    5 steps, shortest
+  could  the model could instead take \`on Release\`: holder: Some(c1) → None
   differ
     variable       the code  the model
     server.holder  Some(c1)  None
@@ -84,12 +85,12 @@ it("finds an ignored message", async () => {
   4  c1      takes a step                release     phase: Holding → Idle
                                                      c1 ─Release→ server
   5  server  receives Release from c1    on Release
-  could  the model could instead take \`on Release\`: holder: Some(c1) → None
   code   if the model is right: \`step\` of Server must set server.holder to None on Release
   model  if the code is right: \`holder := None\` in the handler of Release (line 23) must set it to
          Some(c1)
-✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
-  45 product states · 20 steps of the code`);
+  within    Clients=2 · at most 1 crash (only Server), at most 4 messages in flight
+
+✗ Server does not conform to Lock: the code takes a step that the model does not allow`);
 });
 
 it("reports impure code, and shows the call", async () => {
