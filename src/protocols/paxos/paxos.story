@@ -48,8 +48,9 @@ $ COLUMNS=110 check compare paxos --model nobody-learns.spec --config default --
 |   code   if the model is right: `step` of Learner must leave l1.decided unchanged on Accepted
 |   model  if the code is right: on Accepted must set it to Some(v1) (line 4)
 |   within    Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 · no faults
+|   0.0 s
 |
-| ✗ paxos does not conform to NobodyLearns: the code takes a step that the model does not allow  0.0 s
+| ✗ paxos does not conform to NobodyLearns: the code takes a step that the model does not allow
 |   next      repeat it: check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
 exit 12
 
@@ -100,7 +101,8 @@ $ COLUMNS=110 check compare paxos --model stubborn.spec --config default --fault
 |   code   if the model is right: `step` of Proposer must send the same messages as the model on Promise
 |   model  if the code is right: accept must send the same messages as the code (line 6)
 |   within    Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 · no faults
+|   0.0 s
 |
-| ✗ paxos does not conform to Stubborn: the code takes a step that the model does not allow  0.0 s
+| ✗ paxos does not conform to Stubborn: the code takes a step that the model does not allow
 |   next      repeat it: check compare paxos --model stubborn.spec --config default --fault restart.total=0
 exit 12

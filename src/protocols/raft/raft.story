@@ -51,8 +51,9 @@ $ COLUMNS=110 check compare raft --model nobody-leads.spec --config default
 |          (models/raft.spec:141)
 |   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True
 |             at most 1 restart, any message loss, at most 1 message in flight
+|   0.0 s
 |
-| ✗ raft does not conform to NobodyLeads: the code takes a step that the model does not allow  0.0 s
+| ✗ raft does not conform to NobodyLeads: the code takes a step that the model does not allow
 |   next      repeat it: check compare raft --model nobody-leads.spec --config default
 exit 12
 
@@ -97,8 +98,9 @@ $ COLUMNS=110 check compare raft --model nothing-is-committed.spec --config defa
 |          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:239)
 |   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True
 |             at most 1 restart, any message loss, at most 1 message in flight
+|   0.0 s
 |
-| ✗ raft does not conform to NothingIsCommitted: the code takes a step that the model does not allow  0.0 s
+| ✗ raft does not conform to NothingIsCommitted: the code takes a step that the model does not allow
 |   next      repeat it: check compare raft --model nothing-is-committed.spec --config default
 exit 12
 
@@ -132,7 +134,8 @@ $ COLUMNS=110 check compare raft --model forgotten-vote.spec --config default
 |          4)
 |   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True
 |             at most 1 restart, any message loss, at most 1 message in flight
+|   0.0 s
 |
-| ✗ raft does not conform to ForgottenVote: the code takes a step that the model does not allow  0.0 s
+| ✗ raft does not conform to ForgottenVote: the code takes a step that the model does not allow
 |   next      repeat it: check compare raft --model forgotten-vote.spec --config default
 exit 12

@@ -75,10 +75,11 @@ $ check compare two-phase-commit --model patient.spec --config default --set Man
 |          decision is written by `decision := Committed` in commit (line 16),
 |          `decision := Aborted` in abort (line 20)
 |   within    Managers=2 · no faults
+|   0.0 s
 |   test saved to again.test.ts
 |
 | ✗ two-phase-commit does not conform to TwoPhase: the code takes a step that the
-|   model does not allow  0.0 s
+|   model does not allow
 |   next      repeat it:
 |             check compare two-phase-commit --model patient.spec --config default --set Managers=2
 exit 12
@@ -106,9 +107,9 @@ $ cat again.test.ts
 |  *   model  if the code is right: Coordinator needs an action that does this; decision is written by
 |  *          `decision := Committed` in commit (line 16), `decision := Aborted` in abort (line 20)
 |  *   within    Managers=2 · no faults
+|  *   0.0 s
 |  *
 |  * ✗ two-phase-commit does not conform to TwoPhase: the code takes a step that the model does not allow
-|  *   0.0 s
 |  *   next      repeat it:
 |  *             check compare two-phase-commit --model patient.spec --config default --set Managers=2
 |  */
@@ -184,9 +185,10 @@ $ check compare two-phase-commit --model forgetful.spec --config default
 |   model  if the code is right: vote must survive a crash, or start as Prepared:
 |          `volatile vote` (line 25)
 |   within    Managers=1 · at most 1 crash (only ResourceManager)
+|   0.0 s
 |
 | ✗ two-phase-commit does not conform to TwoPhase: the code takes a step that the
-|   model does not allow  0.0 s
+|   model does not allow
 |   next      repeat it:
 |             check compare two-phase-commit --model forgetful.spec --config default
 exit 12
@@ -219,9 +221,10 @@ $ check compare two-phase-commit --model timed.spec --config default
 |   model  if the code is right: change the type of `volatile decided` (line 6),
 |          or remove it if the code has no such variable
 |   within    no faults
+|   0.0 s
 |
 | ✗ two-phase-commit does not conform to TwoPhase: the code starts in a state that
-|   the model does not allow  0.0 s
+|   the model does not allow
 |   next      repeat it:
 |             check compare two-phase-commit --model timed.spec --config default
 exit 12
@@ -246,6 +249,7 @@ $ check compare two-phase-commit --search small --max-states 100 --quiet
 |   within    Managers=3 · at most 2 crashes
 |   left out  never taken: commit, on Ready, on Commit, on Abort
 |             never reached: EveryoneCommits, EveryoneAborts
+|   next      raise the limit that was reached, or check smaller sizes
 exit 3
 $ check compare two-phase
 ! error[usage] cannot find the protocol `two-phase`
