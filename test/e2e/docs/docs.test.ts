@@ -63,6 +63,7 @@ interface Report {
   readonly results: readonly {
     readonly config: string;
     readonly verdict: string;
+    readonly search: string;
     readonly property?: string;
     readonly error?: { readonly rule: string; readonly message: string };
     readonly states: number;
@@ -107,7 +108,7 @@ async function checkSpec(block: SpecBlock, page: Page, session: Session): Promis
   if (block.transitions !== undefined) expect(first?.transitions).toBe(block.transitions);
 }
 
-function outcome({ verdict, property, error }: Report["results"][number]): string {
+function outcome({ search: verdict, property, error }: Report["results"][number]): string {
   if (verdict === "violated" || verdict === "unreached") return `violates:${property}`;
   if (verdict === "deadlock") return "deadlocks";
   return error ? `error:${error.rule}` : verdict;

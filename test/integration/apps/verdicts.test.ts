@@ -47,13 +47,16 @@ const outcomes = [
   },
   {
     name: "a warning",
-    project: () => projectOf({ model: "action never when False { lamp.lit := True }" }),
+    project: () => projectOf({ model: "state n: 0..1 = 0\naction never when n = 1 { }" }),
     passes: false,
     of: ["check", "prove"],
   },
 ];
 
 const resultsIn = (json) => [json.lockstep ?? json.simulated ?? json.explored ?? json.results].flat();
+
+/** Only the library has the text, and only the command line has a command and a process of its own to measure. */
+const ofOneEntryPoint = ["report", "again", "bytesPerState", "cpuSeconds", "peakMemory"];
 
 const run = (args) => observe(args, hostOf());
 
@@ -81,7 +84,7 @@ describe.each(outcomes)("$name", ({ project: create, passes, isFailure, of }) =>
       const stored = JSON.parse(JSON.stringify(returned));
       expect(stored).toEqual(returned);
       expect(Object.getOwnPropertyNames(returned)).toEqual(Object.keys(returned));
-      const fieldsOf = (result) => Object.keys(result).filter((field) => !["report", "again"].includes(field));
+      const fieldsOf = (result) => Object.keys(result).filter((field) => !ofOneEntryPoint.includes(field));
       expect(fieldsOf(stored).sort()).toEqual(fieldsOf(printed).sort());
       expect(stored).toMatchObject({ verdict: printed.verdict, notChecked: { length: printed.notChecked.length } });
     });
@@ -99,7 +102,10 @@ describe.each(outcomes)("$name", ({ project: create, passes, isFailure, of }) =>
         const again = await run(repeatCommand(last).split(" ").slice(1));
         expect(unwrapped(again.output)).toContain(unwrapped(summary.cause));
       } else if (passes) {
-        const [, ...rows] = output.slice(output.search(/^✓ /m)).trimEnd().split("\n");
+        const [, ...rows] = output
+          .slice(output.search(/^✓ /m))
+          .trimEnd()
+          .split(/\n(?!✓ theory)/);
         const labels = rows.map((line) => line.slice(0, 12).trim()).filter(Boolean);
         expect(Object.values(verdictLabels)).toEqual(expect.arrayContaining(labels));
       }
@@ -119,7 +125,10 @@ it("a result does not pass if its report cannot be written", async () => {
 });
 
 it("an expected violation passes, and `search` has it", async () => {
-  const { spec } = projectOf({ model: "invariant Dark: not lamp.lit\ncheck default { } expect violates Dark" });
+  const { spec } = projectOf({
+    model:
+      "invariant Dark: not lamp.lit\ncheck default { } expect violates Dark\ncheck rest { } checks Defined expect holds",
+  });
   const { exit, results } = JSON.parse((await run([spec, "--all", "--json"])).output);
   expect({ exit, ...results[0] }).toMatchObject({ exit: 0, verdict: "holds", search: "violated", property: "Dark" });
 });
@@ -138,7 +147,7 @@ it("a lasso lists the blocked actions that cannot affect its property only with 
 state door: Bool = False
 state other: Bool = False
 action fetch when key { key := True }
-action open when key and lamp.lit { door := True }
+action open when key { door := True }
 action aside when other { other := False }
 fair weak fetch, open, aside
 property Opens: eventually door`,
@@ -166,6 +175,7 @@ describe("`explain` knows", () => {
     const facts = rows.flatMap((row) => row.split("\n")).flatMap((line) => line.slice(12).split(" · "));
     const titles = new Set(facts.flatMap((fact) => /^(?:[\d,]+ )?([a-z]+(?: [a-z]+)?)(?=:|$)/.exec(fact)?.[1] ?? []));
     expect(titles.size).toBeGreaterThan(8);
-    expect([...titles].filter((title) => !explanationOf(title, hostOf()))).toEqual([]);
+    const terms = [...titles].map((title) => title.replace(/^configuration .*/, "configuration"));
+    expect(terms.filter((term) => !explanationOf(term, hostOf()))).toEqual([]);
   });
 });

@@ -63,7 +63,7 @@ export const inconclusiveReason = ({
 
 /** Why a search that is not exhaustive has left out schedules. */
 function unexploredReason({ mode, operations }: SystemOutcome): string {
-  if (operations && mode !== "replay") return '`delays: "all"` explores every schedule of each pair';
+  if (operations && mode !== "replay") return 'needs `delays: "all"`';
   if (mode === "random") return "random runs are a sample; without `seeds`, every schedule is explored";
   if (mode === "replay") return "only the saved trace was run; without `replay`, every schedule is explored";
   return "without `delays`, every schedule is explored";
@@ -104,7 +104,7 @@ function searchOmissions({ name: suite, file, outcome, model, isVerbose }: Explo
       model && ["that a change is the action that its request asked for", "only changes of the data are matched"],
       followed.some(({ keys }) => keys !== undefined) && ["properties across keys", "each key was checked by itself"],
       seededKeys > 0 && [`the earlier steps of ${plural(seededKeys, "key")}`, "already in the initial data"],
-      standard > 0 && [plural(standard, "standard assumption"), "part of every such search; `--verbose` lists them"],
+      standard > 0 && [plural(standard, "standard assumption"), "`--verbose` lists them"],
       statistics.cut > 0 && [`what follows ${plural(statistics.cut, "state")}`, "a timer is due after `until`"],
     ]),
     ...omissions(

@@ -61,7 +61,7 @@ export function summarizeExploration(exploration: Exploration): VerdictSummary {
     checked: [
       ...(outcome.verdict === "holds" ? claimFacts(outcome) : []),
       model?.checked,
-      listFact("response statuses", outcome.statuses?.map(String)),
+      listFact("statuses", outcome.statuses?.map(String)),
     ],
     within: [limitsOf(outcome), model?.within],
     leftOut: [
@@ -134,11 +134,12 @@ function limitsOf({ bounds, mode, operations }: SystemOutcome): string {
     budget > 0 ? `at most ${plural(budget, ...faultNouns[fault as keyof typeof faults])}` : [],
   );
   // A retry has faults of its own.
-  const ofPairs = kinds.has("retry") && !kinds.has("pair") ? [] : [budgets.join(", ") || "no faults"];
+  const hasRetry = kinds.has("retry");
+  const ofPairs = budgets.length > 0 ? budgets.join(", ") + (kinds.size > 1 ? " in the pairs" : "") : "no faults";
   return [
     ...(delays === undefined || mode === "random" ? [] : [`at most ${plural(delays, "delay")}`]),
-    ...ofPairs.map((text) => (kinds.size > 1 ? `${text} in the pairs` : text)),
-    ...(kinds.has("retry") ? ["one crash or lost answer in a retry"] : []),
+    ...(!hasRetry || (kinds.has("pair") && budgets.length > 0) ? [ofPairs] : []),
+    ...(hasRetry ? [`${budgets.length > 0 ? "" : "no faults but "}a crash or lost answer in a retry`] : []),
     ...(faultsUntil === undefined ? [] : [`no fault after ${count(faultsUntil)} ms`]),
     ...(maxPause === undefined ? [] : [`pauses of up to ${count(maxPause)} ms`]),
     ...(stalls.length > 0 ? [`stalls of ${stalls.map(count).join(" or ")} ms`] : []),

@@ -19,7 +19,6 @@ import {
   holdsEverywhere,
   listFact,
   nameList,
-  neverReachedFact,
   neverTakenFact,
   omissionFacts,
   propertiesFact,
@@ -169,7 +168,7 @@ function openFacts(result: JobResult, checks: readonly Checked[]): readonly (str
   return [
     isOpen && Boolean(queue) && `${plural(queue!, "state")} in the queue, and all that follows`,
     listFact("undecided", undecidedProperties(verdict)),
-    isOpen && neverReachedFact(claims),
+    isOpen && listFact("not reached so far", claims),
     isOpen && simulation && neverTakenFact(untakenActions(job.model, simulation)),
     lost.length > 0 && `a witness of ${lost.join(", ")}: a limit stopped the search for it`,
     expected?.met === "unchecked" && `undecided: expected ${expected.expected}; found ${expected.found}`,

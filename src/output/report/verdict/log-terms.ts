@@ -15,9 +15,10 @@ export const logTerms: Readonly<Record<string, Term>> = {
     ].join("\n\n"),
   },
   "search nodes": {
+    aliases: ["choices"],
     title: "The size of the search of `conform`",
     explanation: [
-      "A search node is a position in each node's events, with a model state that explains the events so far. `--max-states` limits their number. Log more arguments, clocks and messages to need fewer; `--advise` names the variable that would help most.",
+      "A search node is a position in each node's events, with a model state that explains the events so far. A choice is a node with several ways to go on. `--max-states` limits the number of nodes. Log more arguments, clocks and messages to need fewer; `--advise` names the variable that would help most.",
       "If the mapping has `read`, the limit applies to the steps of each key. Many simultaneous events on one key can have too many orders to try. Return a `version`, or lower `lag`.",
       "A log is also undecided if it may need more steps without a line than `--gap`, `--fault` or the mapping's `silentAtMost` allows, or if an invariant is too expensive to evaluate. A very large `--work` allows a more expensive evaluation.",
     ].join("\n\n"),

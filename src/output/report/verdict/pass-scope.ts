@@ -5,13 +5,13 @@ import type { Job, JobResult } from "../../../checker/driver/index.ts";
 import {
   BoundNames,
   cuttingBoundsOf,
-  processCountParametersOf,
   duplicatesWaitForRoom,
   type Fault,
   type Model,
   marksDuplicates,
   type Network,
   type Parameter,
+  processCountParametersOf,
   settingName,
   sizeParametersOf,
 } from "../../../language/ir/index.ts";
@@ -65,7 +65,10 @@ export function listedParameters(
   const names = new BoundNames(model);
   const isCapacity = ({ name, shown }: Parameter): boolean =>
     model.networks.some(
-      (one) => !one.handshake && `${one.capacity}` === shown && names.ofNetwork(one).settings.some((setting) => setting.name === name),
+      (one) =>
+        !one.handshake &&
+        `${one.capacity}` === shown &&
+        names.ofNetwork(one).settings.some((setting) => setting.name === name),
     ) && !processCountParametersOf(model).has(name);
   const isLimit = ({ name, shown }: Parameter): boolean =>
     !/^(True|False)$/.test(shown) && (sizes.has(name) || parameters.length <= fewParameters);
@@ -147,9 +150,9 @@ export function capacityText(network: Network, model: Model): string | undefined
   return `at most ${plural(capacity, "message")} in flight${where}`;
 }
 
-/** Names a bound or a capacity by its parameters, whose values are under `within`, or else by its text. */
+/** Names a bound or a capacity by its parameters, whose values are under `within`, or else by its text and its line. */
 export const boundNames = ({ bound, parameters }: Pick<ReachedCapacity, "bound" | "parameters">): readonly string[] =>
-  parameters.length > 0 ? parameters : [bound];
+  parameters.length > 0 ? parameters : [bound.replace(/^`network .*`/, "the network's capacity")];
 
 /**
  * The bounds that have cut steps, and the capacities that have refused a send or a duplicate. If the search could not

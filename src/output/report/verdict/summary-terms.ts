@@ -26,7 +26,17 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
       "A sample can find a violation, but cannot show that there is none. After a pass, `check` takes random walks with each limit that has cut the search raised by one.",
   },
   "left out": {
-    aliases: ["not checked", "not requested", "not run", "not compared", "skipped", "checked only", "excepted"],
+    aliases: [
+      "not checked",
+      "not requested",
+      "not run",
+      "not compared",
+      "skipped",
+      "checked only",
+      "excepted",
+      "other runs",
+      "other schedules",
+    ],
     title: "What a verdict says nothing about",
     explanation:
       "Each item names what was left out, and then why: you or the model excluded it, it is outside the scope of the command, or a limit was reached. A pass does not include it.",
@@ -56,9 +66,13 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
       "The verdict says nothing about them. The code may lack them, or the sizes or the sample may be too small.",
   },
   "never reached": {
-    aliases: ["not reached", "not known to be reached"],
+    aliases: ["not reached", "not reached so far", "not known to be reached"],
     title: "`reachable` claims of the model that no visited state satisfies",
     explanation: "The situations that they describe were not tested.",
+  },
+  "no deadlock": {
+    title: "Every state has a next step, or is a `terminal` state",
+    explanation: "A state without one fails the check. If the model may stop there, declare `terminal when …`.",
   },
   "reachability claims": {
     aliases: ["reached"],

@@ -33,6 +33,7 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
   ...exploreTerms,
   ...logTerms,
   configurations: {
+    aliases: ["other configurations", "family members"],
     title: "The settings with which a model is checked, or the size of the search of `history`",
     explanation:
       "Each `check NAME { … }` of a model declares a configuration: values for its parameters and faults, and the expected result. A verdict covers only the configuration that it names.\n\n    check FILE --config NAME\n    check FILE --all      // all but `deep`\n\nIn `history --verbose`, a configuration is a set of linearized operations with the state of the object after them. `--max-states` limits their number.",
@@ -63,8 +64,10 @@ export const verdictTerms: Readonly<Record<string, Term>> = {
   },
   ...protocolTerms,
   "product states": {
+    aliases: ["steps of the code", "step of the code"],
     title: "The number of states of the code, each with the model states that match it",
-    explanation: "`compare` searches these, and `--max-states` limits them. See `lockstep explain code/compare`.",
+    explanation:
+      "`compare` searches these, and `--max-states` limits them. A step of the code is one call of it, whose result is compared with the model. See `lockstep explain code/compare`.",
   },
   "partial-order reduction": {
     aliases: ["partial-order"],

@@ -446,7 +446,7 @@ describe("a reachable claim", () => {
   it("is listed by an inconclusive search", async () => {
     const { exit, output } = await run("--max-depth 3", counter("reachable Near: x = 1\nreachable Far: x = 5"));
     expect(output).toContain("checked   reached: Near\n");
-    expect(output).toContain("never reached: Far\n");
+    expect(output).toContain("not reached so far: Far\n");
     expect(exit).toBe(3);
   });
 });

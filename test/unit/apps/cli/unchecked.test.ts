@@ -23,7 +23,7 @@ it("names what random walks left undecided, and the trace that was not written",
   const { exit, output, isWritten } = await walk(model);
   expect([exit, isWritten]).toEqual([3, false]);
   expect(output).toContain("Busy: walks cannot decide temporal properties\n");
-  expect(output).toContain("not reached in any walk: Two\n");
+  expect(output).toContain("not reached so far: Two");
   expect(output).toContain("nothing was written to t.json");
 });
 

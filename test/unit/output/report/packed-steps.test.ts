@@ -49,6 +49,9 @@ function report(view: { full: boolean; first?: number }, width = 70, steps = 10)
 test("refers to the sending step of reordered, duplicated and lost messages, unless that is ambiguous", () => {
   expect(report({ full: false })).toMatchInlineSnapshot(`
     "✗ invariant Never violated    10 steps    test.spec:19
+      why    b.latest ≠ 9   (line 19)
+             b.latest = 0
+             step 10 wrote b.latest
       #   process, action, what changed, messages (#N: sent in step N)
       1   a        one  next: 0 → 1 · a ─Update{sequenceNumber: 1,
                      acknowledgedUpTo: 0, isUrgent: False}→ b
@@ -71,10 +74,7 @@ test("refers to the sending step of reordered, duplicated and lost messages, unl
              in flight  a ─Update{sequenceNumber: 0, acknowledgedUpTo: 0,
                           isUrgent: False}→ b
              … and variables that the formula does not read (see --trace
-             full)
-      why    b.latest ≠ 9   (line 19)
-             b.latest = 0
-             step 10 wrote b.latest"
+             full)"
   `);
 });
 

@@ -94,7 +94,7 @@ export function serverFacts({ server }: SystemCoverage): readonly (string | fals
 export const timingFacts = ({ overlaps, unknown }: SystemCoverage): readonly (string | undefined)[] => [
   overlaps &&
     `${plural(overlaps.total, "overlap")} of calls${overlaps.withFault > 0 ? `, ${count(overlaps.withFault)} of them with a fault` : ""}`,
-  unknown && plural(unknown.calls, "unknown outcome"),
+  unknown?.calls ? plural(unknown.calls, "unknown outcome") : undefined,
 ];
 
 export const overlapOrderFigures = ({ overlaps }: SystemCoverage): readonly string[] =>

@@ -79,7 +79,7 @@ it("counts skipped lines by message, and leaves a log without events undecided",
   expect(verdict).toBe("unknown");
   expect(report).toMatch(/3 lines: `read` returned no event\s+2 × paid \* · 1 × \(plain text\)/);
   const unread = await conformWithOfferedGrow(orderModel, { lines }, { mapping: { read } });
-  expect(unread.report).toContain("    2  (JSON record)\n");
+  expect(unread.report).toContain("2 × (JSON record)");
 });
 
 it.each<[string, unknown]>([
