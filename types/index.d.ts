@@ -312,7 +312,7 @@ export interface ConformResult extends WithAcceptedWarnings, WithCheckLists, Wit
   readonly assumedCopies: readonly string[];
   /** The conforming keys in which different lines have the same version, and at most one is a change. */
   readonly sharedVersions: readonly string[];
-  /** The actions of the model that the log never exercised. */
+  /** The actions of the model that the log never took. */
   readonly neverTaken: readonly string[];
   /** The arguments that no event supplied, as in `refund(cents)`. Absent if there are none. */
   readonly omittedArguments?: readonly string[];

@@ -93,7 +93,7 @@ it("omissions with one reason share a line, and each has its own item", async ()
     variant: "check default { } checks Defined, deadlock expect holds",
   });
   const args = argsOf("check", project);
-  expect(await printed(args)).toContain(` more: not in the`);
+  expect(await printed(args)).toContain("properties: 40 not in `checks`");
   expect(unwrapped(await printed([...args, "--verbose"]))).toContain(`${names.join(", ")}: not in the`);
   const { notChecked } = JSON.parse((await observe([...args, "--json"], hostOf())).output);
   expect(notChecked.map(({ name }) => name)).toEqual(["invariant Defined", ...names]);

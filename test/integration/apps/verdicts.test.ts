@@ -1,5 +1,6 @@
 // @module-tag essential
 /** Crosses each command with each kind of outcome: all entry points have one result, and every verdict has one form. */
+import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { explanationOf } from "../../../src/apps/help/topics.ts";
@@ -157,6 +158,20 @@ property Opens: eventually door`,
     ["fetch", "open"],
     ["fetch", "open", "aside"],
   ]);
+});
+
+it.each([
+  ["models/raft.spec", 9],
+  ["compare channel", 12],
+  ["compare key-value-store", 12],
+  ["simulate lease-lock --seeds 5", 12],
+])("the pass of `%s` has at most %i lines of 80 columns", { tags: "slow" }, (line, most) => {
+  const env = { ...process.env, COLUMNS: "80" };
+  const lines = execFileSync(process.execPath, ["dist/cli.js", ...line.split(" ")], { env, encoding: "utf8" }).split(
+    "\n",
+  );
+  expect(lines.length - 1).toBeLessThanOrEqual(most);
+  expect(lines.filter((text) => text.length > 80)).toEqual([]);
 });
 
 describe("`explain` knows", () => {

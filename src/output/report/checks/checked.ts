@@ -29,6 +29,8 @@ interface OmissionWording {
   readonly label?: string;
   /** Replaces both if the items of this kind do not fit on a line. `--verbose` turns that off. */
   readonly summary?: { readonly label?: string; readonly reason: string; readonly isNote?: true };
+  /** Set for properties of the model: the reason in a few words, for a verdict that only counts them. */
+  readonly brief?: string;
   /** Set if the reason is a whole note, which needs no name before it. */
   readonly isNote?: true;
 }
@@ -59,7 +61,11 @@ export type CheckOutcome =
 
 export type Checked = CheckSubject & CheckOutcome;
 
-export const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
+export const notRequested = (reason: string, wording?: OmissionWording): CheckOutcome => ({
+  verdict: "not requested",
+  reason,
+  ...wording,
+});
 
 /** The suite and the file that a verdict's items share. */
 export type Suite = Pick<CheckSubject, "suite" | "file">;

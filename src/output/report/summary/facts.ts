@@ -3,7 +3,7 @@ import { groupBy } from "../../../base/support/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { isOmitted } from "../checks/conclusion.ts";
 import { firstItems } from "../text/lists.ts";
-import { plural } from "../text/numbers.ts";
+import { count, plural } from "../text/numbers.ts";
 import { crop } from "../text/width.ts";
 
 export interface Verbosity {
@@ -45,12 +45,26 @@ export function propertiesFact(names: readonly string[], verbosity?: Verbosity, 
 export const holdsEverywhere = (limits: readonly string[]): string =>
   `in every state${limits.length > 0 ? " within these limits" : ""}`;
 
+/** Beyond this length, the properties that are left out are counted instead of named. */
+const maxPropertiesLength = 100;
+
 /**
  * Words the omissions among `checks`. Those with one reason share a fact: `A, B: REASON`. Omissions of a kind that has a
  * `summary` get that wording if they would not fit on a line.
  */
 export function omissionFacts(checks: readonly Checked[], verbosity: Verbosity = {}): readonly string[] {
   const omitted = checks.filter(isOmitted);
+  const properties = omitted.filter(({ brief }) => brief);
+  if (verbosity.verbose || namedOmissions(properties, verbosity).join("").length <= maxPropertiesLength)
+    return namedOmissions(omitted, verbosity);
+  const counts = [...groupBy(properties, ({ brief }) => brief)].map(
+    ([brief, items]) => `${count(new Set(items.flatMap(({ name }) => name.split(", "))).size)} ${brief}`,
+  );
+  const others = omitted.filter(({ brief }) => !brief);
+  return [...namedOmissions(others, verbosity), `properties: ${counts.join(", ")}`];
+}
+
+function namedOmissions(omitted: readonly Omitted[], verbosity: Verbosity): readonly string[] {
   const kinds = groupBy(omitted, ({ summary }) => summary?.reason);
   const isLong = (reason?: string): boolean =>
     kinds.get(reason)!.reduce((sum, one) => sum + one.name.length + one.reason.length + 2, 0) > factLength;
@@ -62,6 +76,8 @@ export function omissionFacts(checks: readonly Checked[], verbosity: Verbosity =
     return items[0]!.isNote ? reason : `${nameList(labels, 2 * factLength, verbosity)}: ${reason}`;
   });
 }
+
+type Omitted = Extract<Checked, { readonly verdict: "not requested" | "not checked" }>;
 
 /** Words the items that a limit or a doubt has left undecided. Those with one reason share a fact. */
 export function undecidedFacts(checks: readonly Checked[]): readonly string[] {

@@ -10,12 +10,18 @@ export const exclusionReasons = {
   expect: "the configuration expects a violation",
 } as const;
 
+export const briefExclusions = {
+  only: "excluded by `--only`",
+  checks: "not in `checks`",
+  expect: "expected to fail",
+} as const;
+
 export function modelOmissions(model: Model, suite: Suite): readonly Checked[] {
   const { exceptions, removed, excluded } = model;
   const exemption = (label: string, of: string, reason: string, how: string): Omission => [
     `${label} of ${of}`,
     reason,
-    { summary: { label, reason: how } },
+    { summary: { label, reason: how }, brief: how.split(" ")[0]! },
   ];
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
   return omissions(suite, [
@@ -23,7 +29,9 @@ export function modelOmissions(model: Model, suite: Suite): readonly Checked[] {
     ...removed.map(({ name, model: base, because }) =>
       exemption(name, `${base} (removed)`, because, "removed by the variant"),
     ),
-    ...(excluded?.names.map((name): Omission => [name, exclusionReasons[excluded.by]]) ?? []),
+    ...(excluded?.names.map(
+      (name): Omission => [name, exclusionReasons[excluded.by], { brief: briefExclusions[excluded.by] }],
+    ) ?? []),
     loops.length > 0 && [
       "orders other than name order",
       `run in name order only (too many orders to compare): ${loops.join(", ")}; for loops that need no comparison, see \`lockstep explain statements\``,

@@ -32,7 +32,7 @@ export function matchingFacts(
     });
   return [
     sequenceFact(sequences, verbosity),
-    listFact("requests that the code declined or deferred", actionsWith("declined")),
+    listFact("declined or deferred", actionsWith("declined")),
     listFact("requests with a hidden effect, which it may have declined or repeated", actionsWith("hidden")),
     hiddenRequestStates !== undefined &&
       `beyond the first ${plural(hiddenRequestStates, "state")}, the model may take hidden requests that nobody made`,

@@ -18,3 +18,11 @@ export function claimFacts(checks: readonly Checked[], { verbose }: Verbosity): 
     ...(outputs.length > 1 && !verbose ? [`${plural(outputs.length, "check")} of the final output`] : outputs),
   ];
 }
+
+/** The same in one short fact, for the verdict of several searches: `contract, goal, final output`. */
+export function briefClaimFacts(checks: readonly Checked[]): readonly string[] {
+  const names = claimFacts(checks, { verbose: true }).map((name) =>
+    name.startsWith(prefix) ? "final output" : name.replace(/^(satisfies|reaches) its /, ""),
+  );
+  return names.length > 0 ? [[...new Set(names)].join(", ")] : [];
+}

@@ -22,7 +22,7 @@ import { heapSetting } from "../../verdict/memory-advice.ts";
 import { boundNames } from "../../verdict/pass-scope.ts";
 import { failingText, optOutStep, withFailing } from "../code/code-warnings.ts";
 import { matchingAdvice, matchingFacts, sumOfMatching } from "../code/matching-notes.ts";
-import { claimFacts } from "../code/output-checks.ts";
+import { briefClaimFacts, claimFacts } from "../code/output-checks.ts";
 import { stopText } from "../code/stopped-checks.ts";
 import type { ComparisonResult } from "./comparison.ts";
 import { designAdvice, designFacts } from "./design.ts";
@@ -171,7 +171,7 @@ function protocolFacts({ results, totals, kind }: SearchesResult, verbosity: Ver
     checked: [
       totals.steps > 0 && `the state and the messages after each of ${plural(totals.steps, "step")} of the code`,
       ...(kind === "holds"
-        ? claimFacts(
+        ? (results.length > 1 && !verbosity.verbose ? briefClaimFacts : claimFacts)(
             results.flatMap(({ checks }) => checks),
             verbosity,
           )
@@ -209,5 +209,6 @@ function omissionsOfSearches({ results, ownChecks, decisive }: SearchesResult): 
       decisive.search && alike.length < results.length ? ` in ${plural(alike.length, "search", "searches")}` : "";
     return { ...alike[0]!, label: label + share, summary: undefined };
   });
-  return [...merged, ...ownChecks];
+  // A short note can share a line with the fact before it.
+  return [...merged.toSorted((a, b) => Number(!a.isNote) - Number(!b.isNote)), ...ownChecks];
 }

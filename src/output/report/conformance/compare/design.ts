@@ -7,7 +7,8 @@ import type { DivergenceExplanation, ProtocolWarning } from "../../../../conform
 import type { Model } from "../../../../language/ir/index.ts";
 import { type Checked, type CheckOutcome, fileOf, lineOf, type Suite } from "../../checks/checked.ts";
 import { propertiesFact, type Verbosity } from "../../summary/facts.ts";
-import { exclusionReasons, modelOmissions } from "../../verdict/model-omissions.ts";
+import { plural } from "../../text/numbers.ts";
+import { briefExclusions, exclusionReasons, modelOmissions } from "../../verdict/model-omissions.ts";
 import { remarksOf } from "../../verdict/remarks.ts";
 import { compactBoundsText, undecidedByStop } from "../../verdict/verdict-line.ts";
 import { assertionsName, declaredProperties } from "../code/model-properties.ts";
@@ -68,10 +69,14 @@ export function designChecks({ code, search, file, model, design }: Facts): read
       : limit
         ? item(evaluatedNames(model, design), unfinishedOutcome(limit, design))
         : evaluatedNames(model, design, true).flatMap((name) => item([name], { verdict: "holds" }))),
-    ...item(expected, { verdict: "not requested", reason: exclusionReasons.expect }),
-    ...item(model.excluded?.names ?? [], { verdict: "not requested", reason: exclusionReasons.checks }),
-    ...item(unchecked, { verdict: "not requested", reason: "listed as `unchecked`" }),
-    ...item(temporal, { verdict: "not checked", reason: "temporal, so check the model itself" }),
+    ...item(expected, { verdict: "not requested", reason: exclusionReasons.expect, brief: briefExclusions.expect }),
+    ...item(model.excluded?.names ?? [], {
+      verdict: "not requested",
+      reason: exclusionReasons.checks,
+      brief: briefExclusions.checks,
+    }),
+    ...item(unchecked, { verdict: "not requested", reason: "listed as `unchecked`", brief: "`unchecked`" }),
+    ...item(temporal, { verdict: "not checked", reason: "temporal, so check the model itself", brief: "temporal" }),
   ];
 }
 
@@ -81,7 +86,11 @@ export const designOmissions = ({ model, design }: Pick<Facts, "model" | "design
 
 const unfinishedOutcome = (limit: "size" | Stop["limit"], { mayBeUnfinished }: DesignResult): CheckOutcome =>
   limit === "size" || (mayBeUnfinished && limit !== "interrupted")
-    ? { verdict: "not checked", reason: `${limitText(limit)}; no violation found so far` }
+    ? {
+        verdict: "not checked",
+        reason: `${limitText(limit)}; no violation found so far`,
+        brief: "only partly searched",
+      }
     : undecidedByStop({ limit }, "while checking the model");
 
 const limitText = (limit: "size" | Stop["limit"]): string =>
@@ -95,6 +104,8 @@ export function designFacts(searches: readonly Facts[], verbosity: Verbosity): r
   const names = new Set(
     searches.flatMap(({ model, design }) => (design && !design.limit ? evaluatedNames(model, design) : [])),
   );
+  if (searches.length > 1 && !verbosity.verbose)
+    return names.size > 0 ? [`${plural(names.size, "property", "properties")} of the model`] : [];
   const isSampled = searches.some(({ design }) => design?.isSampled);
   return [propertiesFact([...names], verbosity, isSampled ? " in these runs" : " of the model")];
 }

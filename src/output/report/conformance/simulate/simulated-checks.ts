@@ -102,11 +102,16 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
     ...assumptionChecks({ ...scope, merged: result.merged }, suite),
     ...omissions(suite, [
       hasTimers && ["restarts and durations of timers", "use `compare`"],
-      design.length > 0 && [design.join(", "), "check the model itself"],
+      design.length > 0 && [design.join(", "), "check the model itself", { brief: "only for the model's check" }],
       cutBy.length > 0 && [`steps beyond ${cutBy.join(", ")}`, "the model's bounds cut them"],
     ]),
     ...(listed.length > 0
-      ? [item(listed.join(", "), notRequested("listed as `unchecked`, or expected to be violated"))]
+      ? [
+          item(
+            listed.join(", "),
+            notRequested("listed as `unchecked`, or expected to be violated", { brief: "`unchecked`" }),
+          ),
+        ]
       : []),
     ...modelOmissions(facts.model, suite),
   ];
