@@ -35,7 +35,7 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
       "checked only",
       "excepted",
       "other runs",
-      "only partly searched",
+      "partly searched",
       "other schedules",
     ],
     title: "What a verdict says nothing about",

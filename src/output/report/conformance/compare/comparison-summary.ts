@@ -204,10 +204,15 @@ function omissionsOfSearches({ results, ownChecks, decisive }: SearchesResult): 
   if (results.length === 1) return [...decisive.checks, ...ownChecks];
   const all = results.flatMap(({ checks }) => checks.filter(isOmitted).map((one) => ({ ...one, ...one.summary })));
   const merged = [...groupBy(all, ({ name, label = name, reason }) => `${label} ${reason}`).values()].map((alike) => {
-    const { name, label = name } = alike[0]!;
+    const { name, label = name, brief } = alike[0]!;
     const share =
       decisive.search && alike.length < results.length ? ` in ${plural(alike.length, "search", "searches")}` : "";
-    return { ...alike[0]!, label: label + share, summary: undefined };
+    return {
+      ...alike[0]!,
+      label: label + share,
+      summary: undefined,
+      ...(brief && share && { brief: `${brief} in some searches` }),
+    };
   });
   // A short note can share a line with the fact before it.
   return [...merged.toSorted((a, b) => Number(!a.isNote) - Number(!b.isNote)), ...ownChecks];

@@ -89,7 +89,7 @@ const unfinishedOutcome = (limit: "size" | Stop["limit"], { mayBeUnfinished }: D
     ? {
         verdict: "not checked",
         reason: `${limitText(limit)}; no violation found so far`,
-        brief: "only partly searched",
+        brief: "partly searched",
       }
     : undecidedByStop({ limit }, "while checking the model");
 

@@ -102,7 +102,7 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
     ...assumptionChecks({ ...scope, merged: result.merged }, suite),
     ...omissions(suite, [
       hasTimers && ["restarts and durations of timers", "use `compare`"],
-      design.length > 0 && [design.join(", "), "check the model itself", { brief: "only for the model's check" }],
+      design.length > 0 && [design.join(", "), "check the model itself", { brief: "that need a check of the model" }],
       cutBy.length > 0 && [`steps beyond ${cutBy.join(", ")}`, "the model's bounds cut them"],
     ]),
     ...(listed.length > 0
