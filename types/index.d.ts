@@ -3196,7 +3196,7 @@ interface VerdictSummary {
   readonly leftOut: readonly string[];
   /** What has failed. */
   readonly cause?: string;
-  /** What to do now. After a failure, the last item repeats it. */
+  /** What to do now. After a failure of a command, the last item repeats it. */
   readonly next: readonly NextStep[];
 }
 /** A step of an example. One that the log does not show has no file or line. */

@@ -12,7 +12,7 @@ import {
   type PreparedComparison,
   prepareComparison,
 } from "./comparison.ts";
-import { type Definition, withSettings } from "./definition.ts";
+import { type Definition, settingsOf, withSettings } from "./definition.ts";
 
 export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "runner"> {
   /** The names of the definition's searches to run. If empty, there is one search, with the definition's own settings. */
@@ -73,10 +73,11 @@ export const comparisonOf = <Loaded extends Definition>(
 });
 
 /** Returns the request for each of the named searches. */
-export const questionsOf = (shared: ComparisonRequest, names: readonly string[]): readonly ComparisonRequest[] =>
-  names.length === 0
-    ? [shared]
-    : names.map((name) => ({ ...shared, search: { name, isOneOfSeveral: names.length > 1 } }));
+export function questionsOf(shared: ComparisonRequest, names: readonly string[]): readonly ComparisonRequest[] {
+  if (names.length === 0) return [shared];
+  const unselected = Object.keys(settingsOf(shared.definition).searches ?? {}).filter((name) => !names.includes(name));
+  return names.map((name) => ({ ...shared, search: { name, isOneOfSeveral: names.length > 1, unselected } }));
+}
 
 export interface ComparedSearches {
   /** The searches that ran. Only the last one can have a violation. */

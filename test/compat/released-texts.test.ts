@@ -76,7 +76,7 @@ describe("a bundled model that was removed", () => {
 
   it("replays its trace", async () => {
     const text = expect.stringMatching(
-      /from release 0.7.0.*is still a witness.*deadlock, EveryoneCommits, BackupC/s,
+      /from release 0.7.0.*is still a witness.*deadlock: not in .*properties: 7 not in `checks`/s,
     );
     expect(await run("--replay", `${folder}/removed.itf.json`)).toMatchObject({ code: 0, text });
   });

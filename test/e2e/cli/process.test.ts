@@ -91,7 +91,7 @@ test("Ctrl-C prints the statistics so far and exits with 130", async () => {
   onTestFinished(() => void child.kill("SIGKILL"));
   expect(await ended).toBe(130);
   expect(output).toMatch(/Large is inconclusive: interrupted/);
-  expect(output).toMatch(/[\d,]+ states · [\d,]+ in the queue · [\d,]+ transitions\s+(· )?depth \d+/);
+  expect(output).toMatch(/Large is inconclusive: interrupted.* [\d,]+ states · .* [\d,]+ states in the queue/s);
 });
 
 test.each(["endless.spec", "many.spec"])("--max-time stops a search that never yields: %s", (file) => {

@@ -116,7 +116,7 @@ it("does not call an action never enabled because no walk took it", async () => 
     export default { model: "once.spec", system };`,
   );
   const { status, stdout } = node(`${cli} simulate once.mjs --seeds 1`);
-  expect([status, stdout]).toEqual([0, expect.stringMatching(/never taken: (?:pay|cancel)\n/)]);
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/never taken: (?:pay|cancel)( ·|\n)/)]);
 });
 
 async function racyCounter(fixture = "a2a68938/calls-2") {

@@ -102,7 +102,7 @@ describe("with the induction", () => {
       "m/b.spec": "model B state x: Bool = True",
     };
     const result = await run(texts, "prove", "m", "--all", "--only", "Drawn", "--z3", "z3");
-    expect(result).toMatchObject(ending(0, "2 of 2 proofs succeeded\nnot checked: B: "));
+    expect(result).toMatchObject(ending(0, "2 of 2 proofs succeeded\n  left out  all claims: B has"));
   });
 
   it.each([

@@ -76,7 +76,7 @@ fair weak Node.flip, restart
 property Flips: always eventually (up(node) and node.on)`).replaceAll("action up", "action raise");
 
   it.each([
-    ["a correct model", counter(), [], /check {2}passes for Max=2 \(3 states\)\n.*checked, but not proved: deadlock/],
+    ["a correct model", counter(), [], /for Max=2 passes \(3 states\)\n.*deadlock: checked, but not proved/],
     [
       "another configuration",
       counter(`${alarm}\ncheck default { } expect holds\ncheck big { Max = 3 } expect holds`),

@@ -98,7 +98,7 @@ it("the command in the report leads to the complete proof, with the scope of the
   expect(files.get(`${stem}-proof.spec`)).toMatch(/^use .*proves LowX, LowY.*\/\/ Mine\./s);
   expect(await run(["prove", `${stem}-proof.spec`, "--no-search", "--z3=z3"])).toEqual({
     exit: 0,
-    text: expect.stringMatching(/proved LowX, LowY, with 2 lemmas.*fixed +Max=3/s),
+    text: expect.stringMatching(/proved LowX, LowY, with 2 lemmas.*within +Max=3/s),
   });
   for (const command of [[], ["fmt", "--check"]])
     expect(await run([...command, `${stem}-proof.spec`])).toMatchObject({ exit: 0 });
@@ -216,7 +216,7 @@ describe("a partial proof", () => {
     await proveWith("a.spec --save");
     add(`${readX}\n${readY}`);
     const { text } = await run(["prove", partial, "--z3=z3", "--set", "Max=3", "--save"]);
-    expect(text).toContain(`saved the proof as a-partial-proof.spec\nit imports ${partial}`);
+    expect(text).toContain(`saved the proof as a-partial-proof.spec\n            it imports ${partial}`);
   });
 
   it("can continue a search that was cut short", async () => {

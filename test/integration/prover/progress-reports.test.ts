@@ -1,11 +1,12 @@
 /** Tests what the command and the library report and save for temporal properties and `deadlock`. */
-import { repeatCommand } from "../../verdict-text.ts";
+
 import { execFileSync } from "node:child_process";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import { prove } from "../../../src/index.ts";
 import { slowIf } from "../../tiers.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
+import { repeatCommand } from "../../verdict-text.ts";
 
 beforeAll(() => {
   vi.stubEnv("NODE_DISABLE_COMPILE_CACHE", "1");
@@ -59,7 +60,7 @@ describe("a proof", () => {
   it.each(["Live", "deadlock"])("of %s states its fairness", { tags: "slow" }, async (claim) => {
     const { exit, output, text } = await run(gate("when x < Max"), `prove a.spec --only ${claim}`);
     expect([exit, output.split("\n")[0]]).toEqual([0, expect.stringMatching(/for all sizes {2}\d/)]);
-    expect(text.includes("fair weak up")).toBe(claim === "Live");
+    expect(text.includes("fairness: weak up")).toBe(claim === "Live");
   });
 
   it("of `deadlock` states only the fairness of recoveries", async () => {

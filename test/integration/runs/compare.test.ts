@@ -24,7 +24,7 @@ const sideEffects: Case = {
   title: "two side effects",
   definition: processes({ statement: "Date.now(); Math.random()" }),
   exit: 15,
-  says: "is not fully checked against Counter for Max=2: 2 warnings",
+  says: "is not fully checked against Counter: 2 warnings",
 };
 const exceededSize: Case = {
   title: "an exceeded size without `grow`",

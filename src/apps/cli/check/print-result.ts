@@ -12,7 +12,7 @@ import {
   withSettings,
   witnessesOf,
 } from "../../../checker/driver/index.ts";
-import { defaultSampleAbove, withSampling } from "../../../language/ir/index.ts";
+import { defaultSampleAbove, expectsFailure, withSampling } from "../../../language/ir/index.ts";
 import {
   coverageText,
   diagnosticText,
@@ -138,12 +138,17 @@ const withoutWalks = { simulate: false, guided: undefined, walks: undefined, dep
 
 /** Returns the command that reproduces a result. It replays the trace file if this counterexample was saved. */
 export function reproduceCommand(
-  { job, verdict, guidedWalks }: JobResult,
+  { job, verdict, guidedWalks, expectation }: JobResult,
   request: CheckRequest,
   command: string,
   saved: boolean,
 ): string {
-  if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
+  // The replay of a violation that its configuration expects would pass.
+  if (saved && request.traceOut !== undefined && !expectsFailure(job.configuration))
+    return againLine(command, "check", [], { replay: request.traceOut });
+  // Without `--all`, a model that holds passes, whatever its configuration expects.
+  if (expectation?.met === false && verdict.findings.length === 0 && expectsFailure(job.configuration))
+    return `${commandOfJob(job, request, command)} --all`;
   // Any inconclusive search is followed by the scenarios.
   if (verdict.fromScenario) return commandOfJob(job, { ...request, ...withoutWalks }, command, { maxStates: 1 });
   const again = verdict.partialGraph?.again;

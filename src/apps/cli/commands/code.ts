@@ -229,6 +229,7 @@ function summarize(
       ...excuses.map(({ span, reason }) => `marked as not durable at ${lineOf(span)}: ${reason}`),
       ...undecidedFacts(checks),
       ...omissionFacts(checks),
+      findings.length === 0 && "what the code does when it runs",
     ],
     next: [actions > 0 && points === 0 && "pure `step` functions need no trace points: check them with `compare`"],
     again: findings.length > 0 ? againLine(command, "code", request.paths, request) : undefined,

@@ -32,7 +32,7 @@ export function growthFacts(result: JobResult, { ofTrial, syntax = "flags" }: Gr
   const withoutWalks = syntax === "flags" ? '`--grow ""`' : "`grow: []`";
   return {
     checked: [
-      ...(holdsAtOwn ? ["it holds at its own sizes"] : []),
+      ...(holdsAtOwn ? ["no violation before the sizes were raised"] : []),
       ...(searched.length > 0 ? [`also every state with ${searched.map(raisedText).join(", and with ")}`] : []),
     ],
     sampled: trials.flatMap((one) =>

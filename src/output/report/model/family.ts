@@ -5,11 +5,11 @@
 
 import { type Diagnostic, isAboutUnusedPart, positionAt, vacuityRules } from "../../../base/source/index.ts";
 import { countsRepresentatives, verdictKind } from "../../../checker/counterexample/index.ts";
-import type { Expectation, Family, JobResult } from "../../../checker/driver/index.ts";
+import { checksProperty, type Expectation, type Family, type JobResult } from "../../../checker/driver/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { allHold, outcomeCell, type Tone } from "../checks/conclusion.ts";
 import { openWarnings, untestedText, type Warning } from "../checks/warnings.ts";
-import { omissionFacts, propertiesFact, stepsBeyondFact } from "../summary/facts.ts";
+import { holdsEverywhere, omissionFacts, propertiesFact, stepsBeyondFact } from "../summary/facts.ts";
 import { type VerdictSummary, verdictSummary } from "../summary/summary.ts";
 import { markOf, type TextStyle } from "../summary/text.ts";
 import { count, duration, plural } from "../text/numbers.ts";
@@ -192,7 +192,7 @@ export class FamilySummary {
     return verdictSummary(checks, {
       headline: untested
         ? `${name} is not fully tested: ${untested}`
-        : this.headline + (isPass ? ", in every state" : ""),
+        : this.headline + (isPass ? `, ${holdsEverywhere([...this.#limits, ...this.#cutBy])}` : ""),
       ...(isPass && { strength: "every state" }),
       figures: [
         `${statesText(states, wording.verbose && this.hasRepresentatives)} in total`,
@@ -205,6 +205,7 @@ export class FamilySummary {
             this.#held.filter((one) => !this.#cannotFail.includes(one)),
             wording,
           ),
+        isPass && checksProperty("deadlock", this.#first!.job) && "no deadlock",
         ...this.#notes,
         this.#withoutCheckpoint > 0 && started,
       ],

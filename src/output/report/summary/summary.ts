@@ -34,7 +34,7 @@ export interface VerdictSummary {
   readonly leftOut: readonly string[];
   /** What has failed. */
   readonly cause?: string;
-  /** What to do now. After a failure, the last item repeats it. */
+  /** What to do now. After a failure of a command, the last item repeats it. */
   readonly next: readonly NextStep[];
 }
 
@@ -109,6 +109,7 @@ export function agreeingWith<Result extends ResultRecord>(
   if (!problem || results.some(({ summary }) => summary.tone !== "good")) return results;
   return results.map((result) => {
     const headline = `${result.summary.headline}, but the run has not passed: ${problem.reason}`;
-    return { ...result, verdict: word, summary: { ...result.summary, tone: "open", headline } };
+    const { strength: _strength, ...summary } = result.summary;
+    return { ...result, verdict: word, summary: { ...summary, tone: "open", headline } };
   });
 }

@@ -15,7 +15,7 @@ import {
   settingName,
   sizeParametersOf,
 } from "../../../language/ir/index.ts";
-import type { Verbosity } from "../summary/facts.ts";
+import { factLength, type Verbosity } from "../summary/facts.ts";
 import { nounsOfFault } from "../text/fault-names.ts";
 import { count, plural } from "../text/numbers.ts";
 import { crop } from "../text/width.ts";
@@ -46,21 +46,19 @@ export function heldProperties({ job: { model }, verdict, cannotFail = [] }: Job
 export const usedParameters = ({ parameters }: Model): readonly Parameter[] =>
   parameters.filter(({ isUnused }) => !isUnused);
 
-/** In a model with more parameters, a number that sizes nothing is taken for a tuning parameter. */
-const fewParameters = 6;
+/** A parameter with its value, or with the values that it had in several searches. */
+export interface ListedParameter extends Pick<Parameter, "name" | "shown"> {
+  /** Whether the user has set it, or it is a number that sets a size or has cut the search. */
+  readonly isMain: boolean;
+}
 
-/**
- * The parameters to list: those that set a size, or are among the `settings` or `cutting`. A switch at its default needs
- * `--verbose`, and so does a capacity that is listed with its network.
- */
+/** The parameters for `within`. A capacity needs `--verbose`, because it is listed with its network. */
 export function listedParameters(
   model: Model,
   settings: readonly string[],
   { verbose }: Verbosity,
   cutting: readonly string[] = [],
-): readonly Parameter[] {
-  const parameters = usedParameters(model);
-  if (verbose) return parameters;
+): readonly ListedParameter[] {
   const sizes = new Set([...sizeParametersOf(model), ...cutting]);
   const names = new BoundNames(model);
   const isCapacity = ({ name, shown }: Parameter): boolean =>
@@ -70,9 +68,13 @@ export function listedParameters(
         `${one.capacity}` === shown &&
         names.ofNetwork(one).settings.some((setting) => setting.name === name),
     ) && !processCountParametersOf(model).has(name);
-  const isLimit = ({ name, shown }: Parameter): boolean =>
-    !/^(True|False)$/.test(shown) && (sizes.has(name) || parameters.length <= fewParameters);
-  return parameters.filter((one) => (settings.includes(one.name) || isLimit(one)) && !isCapacity(one));
+  return usedParameters(model)
+    .filter((one) => verbose || !isCapacity(one))
+    .map(({ name, shown }) => ({
+      name,
+      shown,
+      isMain: settings.includes(name) || (sizes.has(name) && !/^(True|False)$/.test(shown)),
+    }));
 }
 
 /** The length to which the value of a parameter is cropped. */
@@ -81,10 +83,17 @@ const maxValueLength = 48;
 export const parameterText = ({ name, shown }: Pick<Parameter, "name" | "shown">, { verbose }: Verbosity): string =>
   `${name}=${verbose ? shown : crop(shown, maxValueLength)}`;
 
+/** Any parameter may decide a verdict. So all are named if they fit on a line, and otherwise the others are counted. */
+export function parameterTexts(parameters: readonly ListedParameter[], verbosity: Verbosity): readonly string[] {
+  const all = parameters.map((one) => parameterText(one, verbosity));
+  const main = all.filter((_, at) => parameters[at]!.isMain);
+  const others = all.length - main.length;
+  if (verbosity.verbose || others === 0 || all.join(", ").length <= factLength) return all;
+  return [...main, main.length > 0 ? `${count(others)} more` : `the defaults of ${plural(others, "parameter")}`];
+}
+
 export const mainParameters = (job: Job, cutting: readonly string[], verbosity: Verbosity): readonly string[] =>
-  listedParameters(job.model, job.settings.map(settingName), verbosity, cutting).map((one) =>
-    parameterText(one, verbosity),
-  );
+  parameterTexts(listedParameters(job.model, job.settings.map(settingName), verbosity, cutting), verbosity);
 
 /** The row `within`: one fact for the parameters, and one for the faults and networks. */
 export function limitFacts(model: Model, parameters: readonly string[]): readonly string[] {

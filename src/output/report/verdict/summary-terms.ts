@@ -3,10 +3,10 @@ import type { Term } from "./term.ts";
 
 export const summaryTerms: Readonly<Record<string, Term>> = {
   holds: {
-    aliases: ["every state", "in every state", "passes", "no violation"],
+    aliases: ["every state", "in every state", "passes", "no violation", "as expected", "a tour of every state"],
     title: "No violation exists within the limits of the check",
     explanation:
-      "The first line of a verdict says how strong a pass is. `in every state` means a complete search within the limits under `within`. `a sample` or `this one run` means that other runs may fail. `is proved` holds for all the sizes that it names.",
+      "The first line of a verdict says how strong a pass is. `in every state` means a complete search within the limits under `within`. `a sample` or `this one run` means that other runs may fail. `is proved` holds for all the sizes that it names. A tour makes every call of a real system in every state of its model. `as expected` means that the `expect` clause of the configuration predicts the outcome.",
   },
   checked: {
     title: "What a verdict has found to be true",
@@ -17,10 +17,19 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
     aliases: ["within these limits", "with", "at most", "no faults"],
     title: "The sizes, faults and assumptions to which a verdict is limited",
     explanation:
-      "The verdict says nothing about larger sizes or other faults. Change them with `--set` and `--fault`. After several searches, `Clients=1|2` lists the values that any of them had. A switch at its default is listed only with `--verbose`.",
+      "The verdict says nothing about larger sizes or other faults. Change them with `--set` and `--fault`. After several searches, `Clients=1|2` lists the values that any of them had. `3 more` counts parameters that set no size, and `--verbose` lists them.",
   },
   sampled: {
-    aliases: ["beyond", "in a sample", "simulated run", "simulated runs", "random run", "random runs"],
+    aliases: [
+      "beyond",
+      "limits raised by one",
+      "other settings",
+      "in a sample",
+      "simulated run",
+      "simulated runs",
+      "random run",
+      "random runs",
+    ],
     title: "What was tried only at random",
     explanation:
       "A sample can find a violation, but cannot show that there is none. After a pass, `check` takes random walks with each limit that has cut the search raised by one.",
@@ -37,10 +46,16 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
       "other runs",
       "partly searched",
       "other schedules",
+      "excepted by the model",
+      "not selected",
+      "in the queue",
+      "checked, but not proved",
+      "other combinations of these limits",
+      "states the definition excludes",
     ],
     title: "What a verdict says nothing about",
     explanation:
-      "Each item names what was left out, and then why: you or the model excluded it, it is outside the scope of the command, or a limit was reached. A pass does not include it.",
+      "Each item names what was left out, and then why: you or the model excluded it, it is outside the scope of the command, or a limit was reached. A pass does not include it. `excepted` is an axiom with an `except` clause. States `in the queue` were found, but their steps were not tried. A search that a definition narrows with `within` skips the other states.",
   },
   next: {
     aliases: ["try", "repeat it"],
@@ -71,6 +86,28 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
     title: "`reachable` claims of the model that no visited state satisfies",
     explanation: "The situations that they describe were not tested.",
   },
+  "shown variables": {
+    title: "The variables of the model whose values a definition's `shows` reads from the real system",
+    explanation: "They are compared after each call. The others must be listed in `uncompared`.",
+  },
+  "satisfies its rules": {
+    aliases: ["runs validated"],
+    title: "No simulated run breaks a rule of the protocol API, or one of the definition's `properties`",
+    explanation: "The runs that are `validated` are also checked against the model, as `conform` checks a log.",
+  },
+  "no endless wait": {
+    aliases: ["no uncaught error"],
+    title: "In every schedule that `explore` has run, each node finishes without throwing",
+    explanation: "These two checks need no `always` or `atEnd`.",
+  },
+  "trace points": {
+    title: "The calls with which code logs an action of its model",
+    explanation: "`code` compares their names with the model's actions. `--trace-point` names the function.",
+  },
+  "may not be the shortest": {
+    title: "A counterexample that a random walk or a reduced search has found",
+    explanation: "It is a real violation, but one with fewer steps may exist.",
+  },
   "no deadlock": {
     title: "Every state has a next step, or is a `terminal` state",
     explanation: "A state without one fails the check. If the model may stop there, declare `terminal when …`.",
@@ -82,7 +119,7 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
       "Each says that something can happen, such as that a leader is elected. They guard against a model that holds because it does nothing.",
   },
   "inferred matches": {
-    aliases: ["declined", "deferred", "exact matching"],
+    aliases: ["declined or deferred", "declined", "deferred", "exact matching"],
     title: "Requests after which the code did not take just the requested action",
     explanation:
       'The model allows what the code did, so this is no violation. But a request that is wrongly refused passes too. To require the requested action, add `matching: "exact"` to the process.',

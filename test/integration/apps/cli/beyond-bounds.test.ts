@@ -104,7 +104,7 @@ ${counter("")}model Checked from Counter\nrefines Small with { k = n }`;
 
   it("says whose counts it shows, and gives the line that declares a limit", async () => {
     const { output } = await run(counter(low));
-    expect(output).toContain("it holds at its own sizes");
+    expect(output).toContain("no violation before the sizes were raised");
     expect(output.replace(/\s+/g, " ")).toMatch(
       /`assume Max <= 2`; to check only within the bounds, use `--grow ""` repeat it: /,
     );

@@ -139,7 +139,7 @@ describe("a violation", slow, () => {
     const flags = "--set A=2 --grow A --grow B";
     const { exit, output } = await run(both, flags);
     expect(exit).toBe(12);
-    expect(output).toContain("Counters fails with A=3, B=3; it holds at its own sizes");
+    expect(output).toContain("Counters fails with A=3, B=3: ");
     const [again] = commandsIn(output);
     expect(again).toBe("m.spec --set A=3 --set B=3 --simulate --guided --walks 10000 --seed 1");
     const counterexample = (text: string) => text.slice(0, text.indexOf("again"));

@@ -64,7 +64,7 @@ it("lists the parameters that set a size or were changed, wherever they are decl
     process Node as n[1..Nodes] { durable log: Seq<Bool, Length> = [] }
     terminal when P7 > 0`;
   expect((await outputOf(text, "--set", "P7=1")).replace(/\s+/g, " ")).toContain(
-    "within P7=1, Nodes=2, Length=1 left out",
+    "within P7=1, Nodes=2, Length=1, 8 more left out",
   );
   expect(await outputOf(text, "--verbose")).toContain("P8=8");
 });
@@ -79,7 +79,7 @@ it("lists the parameters that set a size indirectly, or occur in a bound that is
     state z: 0..9 in 1..Starts
     action put(v in 1..Values) bound z + Step ≤ 3 { z := v }`;
   expect((await outputOf(text)).replace(/\s+/g, " ")).toContain(
-    "within Retries=1, Keys=1, Total=2, Starts=2, Values=2, Step=1 left out",
+    "within Retries=1, Keys=1, Total=2, Starts=2, Values=2, Step=1, 9 more left out",
   );
 });
 

@@ -1,4 +1,5 @@
 /** Temporal properties are still searched for violations when a limit stops a search, and after random walks. */
+
 import { describe, expect, it } from "vitest";
 import { callerOf } from "../../../../src/api/caller.ts";
 import { jobOf } from "../../../../src/api/model-file.ts";
@@ -10,6 +11,7 @@ import { LassoSearch } from "../../../../src/checker/driver/job/liveness-at-limi
 import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { standardSample } from "../../../sample.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { repeatCommand } from "../../../verdict-text.ts";
 import { partialGraphTests } from "./liveness-at-limit.suite.ts";
 
 partialGraphTests(standardSample);
@@ -128,11 +130,12 @@ it.each([
 ])("prints a command that finds the same lasso: %#", { tags: "slow" }, async (text, flags, again) => {
   const counterexample = async (options: string) => {
     const stdout = await output(text, options);
-    return stdout.slice(0, stdout.indexOf("\n\n"));
+    return [stdout.slice(0, stdout.search(/^ {2}[\d,]+ states · /m)), repeatCommand(stdout)];
   };
+  const stepsOf = (text: string) => text.split(/^ {2}(?:sampled|left out)/m)[0];
   const first = await counterexample(flags);
-  expect(first.split("test.spec ").at(-1)).toBe(again);
-  expect(await counterexample(again)).toBe(first);
+  expect(first[1].split("test.spec ").at(-1)).toBe(again);
+  expect((await counterexample(again)).map(stepsOf)).toEqual(first.map(stepsOf));
 });
 
 /** Each walk has two steps, to one of a million states. */

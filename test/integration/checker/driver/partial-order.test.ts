@@ -172,7 +172,7 @@ it("reports a shortest trace if the full search reaches it, and otherwise says t
     partialOrder: { searches: 1 },
   });
   expect(far.limit).toBeUndefined();
-  expect(far.report).toContain("(partial-order reduction)");
+  expect(far.partialOrder).toBeTruthy();
   expect(far.report).toContain("may not be the shortest");
 });
 

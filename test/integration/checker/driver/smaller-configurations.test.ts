@@ -135,7 +135,7 @@ it("gives the library the options for a smaller violation", { tags: "slow" }, as
   const { verdict, smaller, report } = await check(model, { ...options, simulate: true, guided: true, walks: 512 });
   expect(verdict).toBe("inconclusive");
   expect(smaller).toEqual({ property: "Low", set: { Limit: 1, Width: 1 }, only: ["Low"] });
-  expect(report).toContain('to find it: { set: { Armed: true, Limit: 1, Width: 1 }, only: ["Low"] }');
+  expect(report).toContain('check(…, { set: { Armed: true, Limit: 1, Width: 1 }, only: ["Low"] }');
   const again = await check(model, { ...options, set: { ...options.set, ...smaller!.set }, only: smaller!.only });
   expect(again.property).toBe("Low");
 });

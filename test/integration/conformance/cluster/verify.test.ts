@@ -77,7 +77,7 @@ it("is undecided before the workload has run, and names the nodes that are down"
   expect(output.split("\n").filter((line) => /final output|not checked/.test(line))).toEqual([
     "the final output is undecided, because the run has not finished: the workload has not run",
     "✓ final output: is right",
-    "the state of n2: not running",
+    "not checked: the state of n2: not running",
   ]);
   expect(exit).toBe(3);
 });

@@ -83,7 +83,7 @@ it("finds unanswered requests, and contract violations that occur only in the fa
   };
   const broken = lockstep({ ...protocol, goal, contract });
   await expect(broken).rejects.toThrow(
-    /contract: outcome is requested .* receives request outcome .* rule +outcome is never requested/s,
+    /contract: outcome is requested .* rule +outcome is never requested.* receives request outcome /s,
   );
 });
 

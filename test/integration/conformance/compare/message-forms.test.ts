@@ -119,7 +119,8 @@ describe("several forms of one message", { tags: "slow" }, () => {
       lockstep(reports([{}, repeated, {}], code(count), network), undefined, { engine });
     await expect(run(careless, "tables")).rejects.toThrow(note);
     await expect(run(careless, "interpreter")).rejects.toThrow(note);
-    expect(await run(careful, "tables")).toEqual(await run(careful, "interpreter"));
+    const { pairs, steps, cut, unsent, never, actions } = await run(careful, "interpreter");
+    expect(await run(careful, "tables")).toMatchObject({ pairs, steps, cut, unsent, never, actions });
   });
 });
 

@@ -76,6 +76,7 @@ describe("a user's project", () => {
       [
         `✓ ${project} conforms to OneVote, as far as static analysis can tell  3 files`,
         "  checked   4 trace points against 4 actions · the order of 2 sends and 1 write · persistence of term, votedFor",
+        "  left out  what the code does when it runs",
         "",
       ].join("\n"),
     );

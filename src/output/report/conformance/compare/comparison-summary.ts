@@ -8,6 +8,7 @@ import { isOmitted } from "../../checks/conclusion.ts";
 import {
   factLength,
   holdsEverywhere,
+  nameList,
   neverTakenFact,
   omissionFacts,
   stepsBeyondFact,
@@ -121,6 +122,17 @@ function figuresOf({ results, totals, extent, seconds }: SearchesResult, { verbo
 const boundsOf = ({ extent }: SearchesResult): readonly string[] =>
   [...extent.cutBy, ...(extent.fullNetworks ?? [])].flatMap(boundNames);
 
+/** The bounds that `within` does not show, since they are neither a parameter nor a capacity. */
+const unlistedBoundsOf = ({ extent }: SearchesResult): readonly string[] =>
+  extent.cutBy.flatMap(({ bound, parameters }) =>
+    parameters.length > 0 || bound.startsWith("`network ") ? [] : bound,
+  );
+
+const unselectedFact = (names: readonly string[] = []): string | undefined =>
+  names.length > 0
+    ? `${names.length === 1 ? "search" : "searches"} ${nameList(names, factLength / 2)}: not selected`
+    : undefined;
+
 type Facts = Omit<SummaryParts, "headline">;
 
 const failureFacts = (result: ComparisonResult): Facts => ({
@@ -153,7 +165,9 @@ function scopeFacts(total: SearchesResult, verbosity: Verbosity): Facts {
       isWhole && isSearched && neverTakenFact(totals.never),
       ...(isWhole && isSearched ? unreachedFacts(extent) : []),
       ...(own.leftOut ?? []),
-      results.length > 1 && decisive.search ? "other combinations of these limits" : stepsBeyondFact(boundsOf(total)),
+      ...(results.length > 1 && decisive.search
+        ? [stepsBeyondFact(unlistedBoundsOf(total)), "other combinations of these limits"]
+        : [stepsBeyondFact(boundsOf(total)), unselectedFact(decisive.search?.unselected)]),
       ...omissionFacts(omissionsOfSearches(total), verbosity),
     ],
   };

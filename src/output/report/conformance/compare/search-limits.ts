@@ -2,12 +2,12 @@
 import { groupBy } from "../../../../base/support/index.ts";
 import type { Fault, Model } from "../../../../language/ir/index.ts";
 import type { Verbosity } from "../../summary/facts.ts";
-import { capacityText, faultText, limitFacts, listedParameters, parameterText } from "../../verdict/pass-scope.ts";
+import { capacityText, faultText, limitFacts, listedParameters, parameterTexts } from "../../verdict/pass-scope.ts";
 import type { ComparisonResult } from "./comparison.ts";
 
 /**
  * For several searches, a parameter has all its values, as in `Clients=1|2`, and a fault or a network its largest
- * limit. A switch that has had both values is no limit.
+ * limit.
  */
 export function limitsOfSearches(results: readonly ComparisonResult[], verbosity: Verbosity): readonly string[] {
   const models = results.map(({ model }) => model);
@@ -15,12 +15,13 @@ export function limitsOfSearches(results: readonly ComparisonResult[], verbosity
     results.flatMap(({ model, settings }) => listedParameters(model, settings, verbosity)),
     ({ name }) => name,
   );
-  const parameters = [...values].flatMap(([name]) => {
+  const merged = [...values].map(([name, alike]) => {
     const all = new Set(models.flatMap((model) => model.parameters.find((one) => one.name === name)?.shown ?? []));
-    if (all.has("True") && all.has("False") && !verbosity.verbose) return [];
-    const shown = [...all].sort((a, b) => Number(a) - Number(b)).join("|");
-    return parameterText({ name, shown }, verbosity);
+    const isSwitch = all.has("True") && all.has("False");
+    const shown = [...all].sort((a, b) => Number(a) - Number(b) || Number(a > b) - Number(a < b)).join("|");
+    return { name, shown, isMain: !isSwitch && alike.some(({ isMain }) => isMain) };
   });
+  const parameters = parameterTexts(merged, verbosity);
   if (models.length === 1) return limitFacts(models[0]!, parameters);
   const faults = largest(
     models,
