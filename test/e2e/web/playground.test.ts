@@ -190,7 +190,7 @@ describe("the playground", () => {
 check default { } expect holds\ncheck tight { Most = 1 } expect violates Low\ncheck every for Most in 3..5 { } expect holds\nrun Once { up }
 model Other\nstate b: Bool = True\n`);
     await verdict("Small holds");
-    await sees(".note", "not checked: Other");
+    await sees(".note", "left out: Other");
     const verdicts = {
       "Small.tight": "Low violated",
       "Small.every": "holds for all 3 family members",

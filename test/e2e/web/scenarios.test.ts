@@ -27,7 +27,7 @@ it.each([
   [
     "a property that is not checked",
     `${counter}invariant Fine: n >= 0\nrun r { up; up; up }\ncheck default {} checks Fine expect holds\ncheck other {} checks Small expect violates Small`,
-    [0, "✓ run r passed", "not checked: deadlock, Small"],
+    [0, "✓ run r passed", "deadlock, Small: not in"],
   ],
   [
     "a property that cannot be evaluated",

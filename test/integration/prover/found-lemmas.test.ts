@@ -22,14 +22,11 @@ describe("lemmas", () => {
       "Found and proved 1 lemma:
         lemma Drawn: ∀ p ∈ Client: p.ticket < next
 
-      ✓ Tickets is proved for all sizes  5 obligations · 0 s
-        proved Distinct, with 1 lemma
-               no model error in a step or claim
-        for    any Clients, Max
-               where Clients ≥ 1, Max ≥ 0
-        with   at most 1 crash
-        not checked: deadlock: not claimed by the proof
-        hint   \`--save\` writes this proof to a file, which needs no search"
+      ✓ Tickets is proved for all sizes  0 s
+        checked   proved Distinct, with 1 lemma · no model error in a step or claim
+        within    any Clients, Max where Clients ≥ 1, Max ≥ 0 · at most 1 crash
+        left out  deadlock: not claimed by the proof
+        next      \`--save\` writes this proof to a file, which needs no search"
     `);
     expect(queries.filter(({ isProved }) => !isProved)).toEqual([]);
     expect(queries.map(({ claim }) => claim)).toContain("Drawn");
@@ -83,14 +80,14 @@ describe("lemmas", () => {
     expect([result.statuses, result.lemmaSearch!.variant]).toEqual([{ ...unproved, Positive: "proved" }, undefined]);
     expect(withoutTime(result.text)).toMatchInlineSnapshot(`
       "✗ invariant Distinct is not inductive    model.spec:10
+        why    c1.ticket > 0 ∧ c1.ticket = c2.ticket   (line 10: p = c1, q = c2)
+               c1.ticket = 1 · c2.ticket = 1
+               step 1 wrote c1.ticket
         state  model  next = 1
                c1     ticket = 0
                c2     ticket = 1
         #  process  action  what changed
         1  c1       draw    ticket: 0 → 1 · next: 1 → 2
-        why    c1.ticket > 0 ∧ c1.ticket = c2.ticket   (line 10: p = c1, q = c2)
-               c1.ticket = 1 · c2.ticket = 1
-               step 1 wrote c1.ticket
         sizes  Clients=2, Max=1
         hint   this state may be unreachable; if so, add a lemma that excludes it
 
@@ -102,19 +99,16 @@ describe("lemmas", () => {
         lemma Maybe: next ≤ 4
         open   Maybe: its proof for all sizes fails at Client.draw
 
-      ? Tickets is not proved  5 obligations · 0 s
-        open   Distinct: not inductive for Client.draw
-        lemmas the search ended without a proof: it has used up its budget
-        proved 1 lemma: Positive
-               no model error in a step or claim
-        for    any Clients, Max
-               where Clients ≥ 1, Max ≥ 0
-        with   at most 1 crash
-        searches found no violation for the default size (all states); Clients=2,
-          Max=1 (all states)
-        not checked: deadlock: not claimed by the proof
-        hint   try \`effort: 4\` or another \`seed\`, or write a lemma, which the search
-               then builds on"
+      ? Tickets is not proved  0 s
+        checked   proved 1 lemma: Positive · no model error in a step or claim
+        within    any Clients, Max where Clients ≥ 1, Max ≥ 0 · at most 1 crash
+        sampled   searches found no violation for the default size (all states);
+                    Clients=2, Max=1 (all states)
+        left out  Distinct: not inductive for Client.draw
+                  the search ended without a proof: it has used up its budget
+                  deadlock: not claimed by the proof
+        next      try \`effort: 4\` or another \`seed\`, or write a lemma, which the
+                    search then builds on"
     `);
   });
 });

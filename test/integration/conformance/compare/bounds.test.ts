@@ -211,22 +211,16 @@ describe("a search that its bounds stop before every claim", () => {
   }, async () => {
     const error = await errorOf(lockstep(eagerRaft, {}, { set: { InFlight: 1 } }));
     expect(error.message).toMatchInlineSnapshot(`
-      "? the check of Server against Raft is inconclusive for Servers=3, MaxTerm=2, MaxLog=1, Values=1,
-        MaxElections=2, InFlight=1, Heartbeats=False, Prompt=False, AskOnce=False, BatchSize=64,
-        SingleSteps=16, restart ≤ 1, loss, network ≤ 1 (within bounds: 42 steps cut): steps were cut, and
-        the code reaches no \`reachable\` claim; raise InFlight with \`set: { InFlight: 2 }\`; no violation
-        found so far
-        23 product states · 21 steps of the code
-        steps cut: 42 by InFlight = 1
-        full network: InFlight = 1 (blocked a send)
-        never taken by the code: clientRequest, appendEntries, apply, on AppendEntries, on
-          AppendEntriesResponse
-        never reached by the code: LeaderElected, EntryCommitted, EveryoneApplied, FollowerCaughtUp,
-          SecondLeader
-        undecided: conforms to Raft: steps were cut, and the code reaches no \`reachable\` claim; raise
-          InFlight with \`set: { InFlight: 2 }\`
-        not checked: Termination of Consensus: elections can fail indefinitely (Fischer, Lynch &
-          Paterson, 1985), and the model bounds their number"
+      "? the check of Server against Raft is inconclusive: steps were cut, and the code reaches no
+        \`reachable\` claim; raise InFlight with \`set: { InFlight: 2 }\`; no violation found so far
+        checked   the state and the messages after each of 21 steps of the code
+        within    Servers=3, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2
+                  at most 1 restart, any message loss, at most 1 message in flight
+        left out  never taken: clientRequest, appendEntries, apply, on AppendEntries, on
+                    AppendEntriesResponse
+                  never reached: LeaderElected, EntryCommitted, EveryoneApplied, FollowerCaughtUp,
+                    SecondLeader
+                  steps beyond InFlight · Termination: excepted by the model"
     `);
     const set = { ...error.raise.set, MaxElections: 1, "restart.total": 0 };
     // SecondLeader holds trivially with one election.
