@@ -46,7 +46,7 @@ theory Bright\nstate on: Bool\naxiom Shines: on\naxiom Either: on or not on`,
   },
 ];
 
-const printed = async (args) => (await observe(args, hostOf())).output.replace(/\n {2,4}(?!not checked)/g, " ");
+const printed = async (args) => (await observe(args, hostOf())).output.replace(/\n {2,4}/g, " ");
 
 describe.each(sources)("an omission from $name", (source) => {
   const { text, reaches = without("history") } = source;

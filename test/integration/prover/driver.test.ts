@@ -210,12 +210,12 @@ describe("the text", () => {
     expect(await textOf(safeCounter, { induce })).toMatchInlineSnapshot(`
       "
       ✗ invariant Small is not inductive    model.spec:8
-        state  n1  count = 5
-        #  process  action  what changed
-        1  n1       add     count: 5 → 7
         why    n1.count ≥ 7   (line 8: p = n1)
                n1.count = 7
                step 1 wrote n1.count
+        state  n1  count = 5
+        #  process  action  what changed
+        1  n1       add     count: 5 → 7
         sizes  N=1
         hint   this state may be unreachable; if so, add a lemma that excludes it
 
@@ -225,18 +225,15 @@ describe("the text", () => {
         hint   name the lemmas that it needs with \`using\`, split it into smaller
                lemmas, or try \`effort: 4\` or another \`seed\`
 
-      ? Counter is not proved  4 obligations · …
-        open   Small: not inductive for Node.add
-               Grows: its proof assumes Small
-               NotOne: unknown for Node.add
-        proved no model error in a step or claim
-        for    any N, Step
-               where N ≥ 1, Step ≥ 2, Step ≤ 4
-        with   no faults
-        searches found no violation for the default size (all states); N=1 (all
-          states)
-        not checked: Four: induction cannot prove a \`reachable\` property
-        not checked: deadlock: not claimed by the proof"
+      ? Counter is not proved  …
+        checked   no model error in a step or claim
+        within    any N, Step where N ≥ 1, Step ≥ 2, Step ≤ 4 · no faults
+        sampled   searches found no violation for the default size (all states); N=1
+                    (all states)
+        left out  Small: not inductive for Node.add · Grows: its proof assumes Small
+                  NotOne: unknown for Node.add
+                  Four: induction cannot prove a \`reachable\` property
+                  deadlock: not claimed by the proof"
     `);
   });
 
@@ -264,20 +261,15 @@ invariant Small: ∀ p ∈ Node: p.pings ≤ Max
 proof default { loss.total = any } proves Small`;
     expect(await textOf(model, { induce: inducing() })).toMatchInlineSnapshot(`
       "
-      ✓ Scope is proved only within a fixed bound, up to the first model error
-        1 obligation · …
-        proved Small
-               in every run up to its first model error
-        for    any F, Max
-               where 3 * F + 1 ≥ 1, Max ≥ 0, F ≥ 1, Nodes = 3 * F + 1
-        fixed  Eager=False
-               Colour has 2 members
-        with   at most 1 crash (at most F at once); any number of lost messages; no
-               duplicated messages
-               networks of any capacity
-        within bound pings < Max
-               constraint ∀ p ∈ Node: p.pings < 2
-        not checked: noModelError, deadlock: not claimed by the proof"
+      ✓ Scope is proved only within a fixed bound, up to the first model error  …
+        checked   proved Small · in every run up to its first model error
+        within    any F, Max where 3 * F + 1 ≥ 1, Max ≥ 0, F ≥ 1, Nodes = 3 * F + 1
+                  Eager=False · Colour has 2 members
+                  at most 1 crash (at most F at once), any number of lost messages,
+                  no duplicated messages
+                  networks of any capacity · bound pings < Max
+                  constraint ∀ p ∈ Node: p.pings < 2
+        left out  noModelError, deadlock: not claimed by the proof"
     `);
   });
 

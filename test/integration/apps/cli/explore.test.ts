@@ -46,10 +46,13 @@ it("prints a verdict for each export, and the trace of a failure with its source
   const { exit, text } = await run([both]);
   expect(exit).toBe(12);
   expect(text).toMatchInlineSnapshot(`
-    "✓ one holds without faults
-      6 states · 5 transitions · depth 5 · 0.0 s
+    "✓ one holds in every state within these limits  6 states · 0.0 s
+      checked   \`atEnd\` · no uncaught error, no endless wait
+      within    no faults
 
     ✗ \`atEnd\` fails    10 steps, shortest
+      why    an increment is lost
+      at     both.mjs:9
       #   who  what happens             source      what changed, messages
       1   a    starts                   both.mjs:2  → db.get("n")
       2   db   runs get("n") for a      both.mjs:2  returns 0
@@ -62,12 +65,11 @@ it("prints a verdict for each export, and the trace of a failure with its source
       9   db   runs set("n", 1) for b   both.mjs:3
       10  b    db.set("n", 1) resolves  both.mjs:3  finishes
       end    db = Map { "n" => 1 }
-      why    an increment is lost
-      at     both.mjs:9
-      again  check explore both.mjs --only two
+      within    no faults
+      51 states · 0.0 s
 
-    ✗ two fails without faults
-      51 states · 80 transitions · depth 10 · 0.0 s
+    ✗ two fails: \`atEnd\` fails: an increment is lost
+      next      repeat it: check explore both.mjs --only two
     "
   `);
 });
@@ -140,7 +142,7 @@ it("states the bound of --delays, which replaces the search that the file select
   ]);
   expect([exit, text.split("\n")[0]]).toEqual([
     0,
-    "✓ b: found no failure in 3 schedules with at most 0 delays, without faults",
+    expect.stringContaining("✓ b: found no failure in a sample of 3 schedules"),
   ]);
   for (const name of formats)
     expect(readFileSync(inFolder(`bounded.${name}`), "utf8"), name).toContain("3 schedules with at most 0 delays");

@@ -199,8 +199,8 @@ describe("other configurations", () => {
   });
 
   it("are not advertised if the run has checked them", async () => {
-    expect(await outputOf(checks("default"))).not.toContain("not checked");
-    expect(await outputOf(checks("default", "wider"), "--all")).not.toContain("not checked");
+    expect(await outputOf(checks("default"))).not.toContain("not selected");
+    expect(await outputOf(checks("default", "wider"), "--all")).not.toContain("not selected");
     expect((await jsonOf(checks("default", "wider", "deep"), "--all")).otherConfigurations).toEqual(["deep"]);
   });
 });

@@ -214,7 +214,7 @@ describe("a search that its bounds stop before every claim", () => {
       "? the check of Server against Raft is inconclusive: steps were cut, and the code reaches no
         \`reachable\` claim; raise InFlight with \`set: { InFlight: 2 }\`; no violation found so far
         checked   the state and the messages after each of 21 steps of the code
-        within    Servers=3, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2
+        within    Servers=3, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, 5 more
                   at most 1 restart, any message loss, at most 1 message in flight
         left out  never taken: clientRequest, appendEntries, apply, on AppendEntries, on
                     AppendEntriesResponse

@@ -122,10 +122,10 @@ function figuresOf({ results, totals, extent, seconds }: SearchesResult, { verbo
 const boundsOf = ({ extent }: SearchesResult): readonly string[] =>
   [...extent.cutBy, ...(extent.fullNetworks ?? [])].flatMap(boundNames);
 
-/** The bounds that `within` does not show, since they are neither a parameter nor a capacity. */
+/** The bounds that no other fact names: they are not a parameter, a capacity or the definition's `within`. */
 const unlistedBoundsOf = ({ extent }: SearchesResult): readonly string[] =>
   extent.cutBy.flatMap(({ bound, parameters }) =>
-    parameters.length > 0 || bound.startsWith("`network ") ? [] : bound,
+    parameters.length > 0 || /^(`network |the definition)/.test(bound) ? [] : bound,
   );
 
 const unselectedFact = (names: readonly string[] = []): string | undefined =>
