@@ -7,15 +7,14 @@ $ check compare raft-membership --search small --set MaxLog=1
 |             satisfies its contract · reaches its goal
 |             18 properties of the model: ElectionSafety and 17 more
 |   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=1,
-|             Heartbeats=True, Founders=2, MaxChanges=1, Loyal=True
+|             Heartbeats=True, Founders=2, MaxChanges=1, Loyal=True, 5 more
 |             any message loss, at most 1 message in flight
 |   left out  never taken: changeMembership, leaveJointConfiguration
 |             never reached: ChangeCommitted, CandidateDisregarded
 |             inferred matches for reconfigure, removeServer
 |             steps beyond MaxLog, the definition's `within`, InFlight,
 |               MaxElections
-|             StableLeaderCommits: temporal, so check the model itself
+|             searches sole-member and 6 more: not selected
 |             some states: excluded by the definition's `within`
-|             Termination: excepted by the model
-|             Server.apply, refines ReplicatedLog: removed by the variant
+|             properties: 1 temporal, 1 excepted, 2 removed
 exit 0

@@ -7,7 +7,7 @@ $ check compare raft --set MaxElections=1
 |             satisfies its contract · reaches its goal
 |             17 properties of the model: ElectionSafety and 16 more
 |   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=1,
-|             Heartbeats=True
+|             Heartbeats=True, 4 more
 |             at most 1 restart, any message loss, at most 1 message in flight
 |   left out  steps beyond MaxElections, InFlight, MaxLog
 |             Termination: excepted by the model
@@ -49,7 +49,7 @@ $ COLUMNS=110 check compare raft --model nobody-leads.spec --config default
 |   model  if the code is right: on RequestVoteResponse must set it to Leader (models/raft.spec:117); role is
 |          written by `role := Candidate` in timeout (models/raft.spec:97), `role := Follower` in becomeFollower
 |          (models/raft.spec:141)
-|   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True
+|   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True, 4 more
 |             at most 1 restart, any message loss, at most 1 message in flight
 |   0.0 s
 |
@@ -96,7 +96,7 @@ $ COLUMNS=110 check compare raft --model nothing-is-committed.spec --config defa
 |   code   if the model is right: `step` of Server must leave s1.commitIndex unchanged on AppendEntriesResponse
 |   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:209); commitIndex
 |          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:239)
-|   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True
+|   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True, 4 more
 |             at most 1 restart, any message loss, at most 1 message in flight
 |   0.0 s
 |
@@ -132,7 +132,7 @@ $ COLUMNS=110 check compare raft --model forgotten-vote.spec --config default
 |   code   if the model is right: `recover` of Server must set votedFor to None given the disk's contents
 |   model  if the code is right: votedFor must survive a crash, or start as Some(s1): `volatile votedFor` (line
 |          4)
-|   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True
+|   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, Heartbeats=True, 4 more
 |             at most 1 restart, any message loss, at most 1 message in flight
 |   0.0 s
 |
