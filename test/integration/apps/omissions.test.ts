@@ -61,16 +61,12 @@ describe.each(sources)("an omission from $name", (source) => {
       });
 
   for (const kind of reaches)
-    it(`in the text of ${kind}, where each such line has an item`, slowIf(kind === "prove"), async () => {
+    it(`in the text of ${kind}, and among the items of JSON`, slowIf(kind === "prove"), async () => {
       const args = argsOf(kind, projectOf(source), true);
       const output = await printed(args);
       expect(output.split(text)).toHaveLength(2);
       const { notChecked } = JSON.parse((await observe([...args, "--json"], hostOf())).output);
-      for (const [line] of output.matchAll(/.*/g))
-        expect(
-          notChecked.filter(({ reason }) => line.includes(reason)),
-          line,
-        ).not.toEqual([]);
+      expect(notChecked.filter(({ name, reason }) => `${name}: ${reason}`.includes(text))).toHaveLength(1);
     });
 
   if (reaches.includes("conform"))

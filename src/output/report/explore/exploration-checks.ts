@@ -69,6 +69,17 @@ function unexploredReason({ mode, operations }: SystemOutcome): string {
   return "without `delays`, every schedule is explored";
 }
 
+/** The text has the bound of a search under `within`, so only the reports repeat it here. */
+function unexploredSchedules(outcome: SystemOutcome): Omission {
+  const [reason, { schedules }, { delays }] = [unexploredReason(outcome), outcome.statistics, outcome.bounds];
+  if (outcome.mode !== "bounded" || schedules === undefined || delays === undefined) return ["other schedules", reason];
+  return [
+    "other schedules",
+    `the search ran ${schedulesText({ schedules, delays })}; ${reason}`,
+    { summary: { reason } },
+  ];
+}
+
 /** The checks of the search, followed by one for each warning that fails it. */
 export const judgedChecks = (system: ExploredSystem): readonly Checked[] => [
   ...explorationChecks(system),
@@ -107,11 +118,7 @@ function searchOmissions({ name: suite, file, outcome, model, isVerbose }: Explo
       standard > 0 && [plural(standard, "standard assumption"), "`--verbose` lists them"],
       statistics.cut > 0 && [`what follows ${plural(statistics.cut, "state")}`, "a timer is due after `until`"],
     ]),
-    ...omissions(
-      { suite, file },
-      [mode !== "exhaustive" && ["other schedules", unexploredReason(outcome)]],
-      "not requested",
-    ),
+    ...omissions({ suite, file }, [mode !== "exhaustive" && unexploredSchedules(outcome)], "not requested"),
   ];
 }
 

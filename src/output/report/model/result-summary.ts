@@ -196,7 +196,9 @@ function unexploredFacts(
   const walked = beyondBounds?.raised.map(({ name }) => name) ?? [];
   const stated = [model.properties, model.behaviours.properties, model.runs, model.exceptions];
   const statesNothing = !expectation && !job.wanted && stated.every((items) => items.length === 0);
-  const bounds = cutBoundNames(model, verdict.statistics).filter((name) => !walked.includes(name.split(" = ")[0]!));
+  const bounds = cutBoundNames(model, verdict.statistics).filter(
+    (name) => !walked.includes(name.replace(/ = \d+$/, "")),
+  );
   return [
     isSearched && stepsBeyondFact(bounds),
     notWalkedFact(beyondBounds?.except, verbosity),

@@ -57,7 +57,7 @@ describe("resuming", { tags: "slow" }, () => {
     const { code, output } = await run(...limit);
     expect(code).toBe(3);
     const command = `check m.spec --disk ${folder} --resume`;
-    expect(output).toContain(`To continue, run:\n  ${command}\n`);
+    expect(output).toContain(`to continue, run: ${command}\n`);
     const resumed = await session.run([...wordsOf(command).args, "--json"]);
     expect(outcomesOf(resumed)).toEqual(outcomesOf(await plain("--json")));
     expect(resultsOf(resumed)[0]!.disk.resumedFrom).toBeGreaterThan(1);
@@ -99,7 +99,7 @@ describe("resuming", { tags: "slow" }, () => {
     await run("--max-states", "40");
     session.files.set("moved.spec", model.replaceAll("\n", "\r\n"));
     const { code, output } = await session.run(["moved.spec", "--disk", folder, "--resume", "--set", "N=3"]);
-    expect([code, output]).toEqual([0, expect.stringMatching(/125 states.*\n {2}resumed at \d+ states/s)]);
+    expect([code, output]).toEqual([0, expect.stringMatching(/125 states.* resumed at \d+ states/s)]);
   });
 });
 

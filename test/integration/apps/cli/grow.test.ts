@@ -38,7 +38,7 @@ const summaryOf = (growth?: GrowthResult) =>
     [method, ...Object.entries(set).map((one) => one.join("=")), outcome].join(" "),
   );
 
-const blocksIn = (output: string) => output.split("\n").filter((line) => /^ +check \w+ \{/.test(line));
+const blocksIn = (output: string) => output.match(/\bcheck \w+ \{.*/g) ?? [];
 const commandsIn = (output: string) => [...output.matchAll(/ check (m\.spec .*)/g)].map(([, line]) => line!);
 
 describe("a pass", slow, () => {
@@ -63,7 +63,7 @@ run toEnd { upA  upA  expect a = A }
 check default {} expect holds, states 9`);
     const { exit, output } = await run(text, "--grow A");
     expect(exit, output).toBe(0);
-    expect(blocksIn(output)).toEqual(["    check moreA { A = 3 } checks Within, deadlock expect holds  // 12 states"]);
+    expect(blocksIn(output)).toEqual(["check moreA { A = 3 } checks Within, deadlock expect holds  // 12 states"]);
     expect(output).toContain("Half for A=3: not met there");
     expect((await run(text + blocksIn(output).join("\n"), "--all")).exit).toBe(0);
   });
@@ -142,7 +142,7 @@ describe("a violation", slow, () => {
     expect(output).toContain("Counters fails with A=3, B=3: ");
     const [again] = commandsIn(output);
     expect(again).toBe("m.spec --set A=3 --set B=3 --simulate --guided --walks 10000 --seed 1");
-    const counterexample = (text: string) => text.slice(0, text.indexOf("again"));
+    const counterexample = (text: string) => text.slice(0, text.search(/^ {2}(checked|within) /m));
     expect(counterexample((await runLine(again!, { "m.spec": both })).output)).toBe(counterexample(output));
     expect((await run(both + blocksIn(output).join("\n"), "--config larger")).exit).toBe(12);
     const { files } = await run(both, `${flags} --trace-out t.json --junit r.xml --sarif r.sarif`);
@@ -279,7 +279,7 @@ terminal when Spare > 0
 check long { Rounds = 3 } expect holds`;
 
   it("suggests a command with the integer parameters that cut it, if no walks raised them", async () => {
-    const { output } = await run(bounded, "--model Senders --config long --set Spare=6 --grow=");
+    const { output } = await run(bounded, "--model Senders --config long --set Spare=6 --grow= --verbose");
     const [, line] = /check larger sizes:\s+check (.*)/.exec(output)!;
     expect(line).toBe("m.spec --model Senders --config long --set Spare=6 --grow Rounds --grow InFlight --max-time 60");
     expect((await runLine(line!, { "m.spec": bounded })).exit).toBe(12);
@@ -329,9 +329,7 @@ describe("the library", () => {
     const result = await check(model(counters("invariant Low: a < 3")), { grow: ["A"], workers: 1 });
     expect(result).toMatchObject({ verdict: "violated", property: "Low", within: "A=3, B=2, Fast=False" });
     expect(result.trace).toBeDefined();
-    expect(result.report).toContain(
-      "to repeat it: { set: { A: 3 }, simulate: true, guided: true, walks: 10000, seed: 1 }",
-    );
+    expect(result.report).toContain("check(…, { set: { A: 3 }, simulate: true, guided: true, walks: 10000, seed: 1 }");
   });
 
   it("has an empty report only if every size is decided", slow, async () => {

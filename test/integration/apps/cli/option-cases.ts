@@ -236,7 +236,7 @@ export const cases: Partial<Record<CommandName, CommandCases>> = {
       "a log of nodes": { lines: ["conform models/two-phase-commit.spec run.jsonl"] },
       "a log of keys": {
         lines: [`conform plain.spec keys.log --map ${mapping}`],
-        unseen: { "these keys need no search": "max-states" },
+        unseen: { "these keys need no search": "max-states verbose" },
       },
     },
   },

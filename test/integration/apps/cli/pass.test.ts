@@ -41,10 +41,8 @@ describe("properties", () => {
     const lines = (await outputOf(text)).trimEnd().split("\n");
     expect(lines.length).toBeLessThanOrEqual(10);
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
-    expect(lines.join(" ").replace(/ +/g, " ")).toMatch(
-      /202 properties: Small.* more \(see --verbose\).*29 other conf/,
-    );
-    expect(await outputOf(text, "--verbose")).toMatch(/Rule199\n.*configuration29:/s);
+    expect(lines.join(" ").replace(/ +/g, " ")).toMatch(/202 properties: Small and 201 more.*29 other conf/);
+    expect(await outputOf(text, "--verbose")).toMatch(/Rule199\s.*configuration29:/s);
   });
 
   it("says nothing of the kind after random walks or with --quiet", async () => {

@@ -37,7 +37,7 @@ async function check(texts: Files, folder: string, ...args: readonly string[]) {
   const line = ["m.spec", "--all", "-w", "1", "--json", "--disk", folder, ...args];
   const { code, output } = await sessionWith(texts).run(line);
   const disks: { resumedFrom?: number }[] = JSON.parse(output).results.map(({ disk }) => disk);
-  const varying = /^(?:disk|seconds|audit|audited|bytesPerState)$/;
+  const varying = /^(?:disk|figures|seconds|audit|audited|bytesPerState)$/;
   return { code, disks, report: JSON.parse(output, (key, value) => (varying.test(key) ? undefined : value)) };
 }
 

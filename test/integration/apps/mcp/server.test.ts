@@ -173,9 +173,12 @@ terminal when True`;
 describe("the other tools", () => {
   it("simulate models and protocols, and claim no proof", async () => {
     write("index.mjs", implementation);
-    for (const what of [{ text: lock }, { protocol: "." }])
+    for (const [what, answer] of [
+      [{ text: lock }, { verdict: "inconclusive" }],
+      [{ protocol: "." }, { verdict: "holds", results: [{ strength: "sample" }] }],
+    ])
       expect(await agent.ask("simulate", { ...what, runs: 2, maxTime: seconds })).toMatchObject({
-        verdict: "inconclusive",
+        ...answer,
         next: expect.stringContaining("proves nothing"),
       });
   });
@@ -224,9 +227,10 @@ describe("the other tools", () => {
       verdict: "violated",
       places: [{ file: "async.mjs", line: 2 }],
     });
-    expect((await agent.ask("explore", { path: "async.mjs", only: "a", maxTime: seconds })).verdict).toBe(
-      "inconclusive",
-    );
+    expect(await agent.ask("explore", { path: "async.mjs", only: "a", maxTime: seconds })).toMatchObject({
+      verdict: "holds",
+      results: [{ strength: "sample" }],
+    });
     expect(await agent.ask("explore", { path: "async.mjs", only: "a", delays: 1, maxTime: seconds })).toMatchObject({
       verdict: "holds",
       results: [{ within: "without faults, delays ≤ 1" }],

@@ -82,7 +82,7 @@ const reports = ["--junit", "r.xml", "--sarif", "r.sarif", "--html", "r.html"];
 
 describe("queued searches equal local ones", () => {
   it.each([
-    ["correct code", [right, ...reports], 0, "in 3 searches"],
+    ["correct code", [right, ...reports], 0, "of 3 searches"],
     ["a violation in the first search", [forgetful, "--test-out", "again.test.mjs", ...reports], 12, "not conform"],
     ["a violation in the last search", [third, "--json"], 12, "too many"],
     ["warnings with locations", [clocked, "--search", "one"], 15, "client/lib/clocked-server.mjs:4"],
