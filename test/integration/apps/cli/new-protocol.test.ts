@@ -49,7 +49,7 @@ it("shows every property of a definition, and each works when uncommented", { ta
   expect(Object.keys(whole).sort()).toEqual(Object.keys(protocolProperties).sort());
   expect(await run("simulate", definition, "--seeds", "3")).toMatchObject({
     exit: 0,
-    text: expect.stringMatching(/^(?=.*final output).*workload's\s+requests\s+were\s+not/s),
+    text: expect.stringMatching(/^(?=.*final output).*exact matching of the workload's requests/s),
   });
   // As its comment says, `compare` needs code for the clients to check the goal.
   const withoutGoal = editedCopy("without-goal", (text) => uncommented(text).replace(/^ {2}goal: .*?^ {2}},\n/ms, ""));

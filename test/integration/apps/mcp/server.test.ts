@@ -233,7 +233,7 @@ describe("the other tools", () => {
     });
     expect(await agent.ask("explore", { path: "async.mjs", only: "a", delays: 1, maxTime: seconds })).toMatchObject({
       verdict: "holds",
-      results: [{ within: "without faults, delays ≤ 1" }],
+      results: [{ within: "at most 1 delay, no faults" }],
     });
   });
 
