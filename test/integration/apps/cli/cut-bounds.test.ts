@@ -59,5 +59,7 @@ it("names every candidate after resuming a checkpoint without counts", { tags: "
   const folder = temporaryFolder();
   cpSync("test/compat/fixtures/39a60717/bundled-checkpoints/raft", folder, { recursive: true });
   const args = ["models/raft.spec", "--config", "two", "-s", "MaxLog=2", "--disk", folder, "--resume"];
-  expect((await createSession().run(args)).output).toMatch(/steps beyond MaxTerm = 2 or MaxElections = 2 or MaxLog = 2/);
+  expect((await createSession().run(args)).output).toMatch(
+    /steps beyond MaxTerm = 2 or MaxElections = 2 or MaxLog = 2/,
+  );
 });
