@@ -14,7 +14,7 @@ import { link, lower } from "../language/ir/index.ts";
 import type { Setting } from "../language/syntax/index.ts";
 import {
   checkedDiagnostic,
-  createPaint,
+  fileStyle,
   type JudgedWarnings,
   judgedRecord,
   judgeWarnings,
@@ -101,7 +101,7 @@ export async function runConform(
   if (outcome.kind === "refused") return outcome;
   const report = { ...outcome, failing: judgeWarnings([], warnings.all, request).failing };
   const summary = maskedSummary(logSummary(report), maskOfLogs(report));
-  const details = () => logText(summary, { paint: createPaint(false), width: 100 });
+  const details = () => logText(summary, fileStyle);
   warnings.add(summary.warnings.map((warning) => ({ ...warning, details })));
   const errors = summary.errors.map((error) => checkedDiagnostic(error, summary.errorCode));
   const judged = judgeWarnings([...errors, ...summary.checks], warnings.all, request);

@@ -23,7 +23,7 @@ import {
   simulatedRunsText,
   walksRecord,
 } from "../output/report/conformance/index.ts";
-import { createPaint } from "../output/report/index.ts";
+import { fileStyle } from "../output/report/index.ts";
 import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
 import { inputModeOf, judgeSearch } from "./compare.ts";
 import type { ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
@@ -176,7 +176,7 @@ async function simulateProtocol(
     seconds: (runner.environment.now() - began) / 1000,
     again: context.again({ seed: failure?.seed ?? from, size: failure?.size?.set ?? {} }),
   };
-  const details = () => simulatedRunsText(runs, { paint: createPaint(false), width: 100 });
+  const details = () => simulatedRunsText(runs, fileStyle);
   const detailed = checks.map((check, at) => ({ ...check, details, ...(at === 0 && { seconds: runs.seconds }) }));
   return {
     ...{ kind: "protocol", runs, ...judge.verdict(runsRecord(runs, options), detailed, warnings) },

@@ -2,8 +2,8 @@
 
 import { isOmitted } from "../checks/conclusion.ts";
 import { formatDivergence } from "../conformance/code/divergence.ts";
-import { type Evidence, type TextStyle, verdictText } from "../summary/text.ts";
-import { createPaint, type Paint } from "../text/paint.ts";
+import { type Evidence, fileStyle, type TextStyle, verdictText } from "../summary/text.ts";
+import type { Paint } from "../text/paint.ts";
 import { labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 import { explorationChecks } from "./exploration-checks.ts";
@@ -57,16 +57,11 @@ export function wholeEvidence(exploration: Exploration, style: TextStyle): Evide
   };
 }
 
-export const explorationText = (exploration: Exploration, style: TextStyle): string =>
-  verdictText(summarizeExploration(exploration), wholeEvidence(exploration, style), style);
-
-/** The full report behind one of its checks, without colours. */
+/** The full report behind one of its checks, for a file. */
 export function explorationDetails(exploration: Exploration, index: number): string {
   const found = exploration.outcome.operations?.cases[index];
-  return explorationText(found ? caseExploration(exploration, found) : exploration, {
-    paint: createPaint(false),
-    width: 100,
-  });
+  const shown = found ? caseExploration(exploration, found) : exploration;
+  return verdictText(summarizeExploration(shown), wholeEvidence(shown, fileStyle), fileStyle);
 }
 
 /** The trace of one search. Unless `isTerminal`, a table of statements may exceed `width`. */

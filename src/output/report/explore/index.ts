@@ -3,7 +3,6 @@
 export {
   explorationDetails,
   explorationEvidence,
-  explorationText,
   failureText,
   traceRemarks,
   wholeEvidence,

@@ -3,7 +3,7 @@
 import { explainFinding } from "../../../checker/counterexample/index.ts";
 import type { ProofResult } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { createPaint } from "../text/paint.ts";
+import { fileStyle } from "../summary/text.ts";
 import { ruleOf } from "../verdict/checks.ts";
 import { modelOmissions } from "../verdict/model-omissions.ts";
 import { limitTexts, undecidedByStop } from "../verdict/verdict-line.ts";
@@ -16,7 +16,7 @@ export function checksOfProof(result: ProofResult, summary: ProofSummary): reado
   const claims = summary.claims.map(({ name, kind, status, reason = "" }): Checked => {
     const { span } = job.provable.find((claim) => claim.name === name) ?? {};
     const about = subject(kind === "no model error" || kind === "no deadlock" ? kind : `${kind} ${name}`, span);
-    const details = () => failureText(name, result, { width: 100, paint: createPaint(false) });
+    const details = () => failureText(name, result, fileStyle);
     if (status === "proved") return { ...about, verdict: "holds" };
     if (status === "violated") {
       const { finding, machine } = violation!;

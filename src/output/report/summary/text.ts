@@ -4,7 +4,7 @@
  */
 import { printable } from "../text/escape.ts";
 import { factLines, packLines } from "../text/lists.ts";
-import type { Paint } from "../text/paint.ts";
+import { createPaint, type Paint } from "../text/paint.ts";
 import { displayWidth, pad, wrap } from "../text/width.ts";
 import type { NextStep, VerdictSummary } from "./summary.ts";
 
@@ -12,6 +12,9 @@ export interface TextStyle {
   readonly paint: Paint;
   readonly width: number;
 }
+
+/** The style of the text in a report file, such as JUnit's. */
+export const fileStyle: TextStyle = { paint: createPaint(false), width: 100 };
 
 /** What a verdict shows besides its summary. Each item is text that has been laid out. */
 export interface Evidence {

@@ -15,7 +15,7 @@ import { checksProperty, type Job, type JobResult, sizeSetting, violatedTrial } 
 import { type Checked, type CheckOutcome, type CheckRule, type CheckSubject, notRequested } from "../checks/checked.ts";
 import { conclusionOf, verdictTone } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
-import { createPaint } from "../text/paint.ts";
+import { fileStyle } from "../summary/text.ts";
 import { conditionalClaims, conditionOf } from "./conditions.ts";
 import { formatCounterexample } from "./counterexample.ts";
 import { type CounterexampleOptions, shortestOption } from "./counterexample-options.ts";
@@ -222,6 +222,6 @@ function detailsOf(
 ): CheckSubject["details"] {
   if (findings.length === 0) return undefined;
   const { job, machine } = result;
-  const options = { width: 100, paint: createPaint(false), trace, shortest: shortestOption(result), path: job.path };
+  const options = { ...fileStyle, trace, shortest: shortestOption(result), path: job.path };
   return () => findings.map((finding) => formatCounterexample(explainFinding(finding, machine), options)).join("\n\n");
 }

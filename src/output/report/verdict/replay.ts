@@ -5,8 +5,8 @@ import type { ReplayedJob } from "../../../checker/driver/index.ts";
 import { type Checked, type CheckSubject, omissions } from "../checks/checked.ts";
 import { omissionFacts, type Verbosity } from "../summary/facts.ts";
 import { type VerdictSummary, verdictSummary } from "../summary/summary.ts";
+import { fileStyle } from "../summary/text.ts";
 import { formatLocation } from "../text/diagnostics.ts";
-import { createPaint } from "../text/paint.ts";
 import { violatedBy } from "./checks.ts";
 import { formatCounterexample } from "./counterexample.ts";
 import { omissionsOfJob } from "./search-omissions.ts";
@@ -19,7 +19,7 @@ export function checksOfReplay(file: string, replayed: ReplayedJob): readonly [C
   switch (outcome.kind) {
     case "violated": {
       const { finding, machine } = outcome;
-      const options = { width: 100, paint: createPaint(false), trace: { full: false }, shortest: false };
+      const options = { ...fileStyle, trace: { full: false }, shortest: false };
       const explanation = explainFinding(finding, machine);
       const details = (): string => formatCounterexample(explanation, { ...options, path: job.path });
       const place = explanation.span && { place: explanation.span };

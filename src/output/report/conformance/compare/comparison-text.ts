@@ -1,7 +1,6 @@
 /** Formats the verdict of searches of code as text, with their traces and warnings. */
 import type { Checked } from "../../checks/checked.ts";
-import { type Evidence, type TextStyle, verdictText } from "../../summary/text.ts";
-import { createPaint } from "../../text/paint.ts";
+import { type Evidence, fileStyle, type TextStyle, verdictText } from "../../summary/text.ts";
 import { codeWarningLines } from "../code/code-warnings.ts";
 import { formatDivergence } from "../code/divergence.ts";
 import type { ComparisonResult } from "./comparison.ts";
@@ -30,12 +29,11 @@ export function comparisonEvidence({ results, totals }: SearchesResult, { paint,
   };
 }
 
-export const comparisonText = (total: SearchesResult, style: TextStyle): string =>
-  verdictText(summarizeComparison(total), comparisonEvidence(total, style), style);
-
-/** The report of one search without colours, for a file. */
-export const searchDetails = (result: ComparisonResult): string =>
-  comparisonText(searchAlone(result), { paint: createPaint(false), width: 100 });
+/** The report of one search, for a file. */
+export function searchDetails(result: ComparisonResult): string {
+  const total = searchAlone(result);
+  return verdictText(summarizeComparison(total), comparisonEvidence(total, fileStyle), fileStyle);
+}
 
 /** The checks of one search, with its report and its time for JUnit and SARIF. */
 export const checksWithDetails = (result: ComparisonResult): readonly Checked[] =>

@@ -1,7 +1,6 @@
 /** Builds the list of checks for the `history` command. */
 import type { Checked } from "../../checks/checked.ts";
-import { type TextStyle, verdictText } from "../../summary/text.ts";
-import { createPaint } from "../../text/paint.ts";
+import { fileStyle, type TextStyle, verdictText } from "../../summary/text.ts";
 import { historyEvidence, objectTitle, summarizeHistory } from "./history.ts";
 import { type HistoryReport, historyOmissions, historyOutcome } from "./history-outcome.ts";
 
@@ -13,7 +12,7 @@ export function historyChecks(report: HistoryReport): readonly Checked[] {
   const operation = result.partitions.find(({ violation }) => violation)?.violation?.operation;
   const place = operation && { file: path, line: operation.lastLine ?? operation.firstLine };
   return [
-    { ...subject, ...outcome, place, details: () => historyText(report, { paint: createPaint(false), width: 100 }) },
+    { ...subject, ...outcome, place, details: () => historyText(report, fileStyle) },
     ...historyOmissions(report),
   ];
 }
