@@ -194,3 +194,36 @@ describe("`explain` knows", () => {
     expect(terms.filter((term) => !explanationOf(term, hostOf()))).toEqual([]);
   });
 });
+
+describe("the verdict of a family", () => {
+  const family = async (model) =>
+    (await run([projectOf({ model: `param N = 1\n${model}\ncheck f for N in 1..2 { } expect holds` }).spec, "-c", "f"]))
+      .output;
+
+  it("has the limits that differ between its members", async () => {
+    expect(unwrapped(await family("fault crash { total: N }"))).toMatch(
+      /within these limits.* for N=2: at most 2 crashes/,
+    );
+  });
+
+  it("does not list a claim that holds with a condition in one member, and fails in another", async () => {
+    const output = await family(`state asked: 0..3 = 0
+state done: 0..3 = 0
+action ask bound asked < 2 { asked += 1 }
+action serve when done < asked and N = 1 { done += 1 }
+fair weak serve
+property Served: asked > 0 leadsto done = asked`);
+    expect(output).toContain("violates Served");
+    expect(output).not.toContain("Served, if");
+  });
+});
+
+it("a pass names or counts each parameter", async () => {
+  for (const length of [1, 3, 12]) {
+    const names = Array.from({ length }, (_, at) => `Setting${at}`);
+    const model = `${names.map((name) => `param ${name} = True`).join("\n")}\ninvariant Set: lamp.lit or ${names.join(" and ")}`;
+    const { output } = await run([projectOf({ model }).spec]);
+    expect(output).toContain("within these limits");
+    expect(output).toContain(length < 12 ? `${names.at(-1)}=True` : "the defaults of 12 parameters");
+  }
+});

@@ -63,6 +63,8 @@ export class FamilySummary {
   readonly #unwalked = new Set<string>();
   /** The properties that hold in every member so far. */
   #held: readonly string[] = [];
+  /** The claims that hold in some member only with a condition. They say nothing unless all members pass. */
+  #conditional: readonly string[] = [];
   readonly #notes = new Set<string>();
   /** What any member leaves out, by name and reason. */
   readonly #omissions = new Map<string, Checked>();
@@ -72,6 +74,8 @@ export class FamilySummary {
   #bounds: readonly string[] = [];
   /** Those of them that a verdict lists. */
   #limits: readonly string[] = [];
+  /** The faults and capacities that differ between members, with their values in the last one. */
+  #varyingLimits: readonly string[] = [];
   /** The invariants that cannot fail in any member so far. */
   #cannotFail: readonly string[] = [];
 
@@ -103,7 +107,7 @@ export class FamilySummary {
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of [...fallbackNotes(result), ...partialOrderNotes(result)]) this.#notes.add(note);
     for (const item of omissionsOfResult(result)) this.#omissions.set(`${item.name} ${outcomeCell(item)}`, item);
-    for (const claim of conditionalClaims(verdict)) this.#notes.add(claim);
+    this.#conditional = [...new Set([...this.#conditional, ...conditionalClaims(verdict)])];
     if (result.disk?.isRestarted)
       this.#notes.add(`some family members started again: the checkpoint of each ${restartReason}`);
     const keptIn = result.disk?.keptFolder?.replace(/[\\/][^\\/]*$/, "");
@@ -113,6 +117,8 @@ export class FamilySummary {
     this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;
     const limits = [...mainParameters(job, [], {}), ...environmentTexts(job.model)];
     this.#limits = this.#first ? this.#limits.filter((one) => limits.includes(one)) : limits;
+    const varying = environmentTexts(job.model).filter((one) => !this.#limits.includes(one));
+    if (varying.length > 0) this.#varyingLimits = [`for ${job.member.join(", ")}: ${varying.join(", ")}`];
     const kept = this.warnings.filter((one) => !needsEveryMember(one) || isAmong(one, warnings));
     const added = warnings.filter((one) => !this.#first || !(needsEveryMember(one) || isAmong(one, kept)));
     this.warnings = [...kept, ...added];
@@ -192,7 +198,8 @@ export class FamilySummary {
     return verdictSummary(checks, {
       headline: untested
         ? `${name} is not fully tested: ${untested}`
-        : this.headline + (isPass ? `, ${holdsEverywhere([...this.#limits, ...this.#cutBy])}` : ""),
+        : this.headline +
+          (isPass ? `, ${holdsEverywhere([...this.#limits, ...this.#varyingLimits, ...this.#cutBy])}` : ""),
       ...(isPass && { strength: "every state" }),
       figures: [
         `${statesText(states, wording.verbose && this.hasRepresentatives)} in total`,
@@ -205,11 +212,12 @@ export class FamilySummary {
             this.#held.filter((one) => !this.#cannotFail.includes(one)),
             wording,
           ),
+        ...(isPass ? this.#conditional : []),
         isPass && checksProperty("deadlock", this.#first!.job) && "no deadlock",
         ...this.#notes,
         this.#withoutCheckpoint > 0 && started,
       ],
-      within: [this.#limits.join(", ")],
+      within: [this.#limits.join(", "), ...this.#varyingLimits],
       sampled: [
         walked > 0 &&
           `random walks beyond the bounds of ${count(walked)} of ${plural(members.length, "member")}: no violation`,

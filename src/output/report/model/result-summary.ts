@@ -187,10 +187,11 @@ function undecidedProperties({ limit, properties, marks }: Verdict): readonly st
 
 /** What lies outside the check. */
 function unexploredFacts(
-  { job, verdict, beyondBounds, cannotFail, expectation }: JobResult,
+  result: JobResult,
   checks: readonly Checked[],
   verbosity: Verbosity,
 ): readonly (string | false | undefined)[] {
+  const { job, verdict, beyondBounds, cannotFail, expectation } = result;
   const { model } = job;
   const isSearched = verdict.findings.length === 0;
   const walked = beyondBounds?.raised.map(({ name }) => name) ?? [];
@@ -200,7 +201,7 @@ function unexploredFacts(
     (name) => !walked.includes(name.replace(/ = \d+$/, "")),
   );
   return [
-    isSearched && stepsBeyondFact(bounds),
+    (isSearched || heldProperties(result).properties.length > 0) && stepsBeyondFact(bounds),
     notWalkedFact(beyondBounds?.except, verbosity),
     isSearched && notableRiskText(verdict.statistics),
     cannotFailFact(cannotFail, verbosity),

@@ -18,14 +18,16 @@ export const briefExclusions = {
 
 export function modelOmissions(model: Model, suite: Suite): readonly Checked[] {
   const { exceptions, removed, excluded } = model;
-  const exemption = (label: string, of: string, reason: string, how: string): Omission => [
+  const exemption = (label: string, of: string, reason: string, how: string, brief?: string): Omission => [
     `${label} of ${of}`,
     reason,
-    { summary: { label, reason: how }, brief: how.split(" ")[0]! },
+    { summary: { label, reason: how }, ...(brief && { brief }) },
   ];
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
   return omissions(suite, [
-    ...exceptions.map(({ axiom, theory, because }) => exemption(axiom, theory, because, "excepted by the model")),
+    ...exceptions.map(({ axiom, theory, because }) =>
+      exemption(axiom, theory, because, "excepted by the model", "excepted"),
+    ),
     ...removed.map(({ name, model: base, because }) =>
       exemption(name, `${base} (removed)`, because, "removed by the variant"),
     ),

@@ -57,7 +57,7 @@ describe("resuming", { tags: "slow" }, () => {
     const { code, output } = await run(...limit);
     expect(code).toBe(3);
     const command = `check m.spec --disk ${folder} --resume`;
-    expect(output).toContain(`to continue, run: ${command}\n`);
+    expect(output).toContain(`continue it: ${command}\n`);
     const resumed = await session.run([...wordsOf(command).args, "--json"]);
     expect(outcomesOf(resumed)).toEqual(outcomesOf(await plain("--json")));
     expect(resultsOf(resumed)[0]!.disk.resumedFrom).toBeGreaterThan(1);

@@ -167,7 +167,8 @@ function scopeFacts(total: SearchesResult, verbosity: Verbosity): Facts {
       ...(own.leftOut ?? []),
       ...(results.length > 1 && decisive.search
         ? [stepsBeyondFact(unlistedBoundsOf(total)), "other combinations of these limits"]
-        : [stepsBeyondFact(boundsOf(total)), unselectedFact(decisive.search?.unselected)]),
+        : [stepsBeyondFact(boundsOf(total))]),
+      unselectedFact(decisive.search?.unselected),
       ...omissionFacts(omissionsOfSearches(total), verbosity),
     ],
   };
