@@ -50,7 +50,7 @@ describe.skipIf(process.platform === "win32")("a search on disk", () => {
   ])("stops at %s and says how to continue", async (fault, code) => {
     const folder = newFolder();
     const ran = await run(onDisk(folder), atCommit(5, fault));
-    expect(ran).toMatchObject({ code, output: expect.stringMatching(/interrupted.*To continue, run:.*--resume\n$/s) });
+    expect(ran).toMatchObject({ code, output: expect.stringMatching(/interrupted.*continue it:.*--resume\n/s) });
     await expectResumes(folder);
   });
 

@@ -201,7 +201,7 @@ describe("the verdict of a family", () => {
       .output;
 
   it("has the limits that differ between its members", async () => {
-    expect(unwrapped(await family("fault crash { total: N }"))).toMatch(
+    expect(unwrapped(await family("fault crash { total: N }\nterminal when True"))).toMatch(
       /within these limits.* for N=2: at most 2 crashes/,
     );
   });

@@ -13,7 +13,7 @@ export function continuationOf(
   if ([...limits].every((limit) => limit === "memory")) return undefined;
   const command = resumeCommand(program, args, limits);
   const remedy = hasDamagedFile ? "check the disk for faults" : "free some disk space";
-  return { text: `to continue, ${limits.has("disk") ? `${remedy} and run` : "run"}`, paste: command };
+  return { text: limits.has("disk") ? `to continue, ${remedy} and run` : "continue it", paste: command };
 }
 
 /** Returns the command line with `--resume`, and without the limits that were reached, except that on memory. */
