@@ -15,6 +15,8 @@ $ check compare raft-membership --search small --set MaxLog=1
 |             steps beyond MaxLog, the definition's `within`, InFlight,
 |               MaxElections
 |             searches sole-member and 6 more: not selected
+|             StableLeaderCommits: temporal, so check the model itself
 |             some states: excluded by the definition's `within`
-|             properties: 1 temporal, 1 excepted, 2 removed
+|             Termination: excepted by the model
+|             Server.apply, refines ReplicatedLog: removed by the variant
 exit 0
