@@ -18,7 +18,7 @@ export interface NoteOptions extends EngineOptions, Verbosity {
 export function searchFigures(result: JobResult, { verbose, symmetry }: NoteOptions): readonly (string | undefined)[] {
   const { job, verdict, disk, simulation, guidedWalks } = result;
   const { statistics, audit, partialGraph } = verdict;
-  // Only a user who has asked for symmetry is told why it was not used. JSON always has the reasons.
+  // The text explains unused symmetry only if it was requested. JSON always has the reasons.
   const refused = symmetry === "auto" ? (verdict.symmetry?.refused ?? []) : [];
   const requested = [
     disk && diskText(disk, isResumable(verdict.limit), Boolean(verbose) && countsRepresentatives(verdict)),
