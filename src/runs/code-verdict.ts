@@ -46,7 +46,8 @@ export interface JudgedMessages extends Pick<Messages, "ofCode" | "ofModel"> {
   readonly failing: readonly Warning[];
 }
 
-type Message = Diagnostic & { readonly call?: string };
+/** `entries` are those that `accept` needs for it, if it is about several things. */
+type Message = Diagnostic & { readonly call?: string; readonly entries?: readonly string[] };
 
 /** Whether a warning is about the choice of the model or its settings. The others are accepted by a comment in its text. */
 const isOfSelection = ({ rule, span }: Diagnostic): boolean =>
@@ -54,15 +55,17 @@ const isOfSelection = ({ rule, span }: Diagnostic): boolean =>
 
 export class MessageJudge {
   readonly strict: boolean;
+  readonly accepted: readonly string[];
   readonly #definition: Definition;
-  readonly #accepted: readonly string[];
+  /** The entries of `accept` that the warnings so far need. */
+  readonly #needed = new Set<string>();
   readonly #usesFlags: boolean;
 
   constructor(definition: Definition, options: VerdictOptions, syntax: OptionSyntax) {
     const { strict, accept = [] } = settingsOf(definition);
     this.strict = Boolean(options.strict || strict);
     this.#definition = definition;
-    this.#accepted = [...accept, ...(options.accept ?? [])];
+    this.accepted = [...accept, ...(options.accept ?? [])];
     this.#usesFlags = usesFlags(definition.file, syntax);
   }
 
@@ -72,7 +75,9 @@ export class MessageJudge {
     const selection = relevant.filter(isOfSelection).map((one) => this.#withKind(one));
     const isOpen = (one: Message): boolean => one.severity === "warning" && one.accept === undefined;
     // An object has only one `accept`, so the line lists all that the definition needs.
-    const line = this.#acceptLine([...code, ...selection].filter(isOpen).map(nameOf));
+    for (const one of [...code, ...selection].filter(isOpen))
+      for (const entry of entriesOf(one)) this.#needed.add(entry);
+    const line = this.#acceptLine([...this.#needed]);
     const withLine = <One extends Message>(one: One): One => (isOpen(one) ? { ...one, accept: line } : one);
     const ofCode = code.map(withLine);
     const ofText = relevant.filter((one) => !isOfSelection(one));
@@ -93,22 +98,24 @@ export class MessageJudge {
   }
 
   #withKind<One extends Message>(message: One): One {
-    const isNote = this.#accepted.includes(nameOf(message)) || isAboutBundledPart(message, this.#definition);
+    const isNote =
+      entriesOf(message).every((one) => this.accepted.includes(one)) || isAboutBundledPart(message, this.#definition);
     return { ...message, severity: isNote ? "note" : severityOf(message) };
   }
 
   #acceptLine(names: readonly string[]): string {
     return this.#usesFlags
       ? [...new Set(names)].map((name) => `--accept ${shellQuote(name)}`).join(" ")
-      : `accept: ${listText([...this.#accepted, ...names])},`;
+      : `accept: ${listText([...this.accepted, ...names])},`;
   }
 }
 
 const listText = (items: readonly string[]): string =>
   `[${[...new Set(items)].map((item) => JSON.stringify(item)).join(", ")}]`;
 
-/** The entry of `accept` for a warning, such as `side-effect Date.now`. */
-const nameOf = ({ rule, call }: Message): string => (call === undefined ? rule : `${rule} ${call}`);
+/** The entries of `accept` for a warning, such as `side-effect Date.now`. */
+const entriesOf = ({ rule, call, entries }: Message): readonly string[] =>
+  entries ?? [call === undefined ? rule : `${rule} ${call}`];
 
 /** The properties with which a user runs a bundled protocol at other sizes, or against another model. */
 const adaptable: readonly string[] = [
@@ -126,7 +133,7 @@ function isAboutBundledPart({ rule }: Message, definition: Definition): boolean 
   const { processes, ...others } = definition.protocol;
   if (rule === "overridden-setting") return others.set === original.set;
   return (
-    ["ignored-name", "absent-variable", "incomplete-simulation"].includes(rule) &&
+    ["ignored-name", "absent-variable", "incomplete-simulation", "never-exercised"].includes(rule) &&
     Object.entries(processes).every(([kind, code]) => code === original.processes[kind]) &&
     Object.entries(others).every(
       ([name, value]) => adaptable.includes(name) || value === original[name as keyof Protocol],

@@ -1,7 +1,8 @@
 /** The plan of `compare`: which searches run, with which settings, and what they decide. Every entry point presents its result. */
 
 import { type OptionSyntax, optionErrors } from "../base/options/index.ts";
-import { type CheckerEnvironment, memoryFor } from "../checker/driver/index.ts";
+import { type CheckerEnvironment, type CheckerSupervisor, memoryFor } from "../checker/driver/index.ts";
+import { distinctName } from "../conformance/compare/index.ts";
 import { allSearches, type Options, selectSearches } from "../conformance/protocol/definition/index.ts";
 import { isAdaptedFromBundled } from "../host/model-path.ts";
 import {
@@ -9,12 +10,16 @@ import {
   type ComparisonResult,
   checksWithDetails,
   comparisonRecord,
+  missingPartsWarnings,
+  partsOfSearch,
   type SearchesResult,
   searchesResult,
   withCodeWarnings,
 } from "../output/report/conformance/index.ts";
 import { type Omission, omissions, type Warning } from "../output/report/index.ts";
+import { type SearchAccount, settledParts } from "./account.ts";
 import { type CodeVerdict, MessageJudge, type VerdictOptions } from "./code-verdict.ts";
+import { compareFile } from "./comparison.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared } from "./comparison-outcome.ts";
 import { type Definition, settingsOf } from "./definition.ts";
 import { compareSearches, comparisonOf, type SearchesRequest, type SearchOptions } from "./searches.ts";
@@ -31,7 +36,7 @@ export interface CompareContext extends Pick<SearchesRequest, "files" | "runner"
   readonly runSearches?: typeof compareSearches;
   /** Returns what only the entry point knows about a search that has just ended. */
   readonly describe?: (question: ComparisonRequest) => Pick<ComparisonResult, "seconds" | "again">;
-  /** Called when a search has ended, before the next one starts. */
+  /** Called when a search has ended, before the next one starts. The result of an only search has its `account`. */
   readonly onResult?: (compared: ComparedFile, question: ComparisonRequest) => void;
 }
 
@@ -61,8 +66,7 @@ export async function runCompare(
   const others = names.length === 0 && !options.replay ? Object.keys(settingsOf(definition).searches ?? {}) : [];
   const unrun: readonly Omission[] = [others.length > 0 && ["the named searches", "this run has settings of its own"]];
   const judge = new MessageJudge(definition, options, syntax);
-  const results: ComparisonResult[] = [];
-  const warnings: Warning[] = [];
+  const searches: Searched[] = [];
   const started = environment.now();
   const searched = await runSearches({
     ...comparisonOf(definition, options),
@@ -73,25 +77,60 @@ export async function runCompare(
       const { code, file } = found.result;
       const checks = [...found.result.checks, ...omissions({ suite: `lockstep ${code}`, file }, unrun)];
       const compared = judgeSearch({ ...found, result: { ...describe?.(question), ...found.result, checks } }, judge);
-      results.push(compared.result);
-      warnings.push(...compared.all);
-      onResult?.(compared, question);
+      searches.push({ compared, question });
+      if (names.length > 1) onResult?.(compared, question);
     },
   });
   if (!("compared" in searched)) return searched;
-  const total = searchesResult(results, searched.skipped, (environment.now() - started) / 1000);
+  // The user's choice of some searches, or of other settings, declares that the rest is left out.
+  const named = Object.keys(settingsOf(definition).searches ?? {});
+  const isWhole = named.every((name) => names.includes(name)) || (names.length === 0 && !hasOwnSettings(options));
+  const isFinished =
+    searched.skipped.length === 0 && searches.every(({ compared }) => compared.result.kind === "holds");
+  const account = isWhole && isFinished ? await accountOf(searches, judge, shared.runner) : undefined;
+  const results = searches.map(({ compared: { result } }) => (names.length > 1 ? result : { ...result, account }));
+  if (names.length <= 1) onResult?.({ ...searches[0]!.compared, result: results[0]! }, searches[0]!.question);
+  const total = searchesResult(results, searched.skipped, (environment.now() - started) / 1000, account);
   const checks = [...results.flatMap(checksWithDetails), ...total.ownChecks];
+  const warnings = [...searches.flatMap(({ compared }) => compared.all), ...(account?.warnings ?? [])];
   const verdict = judge.verdict(comparisonRecord(total, options), checks, warnings);
   return { ...verdict, total, replaySteps: searched.compared.at(-1)!.replaySteps };
 }
 
+interface Searched {
+  readonly compared: ComparedFile & { readonly all: readonly Warning[] };
+  readonly question: ComparisonRequest;
+}
+
+/** A claim that reads ghosts was sought only briefly, so a search is repeated if the verdict depends on such a claim. */
+async function accountOf(searches: readonly Searched[], judge: MessageJudge, runner: CheckerSupervisor) {
+  const accounts = searches.map(
+    ({ compared: { result }, question }): SearchAccount => ({
+      parts: partsOfSearch(result),
+      model: result.model,
+      nameOf: (action) => distinctName(result.model, action),
+      async seekClaims(claims) {
+        const soughtClaims = claims.filter((name) => result.statistics.claims!.undecided.includes(name));
+        if (result.system || soughtClaims.length === 0) return [];
+        const again = await compareFile({ ...question, onCalls: undefined, soughtClaims });
+        return ("result" in again && again.result.statistics.claims?.reached) || [];
+      },
+    }),
+  );
+  const parts = await settledParts(accounts, judge.accepted, runner);
+  const { result } = searches[0]!.compared;
+  const suite = { suite: `lockstep ${result.code}`, file: result.file };
+  return { parts, ...judge.judge({ ofCode: missingPartsWarnings(parts, result), ofModel: [], suite }) };
+}
+
+const hasOwnSettings = ({ model, config, set, fault, replay }: CompareOptions): boolean =>
+  (model ?? config ?? replay) !== undefined || set.length + fault.length > 0;
+
 /** An option that changes the model or its bounds, or a trace, asks for one search with the definition's own settings. */
 function wantedSearches(definition: Definition, options: CompareOptions): readonly string[] {
-  const { search = [], model, config, set, fault, replay } = options;
-  const named = [search].flat();
+  const named = [options.search ?? []].flat();
   if (named.length > 0) return named;
-  const isSingle = (model ?? config ?? replay) !== undefined || set.length + fault.length > 0;
-  return isSingle || isAdaptedFromBundled(settingsOf(definition)) ? [] : [allSearches];
+  return hasOwnSettings(options) || isAdaptedFromBundled(settingsOf(definition)) ? [] : [allSearches];
 }
 
 /** Returns the search with its messages judged. `all` has those about the code and about the model. */

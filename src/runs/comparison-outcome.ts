@@ -11,7 +11,8 @@ import type { ComparisonResult, NamedSearch } from "../output/report/conformance
 import type { Definition } from "./definition.ts";
 import type { ModelChoice } from "./jobs.ts";
 
-export interface ComparisonRequest<Loaded extends Definition = Definition> extends Pick<ComparisonInput, "onCalls"> {
+export interface ComparisonRequest<Loaded extends Definition = Definition>
+  extends Pick<ComparisonInput, "onCalls" | "soughtClaims"> {
   readonly runner: CheckerSupervisor;
   readonly definition: Loaded;
   /** The named search to run, instead of one with the definition's own settings. */

@@ -17,9 +17,9 @@ import { settingName } from "../language/ir/index.ts";
 import { comparisonResult } from "../output/report/conformance/index.ts";
 import { growProblem } from "../traces/logs/index.ts";
 import type { ComparedFile, ComparisonRequest, NotCompared, PreparedComparison } from "./comparison-outcome.ts";
+import { cutShortOf } from "./cut-short.ts";
 import { type LoadedProtocol, settingsOf } from "./definition.ts";
 import { validateUnchecked, withDesignCheck } from "./design-check.ts";
-import { emptySearchOf, mayModelReach } from "./empty-search.ts";
 import { suitedGrow, suitedPartialDesign, usesFlags, validateSequences } from "./inherited-settings.ts";
 import { jobForCode, jobsOf, type ModelChoice, sourceOf, warningsOfJob } from "./jobs.ts";
 import { maskedComparison, maskFor } from "./masking.ts";
@@ -86,7 +86,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
     job,
     async run() {
       const compared = await compare({ ...request, definition: { ...definition, protocol } }, job, selection, warnings);
-      if (!("result" in compared) || compared.result.kind !== "holds") return compared;
+      if (!("result" in compared) || compared.result.kind !== "holds" || request.soughtClaims) return compared;
       const design = { ...protocol, partialDesign: suitedPartialDesign(protocol, path, selection, files) };
       // The design is checked with the ghost fields of its messages, which the code does not have.
       const whole = model.messages.some(({ omittedFields }) => omittedFields)
@@ -126,7 +126,7 @@ async function compare(
     runner,
     engine: request.engine,
     onCalls: request.onCalls,
-    mayModelReach: (claims) => mayModelReach(model, claims, runner),
+    soughtClaims: request.soughtClaims,
   }).catch(describeDefinitionError);
   if ("limit" in outcome || "problem" in outcome || "diagnostics" in outcome) return outcome;
   const { explanation, isComplete, divergenceContext } = outcome;
@@ -138,7 +138,11 @@ async function compare(
     const loaded = jobsOf(path, choice, request.files);
     return "jobs" in loaded ? loaded.jobs[0].model : undefined;
   };
-  const empty = replay ? undefined : emptySearchOf(outcome, model, modelWith, runner);
+  const { isActive, never, claims } = outcome;
+  // One of several searches is not meant to do everything.
+  const lacksParts =
+    !search?.isOneOfSeveral && [never, claims?.unreached, claims?.undecided].some((names) => names?.length);
+  const cutShort = !replay && (!isActive || lacksParts) ? cutShortOf(outcome, model, modelWith, runner) : undefined;
   const result = comparisonResult(
     maskedComparison({
       code: definition.name,
@@ -150,7 +154,7 @@ async function compare(
       settings: job.settings.map(settingName),
       statistics: outcome,
       explanation,
-      empty,
+      cutShort,
       asked: {
         contractRules: Object.keys(contract).length,
         hasGoal: goal !== undefined,

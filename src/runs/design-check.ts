@@ -6,7 +6,7 @@
  * step. A model can be much larger than its product with the code, so the search has a limit that grows with the
  * comparison. It has no audit and no vacuity warnings, and does not replace `check`.
  */
-import { explainFinding } from "../checker/counterexample/index.ts";
+import { explainFinding, invariantsThatCannotFail, vacuityOf } from "../checker/counterexample/index.ts";
 import { type CheckerSupervisor, checkInvariants, fairRefinements, type Job } from "../checker/driver/index.ts";
 import { createMachine, isEvaluatorLimit } from "../checker/interpreter/index.ts";
 import { isCutStep } from "../conformance/compare/index.ts";
@@ -66,12 +66,15 @@ export async function withDesignCheck(
     mayBeTiny: statistics.pairs <= maxTinyProduct && !model.actions.flatMap(choicesOf).some(isLarge),
     isIgnored: isCutStep,
   };
-  const { findings, limit, found } = await checkInvariants(job, machine, search, modelSupervisor(runner));
+  const verdict = await checkInvariants(job, machine, search, modelSupervisor(runner));
+  const { findings, limit, found } = verdict;
+  const trivial = limit || findings[0] ? [] : invariantsThatCannotFail(model).map(({ name }) => name);
   const reached = limit === "time" ? limit : limit === "interrupted" ? (runner.limit ?? "memory") : "size";
   const finding = findings.find((one) => one.kind !== "error" || !isEvaluatorLimit(one.failure));
   const violation = finding && explainFinding(finding, machine);
   const design: DesignResult = {
     ...scope,
+    untested: [...new Set([...trivial, ...(vacuityOf(machine, verdict).vacuous ?? [])])],
     violation: violation
       ? designViolation(violation, result.file)
       : found?.[0] === undefined

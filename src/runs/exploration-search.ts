@@ -21,9 +21,11 @@ import { MemoryGuard } from "../host/memory-guard.ts";
 import { pathOfModel } from "../host/model-path.ts";
 import { replayMask, secretMask } from "../host/secrets.ts";
 import type { Model } from "../language/ir/index.ts";
+import { withSettledParts } from "../output/report/explore/index.ts";
 import { quorumOmissions, roughDuration } from "../output/report/index.ts";
-import { FittedMachine, growProblem } from "../traces/logs/index.ts";
+import { actionName, FittedMachine, growProblem } from "../traces/logs/index.ts";
 import { sequencesProblem } from "../traces/matching/index.ts";
+import { settledParts } from "./account.ts";
 import { codeSupervisor } from "./code-supervisor.ts";
 import { jobsOf, sourceOf } from "./jobs.ts";
 import { ownFields, textsOfModel } from "./masking.ts";
@@ -122,6 +124,16 @@ export async function searchSystem(options: unknown, host: SearchHost): Promise<
     const assumptions = [...new Set([...explored.outcome.assumptions, ...quorums])];
     return { ...explored, model, modelWarnings, outcome: { ...explored.outcome, assumptions } };
   };
+  const withAccount = async (searched: SearchedSystem): Promise<SearchedSystem> => {
+    const { outcome, model } = searched;
+    if (!outcome.parts) return searched;
+    const parts = await settledParts(
+      [{ parts: outcome.parts, model, nameOf: actionName }],
+      settings.accept,
+      createRunner(),
+    );
+    return { ...searched, outcome: withSettledParts(outcome, parts, settings.accept) };
+  };
   const names = [file, ...settings.nodes.keys(), ...settings.stores.keys(), ...Object.keys(settings.operations ?? {})];
   const masked: Masking = ({ thrown, ...found }) => {
     const mask = secretMask(process.env, [...names, ...(machine ? textsOfModel(machine.machine.model) : [])]);
@@ -129,10 +141,12 @@ export async function searchSystem(options: unknown, host: SearchHost): Promise<
   };
   if (!settings.operations) {
     if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
-    return exploreAsyncCode(input).then(masked).then(withModel).finally(end);
+    return exploreAsyncCode(input).then(masked).then(withModel).then(withAccount).finally(end);
   }
   const suite = (await import("../explore/operations/index.ts")).operationSuiteOf(input);
-  return "problem" in suite ? suite : exploreCases(suite, createRunner(), masked, host).then(withModel).finally(end);
+  return "problem" in suite
+    ? suite
+    : exploreCases(suite, createRunner(), masked, host).then(withModel).then(withAccount).finally(end);
 }
 
 /** Goes on after a failure, up to an interrupt or the time limit. */

@@ -21,6 +21,7 @@ import {
   type SimulatedRuns,
   simulatedChecks,
   simulatedRunsText,
+  totalOfSizes,
   walksRecord,
 } from "../output/report/conformance/index.ts";
 import { fileStyle } from "../output/report/index.ts";
@@ -126,7 +127,7 @@ async function walkSystem(
     const result = { ...one.result, again: again({ size, ...(!overlaps && !options.continue && { seed }) }) };
     return judgeSearch({ ...one, result }, judge);
   });
-  const checks = walked.flatMap(({ result }) => checksWithDetails(result));
+  const checks = [...walked.flatMap(({ result }) => checksWithDetails(result)), ...totalOfSizes(walked).ownChecks];
   const warnings = walked.flatMap(({ all }) => all);
   return { kind: "system", walked, ...judge.verdict(walksRecord(walked, extent.from, options), checks, warnings) };
 }

@@ -360,7 +360,16 @@ function modelPart({ result, checks }: ModelResultEvent): AnswerPart {
     job.name,
     record,
     [
-      ...(["property", "proofsNotRun", "cannotFail", "inferredQuorums", "states", "queue", "limit"] as const),
+      ...([
+        "property",
+        "proofsNotRun",
+        "cannotFail",
+        "vacuous",
+        "inferredQuorums",
+        "states",
+        "queue",
+        "limit",
+      ] as const),
       ...(["partialOrder", "partialOrderUnused", "growth", "beyondBounds"] as const),
       finding ? "search" : "otherConfigurations",
     ],

@@ -2,6 +2,7 @@
  * Defines diagnostics: errors and warnings about the user's input. They are values, not exceptions, so each phase
  * returns its partial result together with all diagnostics. `output/report` formats them.
  */
+import type { WrittenPart } from "../support/index.ts";
 import type { Fix } from "./fix.ts";
 import type { RuleId } from "./rules.ts";
 import type { Span } from "./text.ts";
@@ -20,6 +21,8 @@ export interface Diagnostic {
   readonly accept?: string;
   /** For a warning: a clause for the headline of the check that it fails, such as `Clerk.complain never runs`. */
   readonly gist?: string;
+  /** For a warning about an unused part: what the verdict calls that part if it is left out. */
+  readonly part?: Pick<WrittenPart, "kind" | "name">;
   /** Replaces the kind that its rule has: see `severityOf`. */
   readonly severity?: "warning" | "advice" | "note";
   /** The hint as machine-applicable edits, if the replacement is known. */

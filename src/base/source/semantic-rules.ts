@@ -335,7 +335,7 @@ export const semanticRules = {
   "unhandled-message": {
     title: "The receiver has no handler for a message",
     explanation:
-      "The message would stay in the network forever. A handler whose guard is false is not an error: the message waits until the guard holds.",
+      "Nothing would ever react to the message. On a `network set`, it needs no handler if `sent` reads it. To ignore it on purpose, write a handler with an empty body. A handler whose guard is false is not an error: the message waits until the guard holds.",
   },
   "unknown-action": {
     title: "Unknown action",
@@ -381,10 +381,19 @@ export const semanticRules = {
       "`include M as X` adds the declarations of the model M, under names that start with `X.`. M must be in the same file or in one that it uses, and must not include itself. X must differ from the includer's other names. In `with`, a parameter of M gets a value, a type stands for a type of the includer, and a process stands for a process of the includer.\n\n    include Log as Data with { Slots = 4, Entry = Record, Caller = Server }",
   },
   "omitted-fault": {
-    severity: "note",
     title: "A component is checked without a fault that it has on its own",
     explanation:
       "An `include` does not bring the faults of the included model, because faults and their budgets describe a whole system. The verdict says nothing about a fault that the includer does not declare. To check it, declare it with the component's names:\n\n    fault restart { of: Data.Front, total: 1 }\n\nTo leave it out on purpose, declare it with `total: 0`.",
+  },
+  "omitted-claim": {
+    title: "A safety claim of a component is invalid in its includer",
+    explanation:
+      "An `include` brings the axioms of the component's `satisfies`, and its temporal properties about safety. This one cannot be stated here, for example because it reads a field of a process that `with` replaces. Write it again in the includer, and accept the warning.",
+  },
+  "unchecked-size": {
+    title: "No check of an implementation has the sizes at which a system uses it",
+    explanation:
+      "The system includes a specification, for which a loaded model is the implementation. That refinement is known only at the sizes of its `check` and `proof` declarations. An allocator that is right for two clients can be wrong for three. Add a check with the system's sizes to the implementation:\n\n    check three { Clients = 3 } expect holds",
   },
   variant: {
     title: "A variant changes a declaration that does not exist, or does not mark a change",

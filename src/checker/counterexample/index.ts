@@ -79,4 +79,4 @@ export {
   type Verdict,
   verdictKind,
 } from "./verdict.ts";
-export { type Vacuity, vacuityOf } from "./warnings.ts";
+export { actionsUnusedOnPurpose, type Vacuity, vacuityOf } from "./warnings.ts";

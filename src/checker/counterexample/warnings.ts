@@ -5,6 +5,7 @@
  */
 
 import { type Diagnostic, type Span, spanKey } from "../../base/source/index.ts";
+import { groupBy } from "../../base/support/index.ts";
 import {
   type Action,
   allCodeIn,
@@ -28,7 +29,9 @@ import type { Verdict } from "./verdict.ts";
 interface Part {
   readonly span: Span;
   readonly isUsed: boolean;
-  readonly warning?: Pick<Diagnostic, "rule" | "message" | "hint" | "gist"> | undefined;
+  readonly warning?: Pick<Diagnostic, "rule" | "message" | "hint" | "gist" | "part"> | undefined;
+  /** The properties that say nothing because it is unused. */
+  readonly vacuous?: readonly string[];
 }
 
 export interface Vacuity {
@@ -36,6 +39,8 @@ export interface Vacuity {
   readonly warnings: readonly Diagnostic[];
   /** The messages, actions, faults, choices, premises and invariants that were exercised, after a complete search. */
   readonly usedParts?: readonly Span[] | undefined;
+  /** The properties that hold only because they never apply, whether or not that is on purpose. */
+  readonly vacuous?: readonly string[] | undefined;
 }
 
 /** `withChoices` adds advice on each `pick` that never has a choice, which is often correct. */
@@ -44,13 +49,14 @@ export function vacuityOf(machine: Machine, verdict: Verdict, withChoices = fals
   const { model } = machine;
   const seen = new SeenMarks(machine, verdict.marks);
   const premises = premiseParts(model, verdict, seen);
+  const conclusions = conclusionParts(model, verdict, seen, premises);
   const parts = [
     ...messageParts(model, seen),
     ...actionParts(model, verdict, seen),
     ...faultParts(model, seen),
     ...(withChoices ? choiceParts(model, seen) : []),
     ...premises,
-    ...conclusionParts(model, verdict, seen, premises),
+    ...conclusions,
   ];
   const prefix = verdict.statistics.cut > 0 ? "within the bounds, " : "";
   const all = [
@@ -64,7 +70,14 @@ export function vacuityOf(machine: Machine, verdict: Verdict, withChoices = fals
   return {
     warnings: all.sort((left, right) => compareSourceOrder(left.span, right.span)),
     usedParts: parts.flatMap(({ span, isUsed }) => (isUsed ? span : [])),
+    vacuous: [...new Set([...conclusions, ...premises].flatMap(({ vacuous = [] }) => vacuous))],
   };
+}
+
+/** The actions that the parameters disable, or that the model claims to be impossible. */
+export function actionsUnusedOnPurpose(machine: Machine): readonly Action[] {
+  const seen = new SeenMarks(machine, new Uint8Array());
+  return machine.model.actions.filter((action) => seen.isUnusedOnPurpose(action));
 }
 
 /** `bound Snapshots` leaves a feature out on purpose. `bound Terms > 1` compares numbers, so it says that the model is too small. */
@@ -148,13 +161,20 @@ function messageParts(model: Model, seen: SeenMarks): readonly Part[] {
       receives?.message === message && !span.component && body.length > 0;
     return (message.span.component && model.actions.find(isIncluders)?.span) ?? message.span;
   };
-  return model.messages.map((one) => ({
-    span: placeOf(one),
-    isUsed: seen.message(one),
-    warning: isUnusedOnPurpose(one)
-      ? undefined
-      : { rule: "never-received", message: `no ${one.name} is ever received`, gist: `${one.name} is never received` },
-  }));
+  return model.messages.map(
+    (one): Part => ({
+      span: placeOf(one),
+      isUsed: seen.message(one),
+      warning: isUnusedOnPurpose(one)
+        ? undefined
+        : {
+            rule: "never-received",
+            message: `no ${one.name} is ever received`,
+            gist: `${one.name} is never received`,
+            part: { kind: "message", name: one.name },
+          },
+    }),
+  );
 }
 
 const userWrittenKinds: readonly Action["kind"][] = ["action", "step", "handler"];
@@ -169,7 +189,7 @@ function actionParts(model: Model, { statistics }: Verdict, seen: SeenMarks): re
       : [];
   return model.actions
     .filter((action) => userWrittenKinds.includes(action.kind) && !action.dropsReply && !action.isForgery)
-    .map((action) => {
+    .map((action): Part => {
       const { process, name, span, receives } = action;
       // A message that is never received has its own warning.
       const isExplained = seen.isUnusedOnPurpose(action) || (receives && !seen.message(receives.message));
@@ -183,7 +203,9 @@ function actionParts(model: Model, { statistics }: Verdict, seen: SeenMarks): re
       return {
         span,
         isUsed: seen.action(action),
-        warning: isExplained ? undefined : { rule: "never-enabled", ...text, gist: `${title} never runs` },
+        warning: isExplained
+          ? undefined
+          : { rule: "never-enabled", ...text, gist: `${title} never runs`, part: { kind: "action", name: title } },
       };
     });
 }
@@ -191,15 +213,16 @@ function actionParts(model: Model, { statistics }: Verdict, seen: SeenMarks): re
 function faultParts(model: Model, seen: SeenMarks): readonly Part[] {
   const { byzantine, actions, networks, faults } = model;
   return faults.map(({ kind, span }): Part => {
+    const part = { kind: "fault", name: kind } as const;
     if (kind !== "attacker" && kind !== "byzantine") {
       const own = actions.filter((action) => action.kind === kind);
       const isUsed = own.length === 0 || own.some((action) => seen.action(action));
       const message = `the ${kind} budget is never used`;
-      return { span, isUsed, warning: { rule: "unused-fault", message, gist: message } };
+      return { span, isUsed, warning: { rule: "unused-fault", message, gist: message, part } };
     }
     const isForged = seen.mark(coverageMarksOf(model).forged);
     const message = "no forged message is ever received";
-    const warning = { rule: "unused-fault", message, gist: message } as const;
+    const warning = { rule: "unused-fault", message, gist: message, part } as const;
     if (kind === "attacker") return { span, isUsed: isForged, warning };
     const forges = byzantine?.forges ?? [];
     const isAsked = forges.length > 0 && forges.every(({ network }) => networks[network]?.discipline !== "synchronous");
@@ -222,34 +245,40 @@ function choiceParts(model: Model, seen: SeenMarks): readonly Part[] {
 /** The antecedents of the properties that were checked and hold. One in a definition may belong to several. */
 function premiseParts(model: Model, { properties }: Verdict, seen: SeenMarks): readonly Part[] {
   const verdicts = new Map(properties.map((item) => [item.name, item]));
-  const parts = new Map<string, Part>();
-  const note = (span: Span, isUsed: boolean, isOnPurpose: boolean, name: string, text: Text): void => {
-    const known: Part = parts.get(spanKey(span)) ?? {
-      span,
-      isUsed,
-      warning: { rule: "empty-implication", ...text, gist: vacuous(name) },
-    };
-    parts.set(spanKey(span), {
-      span,
-      isUsed: known.isUsed || isUsed,
-      warning: isOnPurpose ? undefined : known.warning,
-    });
-  };
+  const { implications, conclusions } = coverageMarksOf(model);
   const isOff = (switches: readonly Expr[]) => switches.some((condition) => seen.rulesOut(condition));
-  for (const { property, span, mark, switches, conclusion } of coverageMarksOf(model).implications) {
-    const name = model.properties[property]?.name ?? "";
-    if (verdicts.get(name)?.verdict !== "holds") continue;
-    const isOnPurpose = !seen.mark(mark) && (seen.rulesOut(conclusion) || switches.every(isOff));
-    note(span, seen.mark(mark), isOnPurpose, name, { message: neverTrue });
-  }
-  for (const { name, antecedents } of model.behaviours.properties) {
-    const { verdict, empty = [], inapplicable = [] } = verdicts.get(name) ?? {};
-    for (const one of verdict === "holds" ? antecedents : []) {
-      const isInapplicable = inapplicable.includes(one.span) || one.switches.every(isOff);
-      note(one.span, !isInapplicable && !empty.includes(one.span), isInapplicable, name, vacuityText(one));
-    }
-  }
-  return [...parts.values()];
+  const ofInvariants = implications.flatMap(({ property, span, mark, switches, conclusion }) => {
+    const [owner, isUsed] = [model.properties[property]!, seen.mark(mark)];
+    if (verdicts.get(owner.name)?.verdict !== "holds") return [];
+    // `A => False` says that A never happens.
+    const isDenial = !isUsed && seen.rulesOut(conclusion);
+    const isOnPurpose = isDenial || (!isUsed && switches.every(isOff));
+    const isEmpty = !isUsed && !isDenial && !conclusions.some((one) => one.property === property);
+    return { owner, span, isUsed, isOnPurpose, isEmpty, text: { message: neverTrue } };
+  });
+  const ofTemporal = model.behaviours.properties.flatMap((owner) => {
+    const { verdict, empty = [], inapplicable = [] } = verdicts.get(owner.name) ?? {};
+    return (verdict === "holds" ? owner.antecedents : []).map((one) => {
+      const isOnPurpose = inapplicable.includes(one.span) || one.switches.every(isOff);
+      const isUsed = !isOnPurpose && !empty.includes(one.span);
+      return { owner, span: one.span, isUsed, isOnPurpose, isEmpty: !isUsed, text: vacuityText(one) };
+    });
+  });
+  const all = [...ofInvariants, ...ofTemporal];
+  const applied = new Set(all.flatMap(({ owner, isEmpty }) => (isEmpty ? [] : owner)));
+  return Array.from(groupBy(all, ({ span }) => spanKey(span)).values(), (alike): Part => {
+    // The text of an axiom does not say which component has brought it.
+    const { owner, span, text } = alike.find((one) => !one.owner.span.component) ?? alike[0]!;
+    const part = { kind: "premise", name: `a premise of ${owner.name}` } as const;
+    return {
+      span: span.component || !owner.span.component ? span : { ...span, component: owner.span.component },
+      isUsed: alike.some(({ isUsed }) => isUsed),
+      warning: alike.some(({ isOnPurpose }) => isOnPurpose)
+        ? undefined
+        : { rule: "empty-implication", ...text, gist: vacuousText(owner.name), part },
+      vacuous: alike.flatMap((one) => (applied.has(one.owner) ? [] : one.owner.name)),
+    };
+  });
 }
 
 /** The invariants that hold, as wholes. One that has a warning about a premise gets no second warning. */
@@ -265,22 +294,24 @@ function conclusionParts(
     const { name, span, formula: invariant } = model.properties[property]!;
     if (!properties.some((one) => one.name === name && one.verdict === "holds")) return [];
     if (!seen.missed(mark)) return [{ span, isUsed: seen.mark(mark) }];
+    const unused = { span, isUsed: false, vacuous: [name] };
     const isExplained =
       implications.some((one) => one.property === property && reported.has(spanKey(one.span))) ||
-      fixed.some((condition) => seen.rulesOut(condition)) ||
-      mayDependOnDisabledCode(model, formula, (action) => seen.isUnusedOnPurpose(action)) ||
-      isDenialOf(model, invariant, formula) !== false;
-    if (isExplained) return [];
+      fixed.some((condition) => seen.rulesOut(condition));
+    if (isExplained) return [unused];
+    if (isDenialOf(model, invariant, formula) !== false) return [];
+    if (mayDependOnDisabledCode(model, formula, (action) => seen.isUnusedOnPurpose(action))) return [unused];
     const message = `${name} never needs its conclusion, so it holds vacuously`;
     const hint =
       "look for a premise that is never true, a `forall` over an empty collection, or `=>` in place of `and` under `exists`; if it needs a larger size, guard it: `N > 1 => (…)`";
-    return [{ span, isUsed: false, warning: { rule: "empty-implication", message, hint, gist: vacuous(name) } }];
+    const part = { kind: "premise", name: `a premise of ${name}` } as const;
+    return [{ ...unused, warning: { rule: "empty-implication", message, hint, gist: vacuousText(name), part } }];
   });
 }
 
 type Text = Pick<Diagnostic, "message" | "hint">;
 
-const vacuous = (name: string): string => `${name} holds vacuously`;
+const vacuousText = (name: string): string => `${name} holds vacuously`;
 
 const neverTrue = "this condition is never true, so the implication holds vacuously";
 

@@ -1,7 +1,4 @@
-/**
- * Finds out which of the model's `reachable` claims the code reaches. A search that bounds have cut short of every
- * claim says little about the code, however many states it has.
- */
+/** Finds out which of the model's `reachable` claims the code reaches. */
 
 import type { Pausable } from "../../base/row-search/index.ts";
 import { createMachine, type Machine, meetsClaim, type State } from "../../checker/interpreter/index.ts";
@@ -10,7 +7,6 @@ import { eachRead, variablesOf } from "../../traces/matching/index.ts";
 import { GhostReplay } from "./ghost-replay.ts";
 import { type ProductGraph, replayAllPaths, replayShortestPaths } from "./ghost-search.ts";
 import type { Actor } from "./model/adversary.ts";
-import { isDeclared } from "./product/activity.ts";
 import type { ExploredStates } from "./product/explored-states.ts";
 import type { ModelSide } from "./product/model-side.ts";
 
@@ -24,9 +20,8 @@ export interface ClaimsInput {
   readonly graph: ProductGraph;
   /** Whether the search explored all product states. */
   readonly isComplete: boolean;
-  readonly isCut: boolean;
-  /** False if a finished search of the model reaches none of these claims. */
-  mayModelReach(claims: readonly Property[]): Pausable<boolean>;
+  /** The names of the claims on which the verdict depends. They get a greater effort. */
+  readonly sought: readonly string[];
 }
 
 export interface ClaimResults {
@@ -34,11 +29,8 @@ export interface ClaimResults {
   readonly unreached: readonly string[];
   /** Claims that read ghosts or use `old`, and were not seen to hold, although they might on a path that was not replayed. */
   readonly undecided: readonly string[];
-  /**
-   * Empty unless a complete search had steps cut, and reached no claim that needs a step of the code. Then these are the
-   * claims that it missed, provided that the model may reach one of them. The search is then inconclusive.
-   */
-  readonly missed: readonly Property[];
+  /** Those of `undecided` that no search of the code can see, because they depend on a ghost field or on a query. */
+  readonly unobservable: readonly string[];
 }
 
 /** The number of steps to replay with ghosts: just to report a claim, and if the verdict depends on it. */
@@ -46,16 +38,14 @@ const reportEffort = { shortest: 1_000, all: 2_000 };
 const verdictEffort = { shortest: 10_000, all: 30_000 };
 /** A product state has about this many successors. It is used to skip a replay of all paths that could not finish. */
 const typicalSuccessors = 4;
-/** The number of states in which to look for claims that hold without any step of the code. */
-const maxStatesWithoutCode = 200;
 const statesPerPause = 256;
 
 export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
-  const { model, side, nodes, explored, graph, isComplete, isCut } = input;
+  const { model, side, nodes, explored, graph, isComplete, sought } = input;
   const all = model.properties.filter(({ kind }) => kind === "reachable");
   const claims = all.filter(({ needsGhostField }) => !needsGhostField);
   const unknown = all.flatMap(({ name, needsGhostField }) => (needsGhostField ? name : []));
-  if (claims.length === 0) return { reached: [], unreached: [], undecided: unknown, missed: [] };
+  if (claims.length === 0) return { reached: [], unreached: [], undecided: unknown, unobservable: unknown };
   const lean = side.machine.model;
   const replayed = claims.filter((claim) => claim.isStepClaim || readsGhosts(claim, lean));
   const reached = new Set<Property>();
@@ -65,38 +55,26 @@ export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   const machine = createMachine(model);
   const unobservable = unobservableGhosts(model, lean, nodes);
   const observable = claims.filter(({ formula }) => ![...variablesOf(formula)].some((one) => unobservable.has(one)));
-  const trivial = isCut && isComplete ? yield* reachedWithoutCode(machine, nodes, claims) : undefined;
-  const telling = trivial ? observable.filter((claim) => !trivial.has(claim)) : [];
-  const isEmpty = () => telling.length > 0 && !telling.some((claim) => reached.has(claim));
 
   // A replay also sees the states between the model steps of one step of the code, in which any claim may hold.
-  const isDone = () => !isEmpty() && replayed.every((claim) => reached.has(claim));
+  const wanted = sought.length > 0 ? claims.filter(({ name }) => sought.includes(name)) : replayed;
+  const isDone = () => wanted.every((claim) => reached.has(claim));
+  const effort = sought.length > 0 ? verdictEffort : reportEffort;
   let isExhaustive = false;
-  let isBeyondModel = false;
   if (!isDone()) {
     const replay = new GhostReplay(machine, side, (state, old) => addMet(reached, claims, machine, state, old));
-    yield* replayShortestPaths(explored, replay, { maxSteps: reportEffort.shortest, isDone });
-    if (isComplete && explored.size * typicalSuccessors <= reportEffort.all)
-      isExhaustive = yield* replayAllPaths(graph, replay, { maxSteps: reportEffort.all, isDone });
-    // The verdict depends on the claims only if the model reaches one, which the compiled engine finds out sooner.
-    isBeyondModel = isEmpty() && !(yield* input.mayModelReach(telling));
-    if (isEmpty() && !isBeyondModel && !isExhaustive) {
-      const effort = (maxSteps: number) => ({ maxSteps, isDone: () => !isEmpty() });
-      yield* replayShortestPaths(explored, replay, effort(verdictEffort.shortest));
-      isExhaustive = yield* replayAllPaths(graph, replay, effort(verdictEffort.all));
-    }
+    yield* replayShortestPaths(explored, replay, { maxSteps: effort.shortest, isDone });
+    if (isComplete && (sought.length > 0 || explored.size * typicalSuccessors <= effort.all))
+      isExhaustive = yield* replayAllPaths(graph, replay, { maxSteps: effort.all, isDone });
   }
 
-  const isDecided = (claim: Property) =>
-    !replayed.includes(claim) ||
-    (isExhaustive && observable.includes(claim)) ||
-    (isBeyondModel && telling.includes(claim));
+  const isDecided = (claim: Property) => !replayed.includes(claim) || (isExhaustive && observable.includes(claim));
   const names = (isListed: (claim: Property) => boolean) => claims.filter(isListed).map(({ name }) => name);
   return {
     reached: names((claim) => reached.has(claim)),
     unreached: names((claim) => !reached.has(claim) && isDecided(claim)),
     undecided: [...names((claim) => !reached.has(claim) && !isDecided(claim)), ...unknown],
-    missed: isEmpty() && !isBeyondModel ? telling : [],
+    unobservable: [...names((claim) => !reached.has(claim) && !observable.includes(claim)), ...unknown],
   };
 }
 
@@ -145,30 +123,4 @@ function unobservableGhosts(model: Model, lean: Model, nodes: readonly Actor[]):
         if (statement.kind === "assign") written.add(statement.place.root.variable);
       });
   return written;
-}
-
-/** Returns the claims that hold initially, or that faults and the processes without code bring about by themselves. */
-function* reachedWithoutCode(
-  machine: Machine,
-  nodes: readonly Actor[],
-  claims: readonly Property[],
-): Pausable<ReadonlySet<Property>> {
-  const actions = machine.model.actions.filter(
-    (action) => action.kind !== "round" && !(isDeclared(action) && isOfCode(action, nodes)),
-  );
-  const found = new Set<Property>();
-  const states = new Map<string, State>();
-  const add = (state: State) => states.size < maxStatesWithoutCode && states.set(machine.key(state), state);
-  for (const state of machine.initialStates().states) add(state);
-  for (const state of states.values()) {
-    yield;
-    addMet(found, claims, machine, state);
-    if (found.size === claims.length) break;
-    if (states.size >= maxStatesWithoutCode) continue;
-    for (const { target } of machine.expand(state, actions).steps) {
-      addMet(found, claims, machine, target, state);
-      add(target);
-    }
-  }
-  return found;
 }

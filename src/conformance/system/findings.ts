@@ -3,8 +3,8 @@
  * actions differ in the same variables by the same line of the model. The later one is then a *repeat*, which gets one line.
  */
 import { avoid, avoidEverywhere, needsTiming, type Repeat, stepText } from "./avoidance.ts";
-import { culpritIn } from "./avoided-steps.ts";
-import { callText, membersOf } from "./calls.ts";
+import { culpritIn, withoutRoute } from "./avoided-steps.ts";
+import { callKey, callText, membersOf } from "./calls.ts";
 import type { FailedRun } from "./driver.ts";
 import type { SystemFailure } from "./explanation.ts";
 import { thrownText } from "./guarded-call.ts";
@@ -23,11 +23,13 @@ export interface Finding extends Failure {
 
 interface Group {
   readonly members: Failure[];
+  /** The positions with the calls that fail there. Each can have a member for every call that leads to it. */
+  readonly places: Set<string>;
   readonly notes: { readonly label: string; readonly text: string }[];
 }
 
 /**
- * After this number of failures that are alike, their actions are avoided everywhere. Races get fewer, since each takes long to
+ * After this number of places with failures that are alike, their actions are avoided everywhere. Races get fewer, since each takes long to
  * shrink, and a list of their positions could never be complete.
  */
 const maxAlike = { calls: 50, races: 4 };
@@ -38,7 +40,6 @@ export class Findings {
   readonly #positions: Positions;
   readonly #groups = new Map<string, Group>();
   #latest: Group | undefined;
-  #count = 0;
 
   constructor(positions: Positions) {
     this.#positions = positions;
@@ -63,7 +64,7 @@ export class Findings {
 
   add(found: Failure, run: FailedRun): void {
     const kind = kindOf(found.failure, run);
-    const group = this.#groups.get(kind) ?? { members: [], notes: [] };
+    const group = this.#groups.get(kind) ?? { members: [], places: new Set<string>(), notes: [] };
     this.#groups.set(kind, group);
     const repeats = group.members.push(found) - 1;
     const steps = run.calls.map(({ call }) => stepText(call, (one) => callText(one, this.#positions.machine)));
@@ -71,20 +72,22 @@ export class Findings {
     if (repeats > 0 && repeats <= maxListedRepeats)
       group.notes.push({ label: "also", text: `fails in this way at the end of ${shown.join("; ")}` });
     this.#latest = group;
-    this.#count++;
+    const last = needsTiming(run) ? undefined : run.calls.at(-1);
+    group.places.add(last ? `${withoutRoute(last.from)} ${callKey(last.call, this.#positions.machine)}` : `${repeats}`);
   }
 
   /** Avoids the failure that was added last. Returns false if the check cannot go on. */
   async avoid({ run, isFinished }: ShrunkRun, repeat: Repeat): Promise<boolean> {
     if (!run.calls[0]) return this.endWith("every run begins with this");
     if (run.stopError ?? run.runningCall) return this.endWith("this run has not ended cleanly");
-    if (this.#count >= maxFailures) return this.endWith(`${maxFailures} runs have failed`);
+    const places = [...this.#groups.values()].reduce((sum, group) => sum + group.places.size, 0);
+    if (places >= maxFailures) return this.endWith(`${maxFailures} runs have failed`);
     // A long run may have overlaps and detours that its failure does not need.
     if (isFinished) await avoid(run, this.#positions, repeat);
     else this.#positions.avoided.add(run.calls.at(-1)!);
     const { members, notes } = this.#latest!;
     const isRace = needsTiming(run);
-    if (members.length < maxAlike[isRace ? "races" : "calls"]) return true;
+    if (this.#latest!.places.size < maxAlike[isRace ? "races" : "calls"]) return true;
     const { text } = avoidEverywhere(run, this.#positions);
     const advice = isRace ? "; to do the same for a known failure, list it as `{ file, everywhere: true }`" : "";
     notes.push({

@@ -79,9 +79,9 @@ export class Positions {
   readonly machine: Machine;
   readonly binding: Binding;
   readonly transitions: Transitions;
-  readonly initial: readonly Outcome[];
   /** These steps are impossible. */
   readonly avoided: AvoidedSteps;
+  readonly #initial: readonly Outcome[];
   readonly #maxCandidates: number;
 
   constructor(machine: Machine, binding: Binding, maxCandidates: number) {
@@ -104,7 +104,11 @@ export class Positions {
     if ("failure" in start)
       throw new SetupError(`the model fails at its start: ${start.failure.message}`, undefined, start.failure.span);
     if ("cut" in start) throw new SetupError(`the model's first urgent actions are cut by ${start.cut!.text}`);
-    this.initial = start;
+    this.#initial = start;
+  }
+
+  get initial(): readonly Outcome[] {
+    return this.#initial.map((one) => ({ ...one, key: one.key + this.avoided.routeMark(one.candidates) }));
   }
 
   /** The position of states that look the same, whether or not the model can reach them. */
@@ -227,12 +231,12 @@ export class Positions {
       outcomes.push({
         candidates,
         key:
-          members.length === 1
+          (members.length === 1
             ? key
             : members
                 .map((one) => one.key)
                 .sort()
-                .join("\n"),
+                .join("\n")) + this.avoided.routeMark(candidates),
         view: transitions.describe(first.state).view,
         bound: transitions.constraintOf(candidates),
         answer: answerOf(first),

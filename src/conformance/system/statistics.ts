@@ -1,7 +1,7 @@
 /** The statistics of a system's check that a search of `processes` has too. They are summed and reported alike. */
 import type { Action, Property } from "../../language/ir/index.ts";
 import { variablesOf } from "../../traces/matching/index.ts";
-import { type SearchStatistics, sampledParameters } from "../compare/index.ts";
+import { type SearchStatistics, sampledParameters, takenAndNever } from "../compare/index.ts";
 import type { SystemOutcome } from "./check.ts";
 import { qualifiedName } from "./model-interface.ts";
 import type { Positions } from "./positions.ts";
@@ -21,18 +21,18 @@ export function statisticsOf(
     reached: claimNames((claim) => !tally.unreached.has(claim)),
     unreached: claimNames((claim) => tally.unreached.has(claim) && !readsGhosts(claim)),
     undecided: claimNames((claim) => tally.unreached.has(claim) && readsGhosts(claim)),
-    missed: [],
+    unobservable: [],
   };
   const actionsWhere = (isAssumedValid: boolean): readonly Action[] =>
     binding.handled.filter((one) => one.isAssumedValid === isAssumedValid).map(({ action }) => action);
-  const untaken = model.actions.filter((action) => !tally.taken.has(action) && action.process?.members.length !== 0);
+  const possible = isSearch ? model.actions.filter(({ process }) => process?.members.length !== 0) : [];
   const actions = Array.from(tally.taken, ([action, taken]) => ({ name: qualifiedName(action), taken }));
   return {
     pairs: coverage.tours?.positions ?? 0,
     steps: coverage.calls,
     cut: cutBy.reduce((sum, { steps }) => sum + steps, 0),
     cutBy,
-    never: isSearch ? [...new Set(untaken.map(({ name }) => name))] : [],
+    ...takenAndNever(model, possible, (action) => tally.taken.has(action)),
     uncompared: binding.uncompared.map(qualifiedName),
     assumedValid: actionsWhere(true).map(qualifiedName),
     sampled: actionsWhere(false).flatMap((action) =>

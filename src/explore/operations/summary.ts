@@ -1,6 +1,6 @@
 /** Sums up the cases of a system with `operations` as one outcome. */
 
-import { distinct, groupBy, without } from "../../base/support/index.ts";
+import { distinct, excusing, groupBy, mergedParts, without } from "../../base/support/index.ts";
 import type { ExploreOutcome, ExploreStatistics, Remark } from "../outcome/outcome.ts";
 import {
   asAdvice,
@@ -148,6 +148,7 @@ export function summaryOf(
     statuses: _statuses,
     unusedServers = [],
     omissions: _omissions,
+    parts: _parts,
     ...worst
   } = withRemarks(worstOf(operations), remarksOf(given, operations));
   const expired = pathsIn(ignored, "expired");
@@ -159,6 +160,11 @@ export function summaryOf(
   const isRepeated = (text: string) =>
     [omissions, firstOmissions].filter((all) => all.some(({ message }) => message === text)).length === 1;
   const assumptions = outcomes.flatMap(assumptionsIn).filter((one) => !isRepeated(sentenceOf(one)));
+  // A case that was not selected may exercise a part.
+  const parts = excusing(
+    mergedParts(outcomes.flatMap((outcome) => outcome.parts ?? [])),
+    () => cases.length < casesOf(given).length,
+  );
   const isPrepared = given.prepare || outcomes[0]!.nodes.length > cases[0]!.operations.length;
   return {
     ...worst,
@@ -178,6 +184,7 @@ export function summaryOf(
       ...(isPrepared ? [asStandard(standardAssumptions.startUp)] : []),
     ]),
     ...(omissions.length > 0 && { omissions: firstOmissions }),
+    ...(parts.length > 0 && worst.verdict === "holds" && { parts }),
     statistics: totalOf(outcomes.map(({ statistics }) => statistics)),
     seconds,
     operations,

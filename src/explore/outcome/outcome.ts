@@ -1,4 +1,5 @@
 /** The result of exploring async code, as plain data. Reports, `--json` and the HTML view all derive from it. */
+import type { WrittenPart } from "../../base/support/index.ts";
 import type { ExploredModel } from "../model/results.ts";
 
 /** A line of the user's code. `file` is relative to the working directory if it is inside it. */
@@ -175,8 +176,6 @@ export interface SavedFailure {
   readonly now?: number;
   /** The time in the initial data because of which the run started at the real time. */
   readonly dataTime?: number;
-  /** The conditions that are known to be predicates, so that `undefined` fails in the replay too. */
-  readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
   /** The Redis stores that had `scans: "whole"`. */
   readonly wholeScans?: readonly string[];
   /** With `operations`: where it has happened. */
@@ -348,6 +347,8 @@ interface OutcomeBase {
   readonly standardAssumptions?: readonly string[];
   /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
   readonly omissions?: readonly Omission[];
+  /** What a search without a failure has done with your timers and signal listeners, and with the model's actions. */
+  readonly parts?: readonly WrittenPart[];
   /** The warnings, advice and notes. */
   readonly remarks: readonly Remark[];
   /** The messages of all `remarks`. */

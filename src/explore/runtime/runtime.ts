@@ -16,7 +16,7 @@ import { hookOutput } from "./globals/output.ts";
 import { watchOutsidePromises } from "./globals/outside-promises.ts";
 import { Patches } from "./globals/patches.ts";
 import { hookProcess, type SignalListeners } from "./globals/process.ts";
-import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals/readings.ts";
+import { epoch, hookReadings, IntegerDraws, readingSubstitutes, setStartTime } from "./globals/readings.ts";
 import { realNow } from "./globals/real-functions.ts";
 import { hookRealIo } from "./globals/real-io.ts";
 import { hookResourceUsage } from "./globals/resource-usage.ts";
@@ -89,6 +89,7 @@ export class Runtime {
   readonly addons = new AddonThread();
   readonly disk = new DiskSnapshot();
   readonly signalListeners: SignalListeners = new Map();
+  readonly integerDraws = new IntegerDraws();
   readonly clockTests: ClockTests;
   /** The first `import()` that Node or a test runner has answered, which takes no step. */
   sharedImport: { readonly node: string; readonly site: CallSite } | undefined;
@@ -232,7 +233,8 @@ export class Runtime {
       hookResourceUsage(patches, realm);
       hookInvalidUrls(patches, realm);
       hookProcess(patches, realm, this.signalListeners, this.assumptions);
-      for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookUnannouncedWork, hookErrorStacks])
+      hookReadings(patches, realm, this.integerDraws);
+      for (const hook of [hookTimers, hookFetch, hookOutput, hookUnannouncedWork, hookErrorStacks])
         hook(patches, realm);
     }
     patches.replace(process, "emit", interceptingEmit(process.emit as Emit));

@@ -4,22 +4,17 @@ import { shorten } from "../../base/support/index.ts";
 import { returnsValue } from "../../instrumentation/javascript/index.ts";
 import type { Counterexample } from "../outcome/outcome.ts";
 import { type Failure, failureFrom } from "../outcome/violations.ts";
-import { Restart, type Runtime } from "../runtime/index.ts";
 import type { Settled } from "../stores/index.ts";
 import type { ConditionName, Settings, WorldFunction } from "./options.ts";
-import type { Learned } from "./search-plan.ts";
 
 export class Condition {
   readonly #kind: ConditionName;
   readonly #fn: WorldFunction;
-  readonly #learned: Learned;
-  readonly #runtime: Runtime;
+  #onlyAsserts: boolean | undefined;
 
-  constructor(kind: ConditionName, fn: WorldFunction, learned: Learned, runtime: Runtime) {
+  constructor(kind: ConditionName, fn: WorldFunction) {
     this.#kind = kind;
     this.#fn = fn;
-    this.#learned = learned;
-    this.#runtime = runtime;
   }
 
   failureOf(settled: Settled): Failure | null {
@@ -38,26 +33,11 @@ export class Condition {
     return { kind, message: `${kind} returned ${textOf(value)}${source.length > 200 ? "" : `: ${source}`}${rule}` };
   }
 
+  /** `undefined` passes only from a function that returns no value at all, since `order && assert(…)` gives it too. */
   #passes(value: unknown): boolean {
-    const kind = this.#kind;
-    const { predicates, silentConditions } = this.#learned;
-    if (value === undefined) {
-      if (!silentConditions.has(kind) && this.#isPredicate()) predicates.add(kind);
-      silentConditions.add(kind);
-      return !predicates.has(kind);
-    }
-    if (value !== true) return isAssertion(value);
-    const hasPassedInSilence = silentConditions.has(kind) && !predicates.has(kind);
-    predicates.add(kind);
-    // The states in which it has returned `undefined` must fail now.
-    if (hasPassedInSilence) throw new Restart();
-    return true;
-  }
-
-  #isPredicate(): boolean {
-    const reached = this.#runtime.outerScopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
-    const functions = reached.filter((value) => typeof value === "function");
-    return returnsValue(this.#fn, (name) => functions.filter((fn) => fn.name === name));
+    if (value !== undefined) return value === true || isAssertion(value);
+    this.#onlyAsserts ??= !returnsValue(this.#fn);
+    return this.#onlyAsserts;
   }
 }
 
@@ -70,7 +50,7 @@ const isAssertion = (value: unknown): boolean =>
 
 /** What to write if the condition was meant to assert. */
 function remedyFor(value: unknown): string {
-  if (value === undefined) return "\nTo assert only in some states, write `{ if (…) assert(…); }`.";
+  if (value === undefined) return "\nTo assert, put the body in braces, without `return`: `(…) => { assert(…); }`.";
   const isOfAssertions = Array.isArray(value) && value.every((item) => item === undefined || isAssertion(item));
   return isOfAssertions ? "\nTo wait for several assertions, write `async (…) => { await Promise.all(…); }`." : "";
 }

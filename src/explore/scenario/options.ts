@@ -33,6 +33,8 @@ export interface Settings {
   readonly shows: ReadonlyMap<string, (result: never) => unknown>;
   readonly standIns: ReadonlyMap<string, string | object>;
   readonly faults: ExploreBounds["faults"];
+  /** Whether `faults` has `late`, even if that is 0. */
+  readonly declaresLate: boolean;
   readonly refusals: number;
   readonly always?: WorldFunction;
   readonly atEnd?: WorldFunction;
@@ -165,6 +167,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
     nodes: new Map(entriesOf(options.nodes)),
     standIns: new Map(definedEntriesOf(options.standIns)),
     shows: new Map(entriesOf(options.shows)),
+    declaresLate: Object(options.faults).late !== undefined,
     faults: { crash: 0, fail: 0, late: 0, ...Object.fromEntries(definedEntriesOf(options.faults)) },
   } as Settings;
 }

@@ -5,7 +5,7 @@
 
 import type { CoveredBound } from "../outcome/outcome.ts";
 import { Restart } from "../runtime/index.ts";
-import type { ConditionName, Settings } from "./options.ts";
+import type { Settings } from "./options.ts";
 
 export interface SearchPlan {
   /** Whether the orders of independent requests are merged. `later` waits until a service has many states. */
@@ -40,10 +40,6 @@ export class Replan extends Restart {
 export class Learned {
   /** The stores in which something has observed the order of a `Map` or a `Set`. */
   readonly orderedStores = new Set<string>();
-  /** The conditions that have returned `undefined`. */
-  readonly silentConditions = new Set<ConditionName>();
-  /** The conditions for which that is a failure, because they have returned `true`, or their text returns a value. */
-  readonly predicates = new Set<ConditionName>();
   /** For each node, the length of the longest history that has been repeated to test for nondeterminism. */
   readonly repeatedLengths = new Map<string, number>();
   /** The result of the opening of an exhaustive search, once it has ended. */

@@ -1,11 +1,11 @@
 /** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
 
-import { errorText } from "../../base/support/index.ts";
+import { errorText, mergedParts, type WrittenPart } from "../../base/support/index.ts";
 import type { ExploreOutcome, Omission, Remark } from "../outcome/outcome.ts";
 import { type Assumption, asAdvice, asNote, asStandard } from "../outcome/remarks.ts";
 import { standardAssumptions } from "../outcome/standard-assumptions.ts";
 import { type Failure, headlineOf, messageOf, sourceOf } from "../outcome/violations.ts";
-import { type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
+import { atSite, type CallSite, errorSite, type HttpHosts } from "../runtime/index.ts";
 import { acceptable, type Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
@@ -15,6 +15,7 @@ import { maxHeldTimers } from "../system/pauses.ts";
 import type { Stall } from "../system/stalls.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import { type OmissionSite, omissionsOf } from "./omissions.ts";
+import { timerParts } from "./own-parts.ts";
 import { timerOmissions, uncomparedEffects } from "./uncompared-effects.ts";
 
 const shortList = (names: readonly string[]): string =>
@@ -28,11 +29,12 @@ const overlapAssumptions = {
 
 const entryPointAdvice = "if a server starts only as the entry point, use `load(path, { main: true })`";
 
-/** Random runs use one system after the other, and only this summary of them is kept. */
 const fixedRandom = "one sequence of Math.random";
 
+/** Random runs use one system after the other, and only this summary of them is kept. */
 export class ActivitySummary {
   nodeStates = 0;
+  timers: readonly WrittenPart[] = [];
   readonly #settings: Settings;
   readonly #hosts: HttpHosts;
   readonly #made = new Set<string>();
@@ -108,6 +110,7 @@ export class ActivitySummary {
     for (const [kind, { owner, name }] of system.effects?.uncounted ?? [])
       this.#uncounted.push({ kind, owner, subject: name });
     this.#uncounted.push(...timerOmissions(system));
+    this.timers = mergedParts([...this.timers, ...timerParts(system, this.#settings)]);
     for (const name of system.effects?.silentReceivers ?? []) this.#silentReceivers.add(name);
     for (const [url, site] of system.http.shortBodies) this.#shortBodies.set(url, site);
     for (const status of system.traffic.statuses) this.#statuses.add(status);
@@ -225,15 +228,8 @@ export class ActivitySummary {
       ...uncomparedEffects(code, this.#settings, this.#usedStores, this.#silentReceivers),
     ];
     for (const [kind, subject] of doubts) sites.push({ kind, owner: "the nodes", subject });
-    for (const [owner, error] of this.#caughtAssertions)
-      sites.push({
-        kind: "caughtAssertion",
-        owner,
-        subject: errorText(messageOf(error)),
-        ...sourceOf(errorSite(error)),
-      });
     for (const { who, signal, site } of runtime.signalListeners.values())
-      sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
+      if (site.isInPackage) sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
     for (const { node, site } of runtime.clockTests.repeated.values())
       sites.push({ kind: "clockInStep", owner: node, subject: node, ...sourceOf(site) });
     const { node, site } = runtime.sharedImport ?? {};
@@ -329,7 +325,7 @@ export class ActivitySummary {
     return assumptions;
   }
 
-  remarks({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): Remark[] {
+  remarks({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">, { runtime }: UserCode): Remark[] {
     const { faults, stalls } = this.#settings;
     const remarks = Array.from(this.#suspectErrors, ([method, error]) =>
       acceptable(`errors of ${method}`, `${method} throws ${errorText(messageOf(error))}`, this.#settings),
@@ -340,7 +336,17 @@ export class ActivitySummary {
     const closed = verdict === "holds" ? [] : this.#hosts.closedNodes;
     if (closed.length > 0)
       remarks.push(asNote(`a request was refused by ${closed.join(", ")}, which never listened; ${entryPointAdvice}`));
+    for (const [owner, error] of verdict === "holds" ? this.#caughtAssertions : []) {
+      const thrown = `${owner} throws ${errorText(messageOf(error))}${atSite(errorSite(error))}`;
+      const message = `${thrown}, which only reaches the caller; if it must fail the search, use \`node:assert\` or \`expect\``;
+      remarks.push(acceptable(`errors of ${owner}`, message, this.#settings));
+    }
     if (verdict !== "holds" || mode === "random" || mode === "replay") return remarks;
+    if (runtime.integerDraws.isOwn) {
+      const message =
+        "your code calls crypto.randomInt, whose other results were not tried; if they matter, pass in a function that uses Math.random, and list some in `random`";
+      remarks.push(acceptable("one sequence of crypto.randomInt", message, this.#settings));
+    }
     if (this.#hasOwnDraw && !this.#settings.random && !this.#settings.accept.includes(fixedRandom)) {
       const message =
         "your code calls Math.random, whose other results were not tried; list some, as in `random: [0, 0.999]`";

@@ -1,6 +1,6 @@
 /** Prepares the user's code, makes attempts at the search until one has a verdict, and turns that into an outcome. */
 
-import type { Supervisor } from "../../base/support/index.ts";
+import { excusing, type Supervisor, type WrittenPart } from "../../base/support/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
 import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import { ModelFollower } from "../model/follower.ts";
@@ -27,6 +27,7 @@ import { isUnexplorable, keepsIterationFunction } from "../stores/index.ts";
 import { elapseLabel, precedesFifthFormat } from "../trace/saved-failure.ts";
 import { Counts } from "./findings.ts";
 import { clientTimeNotes } from "./omissions.ts";
+import { actionParts, listenerParts } from "./own-parts.ts";
 import { SearchAttempt, type Verdict } from "./search-attempt.ts";
 import { unfinishedScanAdvice } from "./unfinished-scans.ts";
 
@@ -96,7 +97,6 @@ class Exploration {
         ? isOlder || !!replayed.wholeScans?.includes(search.name)
         : search.server.hasWholeScans;
     }
-    for (const kind of saved?.predicates ?? []) this.#learned.predicates.add(kind);
     this.#follower =
       input.machine && new ModelFollower(input.machine, settings.sequences ?? [], () => runtime.realNow());
     this.#began = runtime.realNow();
@@ -124,6 +124,7 @@ class Exploration {
       given ? [kind] : [],
     );
     const omissions = verdict.verdict === "violated" ? [] : (activity?.omissions(this.#code) ?? []);
+    const parts = verdict.verdict === "holds" && this.#mode !== "replay" ? this.#parts() : [];
     const outcome = {
       ...verdict,
       mode: this.#mode,
@@ -152,6 +153,7 @@ class Exploration {
             ],
       ),
       ...(omissions.length > 0 && { omissions }),
+      ...(parts.length > 0 && { parts }),
       ...(verdict.verdict !== "error" && activity?.traffic(this.#code)),
       statistics: {
         ...counts,
@@ -168,6 +170,13 @@ class Exploration {
       outcome: withRemarks(outcome, this.#remarks(verdict)),
       thrown: verdict.verdict === "violated" ? thrown : undefined,
     };
+  }
+
+  /** Random runs are a sample, which does not fail for what it has not reached. */
+  #parts(): readonly WrittenPart[] {
+    const actions = this.#follower ? actionParts(this.#follower.summary) : [];
+    const parts = [...this.#attempt!.activity.timers, ...listenerParts(this.#code), ...actions];
+    return excusing(parts, () => this.#mode === "random");
   }
 
   #remarks(verdict: Verdict): readonly Remark[] {
@@ -191,7 +200,7 @@ class Exploration {
           ]),
     ];
     return [
-      ...(this.#attempt?.activity.remarks({ verdict: verdict.verdict, mode: this.#mode }) ?? []),
+      ...(this.#attempt?.activity.remarks({ verdict: verdict.verdict, mode: this.#mode }, code) ?? []),
       ...(packages.length > 0 ? [asWarning(sharing, "share", [...(settings.share ?? []), ...packages])] : []),
       ...code.topLevelWarnings,
       ...(verdict.verdict === "holds" && this.#mode !== "replay" ? code.unusedStandIns : []),

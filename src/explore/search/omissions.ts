@@ -31,10 +31,8 @@ export interface OmissionSite {
   readonly kind:
     | ServerOmission
     | Doubt
-    | "caughtAssertion"
     | UncomparedEffect
     | "unrefTimer"
-    | "timeout"
     | "signal"
     | "addon"
     | "clockInStep"
@@ -77,11 +75,6 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     const advice = staging?.last ? "let `finalRead` wait for it" : "set `until` beyond it";
     return `runs end without waiting for the unref'ed ${timers.join(", ")}; to test a timer's work, ${advice}`;
   },
-  // The faults of a retry are Lockstep's own.
-  timeout: (_, subject, { faults, staging }) =>
-    faults.late || staging?.isRetry
-      ? undefined
-      : `calls are always answered before the ${subject} fires; if that is a timeout, \`faults: { late: 1 }\` lets it win`,
   refusedTimer: (owner, subject) =>
     `runs end before the ${subject} in ${owner} does something that the search refuses, such as real I/O; to see what, set \`until\` beyond that firing`,
   timerData: (owner, subject) =>
@@ -102,8 +95,6 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `the nodes share the global ${subject}, which is too large to watch completely; create it inside the node, or keep it in a store`,
   ambiguousClass: (_, subject) =>
     `several classes are named ${subject}, and \`instanceof\` can confuse their copies; if the code tests for one, rename it`,
-  caughtAssertion: (owner, subject) =>
-    `${owner} throws ${subject}, which only reaches the caller; if it must fail the search, use \`node:assert\` or \`expect\``,
   addon: (owner, subject) =>
     `the native function ${subject} is assumed only to compute, and really runs when ${owner} calls it; if it has side effects, give its module a stand-in`,
   severalRows: (owner, subject) =>

@@ -257,13 +257,12 @@ export class SearchAttempt {
 
   *#violated({ failure: { thrown, ...violation }, run, seed, isShortest = false }: Violated): Pausable<Verdict> {
     const { inspector } = this.#runtime;
-    const { settings, saved, start, learned, code } = this.#input;
+    const { settings, saved, start, code } = this.#input;
     const { now, dataTime } = start;
     const servers = [...code.servers.values()];
     const replayed = settings.staging?.replayed ?? saved;
     const isFifthFormat = !precedesFifthFormat(replayed);
     const wholeScans = servers.flatMap(({ name, hasWholeScans }) => (isFifthFormat && hasWholeScans ? name : []));
-    const predicates = [...learned.predicates].filter((kind) => learned.silentConditions.has(kind));
     this.thrown = thrown;
     yield* settleStatementLines(run);
     const counterexample = {
@@ -278,7 +277,6 @@ export class SearchAttempt {
           : savedFailureOf(run.labels, run.checked.seed, {
               now,
               dataTime,
-              predicates: predicates.length > 0 ? predicates : undefined,
               wholeScans: wholeScans.length > 0 ? wholeScans : undefined,
               format: formatFor(run.labels, saved, replayed),
             }),

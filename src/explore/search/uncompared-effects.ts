@@ -40,16 +40,11 @@ const siteOfTimer = ({ delay, site }: Pick<NodeTimer, "delay" | "site">) => ({
   ...sourceOf(site),
 });
 
-/** The timeouts that never won, the timers that were running when a run was ended, and the data that those keep changing. */
-export function timerOmissions({ stages, enabled, facts }: System): OmissionSite[] {
-  const unfired = Array.from(
-    enabled.unfiredTimers.values(),
-    (timer): OmissionSite => ({ kind: "unrefTimer", owner: timer.node.name, ...siteOfTimer(timer) }),
-  );
-  // A timer that never fires is named once.
-  const named = new Set(Array.from(enabled.unfiredTimers.values(), (timer) => JSON.stringify(siteOfTimer(timer))));
-  for (const site of Array.from(facts.timeouts.untested, siteOfTimer))
-    if (!named.has(JSON.stringify(site))) unfired.push({ kind: "timeout", owner: "", ...site });
+/** The timers that were running when a run was ended, and the data that those keep changing. The user's own have an account. */
+export function timerOmissions({ stages, enabled }: System): OmissionSite[] {
+  const unfired = [...enabled.unfiredTimers.values()]
+    .filter(({ site, hasFired }) => site.isInPackage || hasFired)
+    .map((timer): OmissionSite => ({ kind: "unrefTimer", owner: timer.node.name, ...siteOfTimer(timer) }));
   if (!stages) return unfired;
   const { leftTimers, timerPaths } = stages.housekeeping;
   return [

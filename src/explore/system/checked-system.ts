@@ -46,7 +46,7 @@ export class CheckedSystem {
     const system = new System(settings, options);
     const check = (kind: ConditionName) => {
       const fn = settings[kind];
-      const condition = fn && new Condition(kind, fn, options.learned, options.code.runtime);
+      const condition = fn && new Condition(kind, fn);
       return condition && new Observer(kind, fn, system, options, (settled) => condition.failureOf(settled));
     };
     this.system = system;

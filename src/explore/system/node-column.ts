@@ -30,6 +30,7 @@ import {
   shiftedLoop,
 } from "./event-loop.ts";
 import { type CallerEdit, type Ending, Move, type NodeStep, type SlowOutcome, StepCache } from "./moves.ts";
+import type { OwnTimers } from "./own-timers.ts";
 import {
   abandon,
   afterPart,
@@ -45,7 +46,6 @@ import {
 } from "./pending-calls.ts";
 import { columns, type Row } from "./rows.ts";
 import type { SocketFailures } from "./socket-failures.ts";
-import type { Timeouts } from "./timeouts.ts";
 import type { Traffic } from "./traffic.ts";
 
 export type NodeMove = Move<NodeColumn>;
@@ -112,7 +112,7 @@ export interface ColumnSetting extends EditSetting {
   /** The index of each store and node. */
   readonly indexes: ReadonlyMap<string, number>;
   readonly traffic: Traffic;
-  readonly timeouts: Timeouts;
+  readonly ownTimers: OwnTimers;
   readonly sockets: SocketFailures;
   requestOf(call: NodeCall): Request;
   answerOf(answer: Answer): NumberedAnswer;
@@ -319,7 +319,7 @@ export class NodeColumn {
     const { effects, openings } = transition;
     const reached = this.table.state(transition.state);
     setting.traffic.add(value.state, move, effects, reached);
-    setting.timeouts.add(value.state, move, effects, reached);
+    setting.ownTimers.add(value.state, move, effects, reached);
     const { isAlive, keepsTimers, takesHttp, calls: awaited, resets } = reached;
     const phase = phases[move.kind] ?? "poll";
     const fired = move.call || move.kind === "start" || move.kind === "disconnect" ? undefined : move.argument;

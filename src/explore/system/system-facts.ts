@@ -2,14 +2,14 @@
 import { resemblesAssertion } from "../outcome/violations.ts";
 import type { ServerTable } from "../servers/index.ts";
 import { type StoreStep, StoreTable } from "../stores/index.ts";
-import { Timeouts } from "./timeouts.ts";
+import { OwnTimers } from "./own-timers.ts";
 
 export class SystemFacts {
   /** The first node that could get another input during a short wait. */
   overtakenNode: string | undefined;
   /** The kinds of moves that were made. */
   readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false, pause: false };
-  readonly timeouts = new Timeouts();
+  readonly ownTimers = new OwnTimers();
   hasStoreReadClock = false;
   hasStoreDrawn = false;
   /** The errors of stores that look like bugs, by method. */

@@ -138,7 +138,7 @@ export class System {
         (answer) => this.answerOf(answer),
       ),
       traffic: this.traffic,
-      timeouts: this.facts.timeouts,
+      ownTimers: this.facts.ownTimers,
       requestOf: ({ method, args, connection, isHttp }) =>
         this.requests.intern(`${isHttp ? "http " : ""}${args}${method}`, (id) => ({
           id,

@@ -17,7 +17,6 @@
  */
 
 import type { SavedFailure } from "../outcome/outcome.ts";
-import { conditionNames } from "../scenario/options.ts";
 import type { TimerShift } from "../system/moves.ts";
 
 /** Increase it when the labels or the answers of a server change, and keep reading the older ones. */
@@ -87,7 +86,7 @@ export function formatFor(
   return hasPlainHttpCalls({ ...saved, steps }) ? "lockstep/explore/3" : saved.format;
 }
 
-type Extras = Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "wholeScans" | "case">;
+type Extras = Pick<SavedFailure, "format" | "now" | "dataTime" | "wholeScans" | "case">;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
   format: extras.format,
@@ -98,7 +97,7 @@ export const savedFailureOf = (steps: readonly string[], seed: number, extras: E
 
 /** `name` says where the data comes from. */
 export function readSavedFailure(data: unknown, name: string): SavedFailure | { readonly problem: string } {
-  const { format: given, steps, seed = 0, now, dataTime, predicates, wholeScans, case: where } = Object(data);
+  const { format: given, steps, seed = 0, now, dataTime, wholeScans, case: where } = Object(data);
   const givenVersion = /^lockstep\/explore\/([1-9]\d*)$/.exec(String(given))?.[1];
   if (givenVersion === undefined)
     return { problem: `${name} is not a saved failure of \`explore\`: its \`format\` is not "${format}"` };
@@ -110,12 +109,7 @@ export function readSavedFailure(data: unknown, name: string): SavedFailure | { 
     return { problem: `${name} is damaged: \`steps\` must be a list of strings, and \`seed\` an integer` };
   if ([now, dataTime].some((time) => time !== undefined && !Number.isFinite(time)))
     return { problem: `${name} is damaged: \`now\` and \`dataTime\` must be numbers` };
-  if (
-    predicates !== undefined &&
-    !(Array.isArray(predicates) && predicates.every((one) => conditionNames.includes(one)))
-  )
-    return { problem: `${name} is damaged: \`predicates\` must list \`always\`, \`atEnd\` or \`atUntil\`` };
   if (wholeScans !== undefined && !(Array.isArray(wholeScans) && wholeScans.every((one) => typeof one === "string")))
     return { problem: `${name} is damaged: \`wholeScans\` must list the names of stores` };
-  return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates, wholeScans, case: where });
+  return savedFailureOf(steps, seed, { format: given, now, dataTime, wholeScans, case: where });
 }

@@ -170,16 +170,20 @@ export function readEntries(
   ]);
 }
 
+/** Real code does not write the name of a component, so `Busy` means `Build.Busy` too. */
+export const caseIndexOf = ({ cases }: Extract<Type, { kind: "variant" }>, name: string | undefined): number =>
+  cases.findIndex((one) => one.name === name || one.name.endsWith(`.${name}`));
+
 function readCase(type: Extract<Type, { kind: "variant" }>, given: unknown, resolver: NameResolver): Value {
   const name = typeof given === "string" ? given : hasFields(given) ? Object.keys(given)[0] : undefined;
-  const index = type.cases.findIndex((one) => one.name === name);
+  const index = caseIndexOf(type, name);
   const found = type.cases[index];
   if (name === undefined || !found) return throwTypeMismatch(given, type.cases.map((one) => one.name).join(", "));
   const passed = hasFields(given) ? given[name] : [];
   if (!Array.isArray(passed) || passed.length !== found.fields.length)
     return throwTypeMismatch(given, `${name} with ${found.fields.length} arguments`);
   return variant(
-    name,
+    found.name,
     index,
     found.fields.map((field, at) => toModelValue(field.type, passed[at], resolver)),
   );

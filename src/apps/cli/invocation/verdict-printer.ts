@@ -32,7 +32,7 @@ export class VerdictPrinter {
   /** `summary` gets the warnings that were accepted since the last verdict. */
   print(terminal: Terminal, summary: VerdictSummary, evidence: Evidence = {}): void {
     this.flush();
-    const leftOut = [...summary.leftOut, ...this.#accepted()];
+    const leftOut = [...new Set([...summary.leftOut, ...this.#accepted()])];
     terminal.print(bodyLines({ ...summary, leftOut }, evidence, terminal).join("\n"));
     if (!summary.cause) return;
     this.#waiting = () => terminal.print(closingLines(summary, terminal).join("\n"));

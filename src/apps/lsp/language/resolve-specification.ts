@@ -275,7 +275,7 @@ export class SpecificationResolver extends StatementResolver {
     const { theories, models } = this.program;
     const borrowed = this.whole.declarations.flatMap((node) => {
       if (node.kind === "refines") return [models.get(node.target.text) ?? []].flat().map(unitSymbol);
-      if (node.kind !== "satisfies") return [];
+      if (node.kind !== "satisfies" || node.span.component) return [];
       return withRole(symbolsOfUnit(theories.get(node.target.text)), "property").filter(
         ({ name }) =>
           (node.only?.some(({ text }) => text === name) ?? true) &&

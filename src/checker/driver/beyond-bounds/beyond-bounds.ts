@@ -249,7 +249,7 @@ class WalksBeyondBounds {
   }
 
   #violation({ sizes, finding, machine }: SizedFinding, walked: SimulatedModel): JobResult {
-    const { job: own, verdict: passed, expectation, cannotFail: _, warnedOf: __, ...rest } = this.pass;
+    const { job: own, verdict: passed, expectation, cannotFail: _, warnedOf: __, vacuous: ___, ...rest } = this.pass;
     const { member, skippedRuns, otherConfigurations } = own;
     const job = { ...this.#jobs.at(sizes)!, member, skippedRuns, otherConfigurations };
     // The counts are those of the search. Its bounds have other values now.

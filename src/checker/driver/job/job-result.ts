@@ -22,7 +22,7 @@ export interface PreparedCheck {
   readonly watch: CheckerSupervisor;
 }
 
-export interface JobResult extends Pick<Vacuity, "usedParts"> {
+export interface JobResult extends Pick<Vacuity, "usedParts" | "vacuous"> {
   readonly job: Job;
   readonly machine: Machine;
   readonly verdict: Verdict;

@@ -1,9 +1,10 @@
 /**
  * Resolves the names that the user asks for against several models. Each name applies to the models that have it, and
- * the others are skipped with a note. A name that no model has is an error.
+ * the others are skipped with a note. A setting selects nothing, so a model that lacks it is checked without it. A name
+ * that no model has is an error.
  */
-import type { Diagnostic, Phase } from "../../../base/source/index.ts";
-import type { Program } from "../../../language/ir/index.ts";
+import { type Diagnostic, encloses, type Phase } from "../../../base/source/index.ts";
+import { type Program, settingName } from "../../../language/ir/index.ts";
 import type { Setting, Unit } from "../../../language/syntax/tree.ts";
 
 /** One name or several. An empty list is like an absent option. */
@@ -23,7 +24,7 @@ export interface RequestedNames {
 export const listOfNames = (names: Names = []): readonly string[] => [...new Set([names].flat())];
 
 /** A requested name with its option, such as `config large`. */
-type NameKey = `${"model" | "config" | "only"} ${string}`;
+type NameKey = `${"model" | "config" | "only" | "set"} ${string}`;
 
 /** A model that lacks a requested configuration, property or parameter. */
 export interface SkippedModel {
@@ -41,7 +42,11 @@ export interface NameMatches {
 }
 
 /** Selects the checks of one model, for one requested configuration or for none. */
-type Select<Check> = (config: string | undefined, only: readonly string[]) => Phase<readonly Check[]>;
+type Select<Check> = (
+  config: string | undefined,
+  only: readonly string[],
+  settings: readonly Setting[],
+) => Phase<readonly Check[]>;
 
 /** Collects the checks that the requested names select in one file. */
 export class NameSelector<Check> implements NameMatches {
@@ -69,29 +74,38 @@ export class NameSelector<Check> implements NameMatches {
 
   addModel(model: string, select: Select<Check>): void {
     const { only, skips } = this.#names;
+    let { settings } = this.#names;
     const configs = listOfNames(this.#names.config);
     const before = this.checks.length;
     /** By message, since each configuration lacks the same properties and parameters. */
     const missing = new Map<string, Pick<SkippedModel, "diagnostic" | "lacks">>();
     const report = (diagnostics: readonly Diagnostic[], lacks?: NameKey): void => {
       for (const diagnostic of diagnostics)
-        if (skips && isMissingName(diagnostic, this.#names)) missing.set(diagnostic.message, { diagnostic, lacks });
+        if (skips && isMissingName(diagnostic)) missing.set(diagnostic.message, { diagnostic, lacks });
         else this.diagnostics.push(diagnostic);
     };
     for (const config of configs.length > 0 ? configs : [undefined]) {
-      let phase = select(config, only);
+      let phase = select(config, only, settings);
+      const unknown = (skips ? settings : []).filter((setting) => {
+        const diagnostic = phase.diagnostics.find((one) => isUnknownSetting(one, setting));
+        if (diagnostic) missing.set(diagnostic.message, { diagnostic, lacks: `set ${settingName(setting)}` });
+        return diagnostic;
+      });
+      settings = settings.filter((one) => !unknown.includes(one));
+      if (unknown.length > 0) phase = select(config, only, settings);
       let known = only;
       if (skips && phase.diagnostics.some(({ rule }) => rule === "unknown-property")) {
-        const tried = only.map((name) => ({ name, ...select(config, [name]) }));
+        const tried = only.map((name) => ({ name, ...select(config, [name], settings) }));
         for (const { name, diagnostics } of tried) report(diagnostics, `only ${name}`);
         known = tried.flatMap(({ name, value = [] }) => (value.length > 0 ? name : []));
         if (known.length === 0) continue;
-        phase = select(config, known);
+        phase = select(config, known, settings);
       }
       report(phase.diagnostics, config === undefined ? undefined : `config ${config}`);
       if (!phase.value?.length) continue;
       this.checks.push(...phase.value);
       this.matched.push(...known.map((name): NameKey => `only ${name}`));
+      this.matched.push(...settings.map((one): NameKey => `set ${settingName(one)}`));
       if (config !== undefined) this.matched.push(`config ${config}`);
     }
     const isPartial = this.checks.length > before;
@@ -100,10 +114,11 @@ export class NameSelector<Check> implements NameMatches {
 }
 
 /** Whether a diagnostic says only that this one model lacks something that was requested. */
-function isMissingName({ rule, span }: Diagnostic, { settings }: RequestedNames): boolean {
-  if (rule === "unknown-configuration" || rule === "unknown-property") return true;
-  return rule === "unknown-parameter" && settings.some((setting) => setting.span.source === span?.source);
-}
+const isMissingName = ({ rule }: Diagnostic): boolean =>
+  rule === "unknown-configuration" || rule === "unknown-property";
+
+const isUnknownSetting = ({ rule, span }: Diagnostic, setting: Setting): boolean =>
+  rule === "unknown-parameter" && span?.source === setting.span.source && encloses(setting.span, span);
 
 /** Returns the errors for the requested names that none of the files has. `hasChecks` is false if nothing was selected. */
 export function unknownNames(
@@ -122,13 +137,13 @@ export function unknownNames(
   ];
 }
 
-export const skippedWarning = ({
-  model,
-  isPartial,
-  diagnostic: { rule, span, message },
-}: SkippedModel): Diagnostic => ({
-  rule,
-  span,
-  severity: "note",
-  message: `${message}; ${isPartial ? "checking the others" : `skipping ${model}`}`,
-});
+export function skippedWarning({ model, isPartial, lacks, diagnostic }: SkippedModel): Diagnostic {
+  const { rule, span, message } = diagnostic;
+  const rest = lacks?.startsWith("set ") ? `${model} without it` : "the others";
+  return {
+    rule,
+    span,
+    severity: "note",
+    message: `${message}; ${isPartial ? `checking ${rest}` : `skipping ${model}`}`,
+  };
+}

@@ -47,6 +47,7 @@ import { type FamilyMember, inMember, locatedInFile, membersOfFamily, settingsOf
 import type { StoredSearches } from "../request/storage-folder.ts";
 import { linkToResume } from "../resume/resumed-texts.ts";
 import { listOfNames, type NameMatches, NameSelector, type RequestedNames } from "./requested-names.ts";
+import { parseSettings, settingsByFlag } from "./settings.ts";
 
 /** One configuration of one model, ready to be explored. */
 export interface Job {
@@ -118,8 +119,18 @@ export const givenSettings = ({ settings, configuration }: Job): readonly Settin
   settings.filter((setting) => !configuration.settings.includes(setting));
 
 /** The same as arguments of `--set` and `--fault`. */
-export const givenSettingTexts = (job: Job): readonly string[] =>
-  givenSettings(job).map((setting) => `${settingName(setting)}=${oneLine(spanText(setting.value.span))}`);
+export const givenSettingTexts = (job: Job): readonly string[] => givenSettings(job).map(settingText);
+
+const settingText = (setting: Setting): string => `${settingName(setting)}=${oneLine(spanText(setting.value.span))}`;
+
+/** Of the arguments of `--set` and `--fault` for several models, those that apply to this job. */
+export function argumentsFor(job: Job, { set, fault }: SettingArguments): SettingArguments {
+  const given = parseSettings(set, fault).value ?? [];
+  const own = given.filter((one) => job.settings.some((other) => settingName(other) === settingName(one)));
+  return own.length === given.length ? { set, fault } : settingsByFlag(own.map(settingText));
+}
+
+type SettingArguments = Readonly<Record<"set" | "fault", readonly string[]>>;
 
 interface Selection extends NameMatches {
   /** In file order. */
@@ -184,7 +195,9 @@ export function selectFromProgram(path: string, program: Program, choice: Select
       theories.push({ path, name: unit.name.text, warnings: typed.value?.warnings ?? [] });
       continue;
     }
-    selector.addModel(unit.name.text, (config, only) => selectModel(path, program, unit, config, { ...choice, only }));
+    selector.addModel(unit.name.text, (config, only, settings) =>
+      selectModel(path, program, unit, config, { ...choice, only, settings }),
+    );
     if (!choice.all || listOfNames(choice.config).length > 0) continue;
     deep += configurations(unit).filter(isDeep).length;
     if (hasScenarios(unit) && isDeep(defaultConfiguration(configurations(unit)))) {
@@ -331,7 +344,9 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   const settings = [...configuration.settings, ...settingsOfMember(member)];
   const wanted = wantedOf(configuration, choice);
   const judged = choice.judged === undefined ? wanted : [choice.judged];
+  const { foldProofs, componentClaims } = featuresOf(choice.stored?.engineVersion);
   const options = {
+    includesComponentClaims: componentClaims,
     largeSets: choice.largeSets,
     isForCode: choice.isForCode,
     editProperty: choice.editProperty,
@@ -339,7 +354,6 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   };
   const lowered = (given: readonly Setting[], refusesHandshakes = false) => {
     const phase = lower(program, unit, override(settings, given), { ...options, refusesHandshakes });
-    const { foldProofs } = featuresOf(choice.stored?.engineVersion);
     return foldProofs || !phase.value ? phase : { ...phase, value: withBasicOrderProofs(phase.value) };
   };
   const { value: model, diagnostics } = lowered(choice.settings);

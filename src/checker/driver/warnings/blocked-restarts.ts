@@ -2,7 +2,7 @@
 import { type Diagnostic, encloses } from "../../../base/source/index.ts";
 import { type Action, allCodeIn, bool, type Expr, type Model, mapParts } from "../../../language/ir/index.ts";
 import type { CheckerSupervisor } from "../request/environment.ts";
-import { reachesAny } from "./reachability.ts";
+import { reaches } from "./reachability.ts";
 
 /** A warning stays if that search stops at a limit. */
 export async function withoutRefutedRestartWarnings(
@@ -17,9 +17,9 @@ export async function withoutRefutedRestartWarnings(
     );
     if (own.length === 0) continue;
     const { name, span } = restart;
-    const blocks = await reachesAny(
+    const blocks = await reaches(
       model,
-      [{ name, kind: "reachable", formula: isBlocked(restart), cites: [], span }],
+      { name, kind: "reachable", formula: isBlocked(restart), cites: [], span },
       watch,
     );
     if (blocks !== false) for (const warning of own) refuted.delete(warning);

@@ -34,13 +34,23 @@ import {
 import type { JobResult } from "../job/job-result.ts";
 import type { CheckerSupervisor } from "../request/environment.ts";
 import { configurationsOfAll, type Family, isJob, type Job } from "../selection/selection.ts";
-import { keysOfUsedParts, type SearchLimits, searchForUses } from "./unused-parts.ts";
+import { partsUnusedByBase } from "./inherited-parts.ts";
+import {
+  fixedBudget,
+  jobsToSearch,
+  keysOfUsedParts,
+  type SearchEnding,
+  type SearchLimits,
+  searchForUses,
+} from "./unused-parts.ts";
 
 type Check = Job | Family;
 /** A job of a check or of a proof. */
 type Configured = Pick<Job, "model" | "settings">;
 type Program = ReturnType<Job["program"]>;
 type Warned = Pick<JobResult, "job" | "verdict" | "warnings" | "unfinished">;
+
+const overBudgetHint = "a short search of the other configurations has found no use either, and `--all` decides";
 
 const modelNameOf = (check: Check): string => (isJob(check) ? check.model.name : check.modelName);
 
@@ -64,8 +74,8 @@ export class RunWarnings {
   readonly #checks: readonly Check[];
   /** For each model, the keys of the spans of its used parts. */
   readonly #used = new Map<string, Set<string>>();
-  /** For each model, the keys of the parts that no configuration uses, or else the limit that left that open. */
-  readonly #sought = new Map<string, Map<string, Awaited<ReturnType<typeof searchForUses>>>>();
+  /** For each model, the keys of the parts that were sought in vain, with what may have prevented an answer. */
+  readonly #sought = new Map<string, Map<string, SearchEnding>>();
   /** For each check's name, the number of its members that have given all their warnings. */
   readonly #completed = new Map<string, number>();
   readonly #accepted = new Map<string, Diagnostic>();
@@ -90,35 +100,68 @@ export class RunWarnings {
 
   /**
    * Returns an observed result without its warnings about parts that another configuration uses, which may take further
-   * searches. If a limit stops those, the result gets an unfinished task. In a narrowed run, such warnings become notes.
+   * searches. If a limit stops those, the result gets an unfinished task. In a narrowed run, only a vacuous property needs
+   * such a use, and the other parts are left out. So are those that the base of a variant does not use either.
    */
   async settle<Result extends Warned>(result: Result, limits: SearchLimits, watch: CheckerSupervisor): Promise<Result> {
     const { job, verdict } = result;
     const used = this.#usedIn(job);
-    const isUsed = (one: Diagnostic): boolean => mayBeUsedElsewhere(one, job) && used.has(spanKey(one.span!));
-    const remaining = (): readonly Diagnostic[] => result.warnings.filter((one) => !isUsed(one));
-    if (this.#isNarrowed(job)) return { ...result, warnings: withUnusedPartsAsNotes(remaining(), job) };
-    const failing = (): readonly Span[] =>
-      remaining()
-        .filter((one) => mayBeUsedElsewhere(one, job) && !one.acceptance && severityOf(one) === "warning")
-        .map(({ span }) => span!);
+    const isNarrowed = this.#isNarrowed(job);
+    const excused = new Set<string>();
+    const remaining = (): readonly Diagnostic[] =>
+      result.warnings.flatMap((one) => {
+        if (!mayBeUsedElsewhere(one, job)) return one;
+        if (used.has(spanKey(one.span!))) return [];
+        const isLeftOut = excused.has(spanKey(one.span!)) || (isNarrowed && one.rule !== "empty-implication");
+        return isLeftOut && !one.acceptance ? asNote(one) : one;
+      });
+    const isFailing = (one: Diagnostic): boolean =>
+      mayBeUsedElsewhere(one, job) && !one.acceptance && severityOf(one) === "warning";
+    const failing = (): readonly Span[] => remaining().flatMap((one) => (isFailing(one) ? one.span! : []));
     const sought = cached(this.#sought, job.model.name, () => new Map());
-    const parts = failing().filter((part) => !sought.has(spanKey(part)));
     const couldPass = !verdict.limit && (verdict.findings.length === 0 || expectsFailure(job.configuration));
-    if (parts.length > 0 && couldPass) {
-      const others = configurationsOfAll(job.program().models.get(job.model.name)!).filter(
-        (one) =>
-          one.name !== job.configuration.name && (expectsFailure(one) || !this.#isCompleted(job.model.name, one.name)),
-      );
-      watch.enter("unused parts");
-      const limit = await searchForUses(job, others, parts, used, limits, watch).finally(() => watch.clear());
-      for (const part of parts) sought.set(spanKey(part), limit);
-    }
-    const limit = failing()
-      .map((part) => sought.get(spanKey(part)))
-      .find(Boolean);
+    if (couldPass && failing().length > 0)
+      try {
+        watch.enter("unused parts");
+        const parts = failing().filter((part) => !sought.has(spanKey(part)));
+        const ending = parts.length > 0 ? await this.#searchOthers(job, parts, limits, watch) : {};
+        for (const part of parts) sought.set(spanKey(part), ending);
+        for (const key of await partsUnusedByBase(result, failing(), limits, watch)) excused.add(key);
+      } finally {
+        watch.clear();
+      }
+    const endingOf = (one: Diagnostic): SearchEnding => (isFailing(one) && sought.get(spanKey(one.span!))) || {};
+    const warnings = remaining().map((one) =>
+      endingOf(one).isOverBudget ? { ...one, hint: [one.hint ?? [], overBudgetHint].flat().join("; ") } : one,
+    );
+    const limit = warnings.map((one) => endingOf(one).limit).find(Boolean);
     const unfinished = limit ? [{ task: "unused parts in other configurations", limit } as const] : [];
-    return { ...result, warnings: remaining(), unfinished: [...result.unfinished, ...unfinished] };
+    return { ...result, warnings, unfinished: [...result.unfinished, ...unfinished] };
+  }
+
+  /** The configurations that this run checks anyway are searched as far as it takes. The others share one budget. */
+  async #searchOthers(job: Job, parts: readonly Span[], limits: SearchLimits, watch: CheckerSupervisor) {
+    const { name: model } = job.model;
+    const others = configurationsOfAll(job.program().models.get(model)!).filter(
+      (one) =>
+        (one.name !== job.configuration.name || !job.isAsWritten) &&
+        (expectsFailure(one) || !this.#isCompleted(model, one.name)),
+    );
+    const search = (isSelected: boolean): Promise<SearchEnding> => {
+      const chosen = others.filter(({ name }) => isSelected === (job.isAsWritten && !!this.#checkOf(model, name)));
+      const budget = isSelected ? Infinity : fixedBudget;
+      return searchForUses(
+        jobsToSearch(job, chosen, parts, watch),
+        parts,
+        this.#usedIn(job),
+        { ...limits, budget },
+        watch,
+      );
+    };
+    const first = await search(true);
+    if (parts.every((part) => this.#usedIn(job).has(spanKey(part)))) return first;
+    const second = await search(false);
+    return { ...second, limit: first.limit ?? second.limit };
   }
 
   /** Returns the warnings about stale comments, which need the results of the whole file. */
@@ -164,8 +207,12 @@ export class RunWarnings {
     }));
   }
 
+  #checkOf(model: string, configuration: string): Check | undefined {
+    return this.#checks.find((one) => modelNameOf(one) === model && one.configuration.name === configuration);
+  }
+
   #isCompleted(model: string, configuration: string): boolean {
-    const check = this.#checks.find((one) => modelNameOf(one) === model && one.configuration.name === configuration);
+    const check = this.#checkOf(model, configuration);
     return check !== undefined && this.#completed.get(check.name) === (isJob(check) ? 1 : check.members.length);
   }
 }

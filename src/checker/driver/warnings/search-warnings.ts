@@ -5,6 +5,7 @@ import type { CheckerSupervisor } from "../request/environment.ts";
 import { defaultRequest, type JobRequest } from "../request/request.ts";
 import type { Job } from "../selection/selection.ts";
 import { withoutRefutedRestartWarnings } from "./blocked-restarts.ts";
+import { componentSizeWarnings } from "./component-sizes.ts";
 import { refusalWarnings } from "./refused-handshakes.ts";
 
 export async function warningsAfterSearch(
@@ -14,10 +15,11 @@ export async function warningsAfterSearch(
   request: Partial<JobRequest>,
   watch: CheckerSupervisor,
 ): Promise<Vacuity> {
-  const { warnings, usedParts } = watch.cancellable(() => vacuityOf(machine, verdict, request.coverage));
-  if (request.simulate || verdict.limit) return { warnings: [...job.warnings, ...warnings], usedParts };
+  const { warnings, ...uses } = watch.cancellable(() => vacuityOf(machine, verdict, request.coverage));
+  if (request.simulate || verdict.limit) return { warnings: [...job.warnings, ...warnings], ...uses };
   const ofText = await withoutRefutedRestartWarnings(job.warnings, job.model, watch);
   const ofRefusals =
     verdict.findings.length === 0 ? await refusalWarnings(job, { ...defaultRequest, ...request }, watch) : [];
-  return { warnings: [...ofText, ...warnings, ...ofRefusals], usedParts };
+  const ofSizes = verdict.findings.length === 0 ? watch.cancellable(() => componentSizeWarnings(job)) : [];
+  return { warnings: [...ofText, ...warnings, ...ofRefusals, ...ofSizes], ...uses };
 }

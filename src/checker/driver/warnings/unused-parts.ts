@@ -35,6 +35,17 @@ export type SearchLimits = Partial<
 >;
 
 const rounds = { firstStates: 10_000, growth: 8 };
+/** The states that all searches for one result may visit together. A limit in time would make the verdict depend on the machine. */
+export const fixedBudget = 1_000_000;
+/** In states of the compiled engine: a compilation, and a state of the interpreter. */
+const costs = { search: 10_000, interpreted: 50 };
+
+/** What may have kept a search from finding a use. */
+export interface SearchEnding {
+  readonly limit?: UnfinishedTask["limit"] | undefined;
+  readonly isOverBudget?: boolean;
+  readonly hasError?: boolean;
+}
 
 /** Returns the keys of `parts`, without those of which the same configuration warns. */
 export function keysOfUsedParts(parts: readonly Span[], warnings: readonly Diagnostic[]): readonly string[] {
@@ -43,51 +54,55 @@ export function keysOfUsedParts(parts: readonly Span[], warnings: readonly Diagn
 }
 
 /**
- * Searches `configurations` of the model of `job` until each of `parts` is in `used`, to which it adds what it finds.
- * Returns the limit that prevented an answer, if any. A configuration with an error or a violation shows nothing,
- * unless it expects to fail: without its properties, the search may run past the violation into a range error.
+ * Searches `jobs` until each of `parts` is in `used`, to which it adds what it finds. A configuration with an error or a
+ * violation shows nothing, unless it expects to fail: without its properties, the search may run past the violation into
+ * a range error.
  */
 export async function searchForUses(
-  job: Job,
-  configurations: readonly Configuration[],
+  jobs: Iterable<Job>,
   parts: readonly Span[],
   used: Set<string>,
-  limits: SearchLimits,
+  limits: SearchLimits & { readonly budget: number },
   watch: CheckerSupervisor,
-): Promise<UnfinishedTask["limit"] | undefined> {
+): Promise<SearchEnding> {
   const missing = (): readonly string[] => parts.map(spanKey).filter((key) => !used.has(key));
   const { maxStates: mostStates = Infinity, maxDepth, maxMemory, exact = false, symmetry, reduce } = limits;
-  let open: Iterable<Job> = jobsOf(job, likeliestFirst(configurations, job, parts), watch);
+  let [open, left, hasError] = [jobs, limits.budget, false];
   let reached: UnfinishedTask["limit"] | undefined;
   try {
     for (let states = rounds.firstStates; ; states *= rounds.growth) {
-      const maxStates = Math.min(states, mostStates);
       const larger: Job[] = [];
       for (const whole of open) {
         await watch.pauseOrThrow();
         const one = watch.cancellable(() => narrowedTo(missing(), whole));
+        left -= costs.search;
+        if (left <= 0) return { limit: reached, isOverBudget: true };
         if (!one) continue;
+        const engine = limitsOf(one.model).length > 0 ? "interpreter" : (limits.engine ?? "compiled");
+        const cost = engine === "interpreter" ? costs.interpreted : 1;
+        const maxStates = Math.min(states, mostStates, Math.ceil(left / cost));
         const request: JobRequest = {
           ...defaultRequest,
-          ...{ maxStates, maxDepth, maxMemory, exact, symmetry, reduce, audit: "off", keepsMarksAtLimit: true },
-          engine: limitsOf(one.model).length > 0 ? "interpreter" : (limits.engine ?? "compiled"),
-          // Threads run ahead, and what they happen to see beyond the user's limit must not decide the verdict.
-          workers: maxStates === mostStates ? 1 : limits.workers,
+          ...{ engine, maxStates, maxDepth, maxMemory, exact, symmetry, reduce, audit: "off", keepsMarksAtLimit: true },
+          // Threads run ahead, and what they happen to see beyond a limit must not decide the verdict.
+          workers: maxStates === mostStates || Number.isFinite(left) ? 1 : limits.workers,
         };
         const verdict = await searchJob(one, request, watch.part(one.name));
         for (const key of watch.cancellable(() => partsUsedIn(one, verdict))) used.add(key);
-        if (missing().length === 0) return undefined;
+        if (missing().length === 0) return {};
+        left -= cost * Math.min(verdict.statistics.states, maxStates);
+        hasError ||= verdict.findings.length > 0;
         if (verdict.findings.length > 0 || !isResumable(verdict.limit)) continue;
         if (verdict.limit === "states" && maxStates < mostStates) larger.push(whole);
         else reached ??= verdict.limit;
       }
-      if (larger.length === 0) return watch.limit === "interrupted" ? watch.limit : reached;
+      if (larger.length === 0) return { limit: watch.limit === "interrupted" ? watch.limit : reached, hasError };
       open = larger;
     }
   } catch (error) {
     const limit = limitOf(error);
     if (limit === undefined) throw error;
-    return limit;
+    return { limit };
   }
 }
 
@@ -110,11 +125,17 @@ function likeliestFirst(configurations: readonly Configuration[], job: Job, part
   return configurations.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-/** Lowers the configurations, and the members of families, as they are needed. */
-function* jobsOf({ path, model, program }: Job, configurations: readonly Configuration[], watch: CheckerSupervisor) {
+/** Lowers configurations of the model of `job`, and the members of families, as the search for `parts` needs them. */
+export function* jobsToSearch(
+  job: Job,
+  configurations: readonly Configuration[],
+  parts: readonly Span[],
+  watch: CheckerSupervisor,
+): Generator<Job> {
+  const { path, model, program } = job;
   const unit = program().models.get(model.name)!;
   const choice = { all: false, only: [], settings: [], families: true };
-  for (const { name } of configurations)
+  for (const { name } of likeliestFirst(configurations, job, parts))
     for (const check of watch.cancellable(() => selectModel(path, program(), unit, name, choice)).value ?? [])
       if (isJob(check)) yield check;
       else for (const member of check.members) yield* [watch.cancellable(() => check.jobOf(member)).value ?? []].flat();
@@ -123,15 +144,24 @@ function* jobsOf({ path, model, program }: Job, configurations: readonly Configu
 const propertyNames = ({ properties, behaviours }: Model): readonly string[] =>
   [...properties, ...behaviours.properties].map(({ name }) => name);
 
-/** Returns the job with only the properties that contain one of `parts`, or undefined if it can use none of those. */
-function narrowedTo(parts: readonly string[], job: Job): Job | undefined {
+/** Returns the keys of the parts that a search with the properties `names` could use. */
+export function partsOf(
+  job: Job,
+  names = propertyNames(job.model),
+  machine = createMachine(job.model),
+): readonly string[] {
   const marks = new Uint8Array(coverageMarksOf(job.model).count).fill(1);
   const statistics = { states: 0, transitions: 0, depth: 0, seconds: 0, cut: 0 };
+  const properties = names.map((name) => ({ name, verdict: "holds" as const }));
+  const { usedParts = [] } = vacuityOf(machine, { findings: [], properties, marks, statistics });
+  return keysOfUsedParts(usedParts, job.warnings);
+}
+
+/** Returns the job with only the properties that contain one of `parts`, or undefined if it can use none of those. */
+function narrowedTo(parts: readonly string[], job: Job): Job | undefined {
   const machine = createMachine(job.model);
   const usableWith = (names: readonly string[]): number => {
-    const properties = names.map((name) => ({ name, verdict: "holds" as const }));
-    const { usedParts = [] } = vacuityOf(machine, { findings: [], properties, marks, statistics });
-    const usable = keysOfUsedParts(usedParts, job.warnings);
+    const usable = partsOf(job, names, machine);
     return parts.filter((key) => usable.includes(key)).length;
   };
   const withoutProperties = usableWith([]);

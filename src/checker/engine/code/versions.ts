@@ -1,11 +1,11 @@
 /**
  * The versions of the engine. A checkpoint is valid only for the code that wrote it, so it records a version, which
- * selects the features of the resumed search. Release 0.7.0 has version 6, 0.6.0 has version 5, 0.5.0 has version 4,
- * 0.4.0 has version 3, and earlier releases have version 1.
+ * selects the features of the resumed search. Release 0.8.0 has version 7, 0.7.0 has version 6, 0.6.0 has version 5,
+ * 0.5.0 has version 4, 0.4.0 has version 3, and earlier releases have version 1.
  */
 
 /** The version of a new search. Raise it for the first feature after a release. */
-export const engineVersion = 7;
+export const engineVersion = 8;
 
 /** The features of a search that the given version started. */
 export const featuresOf = (version: number = engineVersion) => ({
@@ -45,6 +45,8 @@ export const featuresOf = (version: number = engineVersion) => ({
   hiddenDuplicates: version >= 7,
   /** `sent` and sending narrow many sorted slots by a binary search. */
   narrowedMatches: version >= 7,
+  /** A component brings its axioms and its temporal properties about safety. */
+  componentClaims: version >= 8,
   /** `enabled` fails if its action does. This is a correction, so every search has it. */
   failingEnabled: true,
   /** A step that would block is not cut, and a redelivery must change something. This is a correction too. */

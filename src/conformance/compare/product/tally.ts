@@ -5,6 +5,7 @@
 import { cached } from "../../../base/support/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import type { NodeCall } from "../code/node.ts";
+import { actionKey } from "../model/action-names.ts";
 import type { Bound } from "../model/bound.ts";
 import { isActiveStep } from "./activity.ts";
 import { callsOf, type StepCalls } from "./explored-calls.ts";
@@ -27,7 +28,7 @@ interface StepSummary {
   readonly isInterrupted: boolean;
   /** The model actions of the first match. */
   readonly actions: readonly Action[];
-  /** The names of the model actions of all matches. */
+  /** The keys of the model actions of all matches. */
   readonly taken: readonly string[];
 }
 
@@ -97,7 +98,7 @@ export class Tally {
       isStutter: isCodeStep && actions.length === 0,
       isInterrupted: isCodeStep && event.effects?.interrupted !== undefined,
       actions,
-      taken: [...new Set(matches.flatMap(({ steps }) => steps.map(({ label }) => label.action.name)))],
+      taken: [...new Set(matches.flatMap(({ steps }) => steps.map(({ label }) => actionKey(label.action))))],
     };
   }
 }

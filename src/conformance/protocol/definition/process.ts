@@ -223,7 +223,7 @@ export interface Report {
   readonly cut: number;
   /** The number of crashes between a write and a send that were not explored because the model has no `fault loss`. */
   readonly unsent: number;
-  /** The actions of the model that the code never took. */
+  /** The actions of the model that the code never took. A name has its process or its guard if that tells it from another. */
   readonly never: readonly string[];
   /** The warnings, advice and notes. A check that passes has no warning. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];

@@ -1,7 +1,7 @@
 /** Gives each node its own `process.env`, listeners and async contexts, and keeps it from affecting the real process. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
-import { callerSite } from "../errors/source-lines.ts";
+import { timerSite } from "../errors/source-lines.ts";
 import { beforeEachEnd, currentActivity, outsideActivity } from "../step/activity.ts";
 import type { Realm } from "../values/realm.ts";
 import type { Patches } from "./patches.ts";
@@ -39,8 +39,9 @@ export function hookProcess(
         activity.node.process.requireEvents()[key](event, listener);
         return self;
       }
-      const site = activity.isReplay ? undefined : outsideActivity(callerSite);
-      if (site && !listeners.has(site.file)) listeners.set(site.file, { who: activity.who, signal: name, site });
+      const site = activity.isReplay ? undefined : outsideActivity(timerSite);
+      if (site && !listeners.has(`${name} ${site.file}`))
+        listeners.set(`${name} ${site.file}`, { who: activity.who, signal: name, site });
       return self;
     });
   for (const key of ["off", "removeListener", "removeAllListeners"] as const)

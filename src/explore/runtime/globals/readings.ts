@@ -1,6 +1,7 @@
 /** The virtual clocks and random sources. */
 import { currentSources, temporalClocks, temporalValue } from "../../../instrumentation/interception/index.ts";
-import { type Activity, currentActivity } from "../step/activity.ts";
+import { isCalledFromUserFile } from "../errors/source-lines.ts";
+import { type Activity, currentActivity, outsideActivity } from "../step/activity.ts";
 import { type Realm, userRealm, withoutFakeClass } from "../values/realm.ts";
 import { type AnyFunction, hookOf, type Invocation, type Patches, type Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
@@ -100,10 +101,25 @@ export const readingSubstitutes: Readonly<Record<string, Substitute>> = {
   "crypto.randomFill": withCallback("randomFill", fill),
 };
 
-export function hookReadings(patches: Patches, realm: Realm): void {
+/** Whether the user's own code calls `crypto.randomInt`, for which the search has no other results. */
+export class IntegerDraws {
+  isOwn = false;
+  /** Reading the stack is slow, and a package may draw very often. */
+  #tracesLeft = 10_000;
+
+  add(): void {
+    if (!this.isOwn && this.#tracesLeft-- > 0) this.isOwn = outsideActivity(isCalledFromUserFile);
+  }
+}
+
+export function hookReadings(patches: Patches, realm: Realm, draws: IntegerDraws): void {
   for (const { owner, key, name } of currentSources(realm)) {
     const substitute = readingSubstitutes[name];
-    if (substitute) patches.hook(owner, key, substitute);
+    const counted: Substitute = (...given) => {
+      draws.add();
+      return substitute!(...given);
+    };
+    if (substitute) patches.hook(owner, key, name === "crypto.randomInt" ? counted : substitute);
   }
   // Fake timers replace the global `performance`, but not the one that a module imports.
   const { performance } = process.getBuiltinModule("node:perf_hooks");

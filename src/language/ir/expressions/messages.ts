@@ -104,6 +104,7 @@ function queryExpression(context: Context, scope: Scope, node: Query): Expr {
   const { span } = node;
   const message = findMessage(context, scope, node.message);
   if (!message) return context.poison(span);
+  context.queriedMessages.add(message);
   if (node.inFlight) {
     if (scope.usage) scope.usage.inFlight = true;
     if (!scope.inFlight) reportInFlightOutsideProperty(context, span, node.copies ? "`copies`" : "`inFlight`");

@@ -3,9 +3,9 @@
  * dispatcher.
  */
 
-import type { Span } from "../../../base/source/index.ts";
+import type { Diagnostic, Span } from "../../../base/source/index.ts";
 import type { Expression, Unit } from "../../syntax/tree.ts";
-import type { Expr, Local } from "../model/model.ts";
+import type { Expr, Local, Message } from "../model/model.ts";
 import { compatible, widen } from "../model/relations.ts";
 import { boundedPartsOf } from "../model/type-facts.ts";
 import { never, type ProcessKind, type Type } from "../model/types.ts";
@@ -46,10 +46,13 @@ export class Context extends Reporter {
   /** Set before any code is lowered. See the options of `lower` with these names. */
   refusesHandshakes = false;
   isForCode = false;
+  includesComponentClaims = true;
   /** Set before any unit is declared. */
   resizing: Resizing | undefined;
   /** The locals that some expression has referred to. */
   readonly readLocals = new Set<Local>();
+  /** The messages that `sent`, `inFlight` or `copies` asks about. */
+  readonly queriedMessages = new Set<Message>();
   /** For a binder with a tuple pattern: the locals that stand for its components. */
   readonly components = new Map<Local, readonly Local[]>();
   /** The declared types of the values that fit them, and so have no `checked` node. */
@@ -132,6 +135,17 @@ export class Context extends Reporter {
   /** Postpones a check until everything is declared and lowered. */
   postpone(check: () => void): void {
     this.#postponed.push(check);
+  }
+
+  /** Also runs the checks that `work` postpones, so everything else must be declared and all actions lowered. */
+  override tryOut(work: () => void): readonly Diagnostic[] {
+    const earlier = this.#postponed.splice(0);
+    const errors = super.tryOut(() => {
+      work();
+      this.runPostponed();
+    });
+    this.#postponed.push(...earlier);
+    return errors;
   }
 
   runPostponed(): void {

@@ -39,20 +39,31 @@ export const originOf = (program: Program, unit: Unit): Unit =>
     return isSame && !refinesBase ? origin : unit;
   });
 
-const links = new WeakMap<Program, ReadonlyMap<Unit, readonly { readonly unit: Unit }[]>>();
+interface Refinement {
+  readonly unit: Unit;
+  readonly node: MappingDeclaration;
+}
 
-/** The models that refine the model with this name, or the same specification, directly or through a chain. */
-export function implementationsOf(program: Program, name: string): readonly Unit[] {
+const links = new WeakMap<Program, ReadonlyMap<Unit, readonly Refinement[]>>();
+
+/** The `refines` declarations that name the model with this name, or the same specification. */
+export function directImplementationsOf(program: Program, name: string): readonly Refinement[] {
   const specification = program.models.get(name);
-  if (!specification) return [];
   const byOrigin = cached(links, program, () =>
     groupBy(
       [...program.models.values()].flatMap((unit) => refinementsOf(program, unit).map((one) => ({ ...one, unit }))),
       ({ target }) => originOf(program, target),
     ),
   );
+  return (specification && byOrigin.get(originOf(program, specification))) ?? [];
+}
+
+/** The models that refine the model with this name, or the same specification, directly or through a chain. */
+export function implementationsOf(program: Program, name: string): readonly Unit[] {
+  const specification = program.models.get(name);
+  if (!specification) return [];
   const found = new Set([specification]);
-  for (const one of found) for (const { unit } of byOrigin.get(originOf(program, one)) ?? []) found.add(unit);
+  for (const one of found) for (const { unit } of directImplementationsOf(program, one.name.text)) found.add(unit);
   return [...found].slice(1);
 }
 

@@ -28,11 +28,11 @@ const tooManyDeclarations = "the model has more than 20,000 declarations";
 export const isPartOf = (name: string, { component }: Span): boolean =>
   component !== undefined && `${component.name}.`.startsWith(`${name}.`);
 
-/** Faults, fairness, the end of a run and the claims that depend on them describe a whole system. */
-const isInherited = (node: Declaration): boolean =>
+/** Faults, fairness, the end of a run and what must be possible describe a whole system. */
+export const isIncluded = (node: Declaration): boolean =>
   node.kind === "property"
-    ? node.form === "invariant" || node.form === "lemma"
-    : !["fault", "fair", "terminal", "satisfies", "refines", "check", "proof", "run"].includes(node.kind);
+    ? node.form !== "reachable" && node.form !== "possible"
+    : !["fault", "fair", "terminal", "refines", "check", "proof", "run"].includes(node.kind);
 
 /** The includes of one model. */
 export class Includes {
@@ -78,7 +78,7 @@ export class Includes {
   declarationsOf(node: IncludeDeclaration): readonly Declaration[] {
     const model = this.#models.get(node.name.text);
     if (model?.name.text !== node.model.text) return [];
-    const inherited = model.declarations.filter(isInherited).map((one) => cited(one, model.cites));
+    const inherited = model.declarations.filter(isIncluded).map((one) => cited(one, model.cites));
     const bindings = this.#bindingsOf(node, model);
     const qualifier = new Qualifier(node, model, bindings);
     const kept = inherited.filter((one) => one.kind !== "process" || !bindings.has(one));

@@ -5,6 +5,7 @@
 import { type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
 import type { Cites, Declaration, HandlerEvent, RemovalTarget, TaskStep } from "../../syntax/tree.ts";
 import type { Removed } from "../model/model.ts";
+import { qualifiedAt } from "./component-names.ts";
 
 /** Anything that can be replaced, removed or added. */
 export type ModelPart = Declaration | TaskStep;
@@ -91,7 +92,7 @@ export function targetName(target: RemovalTarget): string {
       return `fault ${target.fault.text}`;
     case "satisfies":
     case "refines":
-      return `${target.kind} ${target.target.text}`;
+      return `${target.kind} ${qualifiedAt(target.target.text, target.target.span)}`;
   }
 }
 
@@ -117,6 +118,6 @@ export function removals(slots: readonly DeclarationSlot[], owner = ""): readonl
         ? []
         : [{ name: `${owner}${(parts[0] && partName(parts[0])) ?? ""}`, model, because, span }],
     ),
-    ...(within ? removals(within, `${(now[0] && partName(now[0])) ?? ""}.`) : []),
+    ...(within ? removals(within, `${owner}${(now[0] && partName(now[0])) ?? ""}.`) : []),
   ]);
 }

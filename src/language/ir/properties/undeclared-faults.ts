@@ -11,6 +11,7 @@ import type { Context } from "../names/context.ts";
 import { nameList } from "../names/name-lists.ts";
 import type { Names } from "../names/names.ts";
 import { declares } from "../program/exports.ts";
+import { isPartOf } from "../program/includes.ts";
 import type { Program } from "../program/program.ts";
 import { type FaultKind, faultKinds, settingName } from "../program/settings.ts";
 
@@ -22,8 +23,8 @@ export function declaredFaults(unit: Unit, names: Names): readonly FaultKind[] {
   );
 }
 
-/** Notes the faults that a component has on its own, but not in `unit`, which does not inherit them. */
-export function noteOmittedFaults(context: Context, program: Program, unit: Unit, names: Names, model: Model): void {
+/** Warns of the faults that a component has on its own, but not in `unit`, which does not inherit them. */
+export function warnOfOmittedFaults(context: Context, program: Program, unit: Unit, names: Names, model: Model): void {
   const isOff = (setting: Setting): boolean =>
     settingName(setting) === "total" && setting.value.kind === "integer" && setting.value.value === 0;
   const components = new Map(unit.declarations.map(({ span: { component } }) => [component?.name, component]));
@@ -31,10 +32,15 @@ export function noteOmittedFaults(context: Context, program: Program, unit: Unit
     if (node.kind !== "include") continue;
     const prefix = node.name.text;
     const declarations = program.models.get(node.model.text)?.declarations ?? [];
+    // A component that declares a fault has decided on it for its own components too.
+    const decided = unit.declarations
+      .flatMap((outer) => (outer.kind === "include" && isPartOf(outer.name.text, node.span) ? outer.model.text : []))
+      .flatMap((name) => program.models.get(name)?.declarations ?? [])
+      .flatMap((one) => (one.kind === "fault" ? one.fault.text : []));
     const omitted = declarations.flatMap((one) => {
-      if (one.kind !== "fault" || one.settings?.some(isOff)) return [];
+      if (one.kind !== "fault" || one.settings?.some(isOff) || decided.includes(one.fault.text)) return [];
       const { text } = one.fault;
-      if (!names.faults.has(text)) return `\`fault ${text}\``;
+      if (!declaredFaults(unit, names).some((kind) => kind === text)) return `\`fault ${text}\``;
       const kind = ["loss", "duplication", "attacker"].includes(text) ? "message" : "process";
       const targets = affectedNames(declarations, kind, one.settings ?? []).map(
         (name) => (kind === "process" && components.get(prefix)?.names.get(name)) || `${prefix}.${name}`,
@@ -47,7 +53,8 @@ export function noteOmittedFaults(context: Context, program: Program, unit: Unit
         rule: "omitted-fault",
         span: node.name.span,
         message: `\`${prefix}\` is checked without ${omitted.join(" and ")} of ${node.model.text}`,
-        hint: "faults are not inherited; declare those that the whole system must tolerate",
+        gist: `${prefix} lacks a fault`,
+        hint: "faults are not included; declare those that the whole system must tolerate, and the others with `total: 0`",
       });
   }
 }

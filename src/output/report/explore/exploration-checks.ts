@@ -15,6 +15,7 @@ import {
   type SystemOutcome,
 } from "../../../explore/operations/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
+import { accountOmissions } from "../checks/account.ts";
 import { type Checked, type CheckOutcome, type CheckRule, type Omission, omissions } from "../checks/checked.ts";
 import { isProblem } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
@@ -105,6 +106,7 @@ function searchOmissions({ name: suite, file, outcome, model, isVerbose }: Explo
   return [
     ...(model ? modelOmissions(model, { suite, file }) : []),
     ...omissions({ suite, file }, [
+      ...accountOmissions(outcome.parts ?? []),
       ...(model?.behaviours.properties ?? []).map(
         ({ name }): Omission => [name, "temporal, so check the model itself"],
       ),

@@ -66,7 +66,6 @@ export function summarizeExploration(exploration: Exploration): VerdictSummary {
     within: [limitsOf(outcome), model?.within],
     leftOut: [
       listFact("servers never used", outcome.unusedServers),
-      model?.leftOut,
       ...(operations && outcome.verdict !== "error" ? ignoredFacts(operations) : []),
       // One omission stands for the assumptions that do not depend on the code.
       ...assumptions.map(

@@ -26,3 +26,4 @@ export {
 } from "./exploration-trace.ts";
 export { requestParts } from "./http-text.ts";
 export type { ShownStep } from "./idle-stretches.ts";
+export { withSettledParts } from "./missing-parts.ts";

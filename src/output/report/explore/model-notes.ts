@@ -1,11 +1,11 @@
 /** What a passing exploration says about its model: what the code has taken, and at which sizes. */
 
 import type { ExploredModel } from "../../../explore/index.ts";
-import { listFact, neverTakenFact } from "../summary/facts.ts";
+import { listFact } from "../summary/facts.ts";
 import { plural } from "../text/numbers.ts";
 
-export function modelFacts(model: ExploredModel): Record<"checked" | "within" | "leftOut", string | undefined> {
-  const { name, exercised, neverExercised, hidden, keys, lifted } = model;
+export function modelFacts(model: ExploredModel): Record<"checked" | "within", string | undefined> {
+  const { name, exercised, neverExercised, keys, lifted } = model;
   const actions = plural(exercised.length + neverExercised.length, "action");
   const instances = keys === undefined ? "" : ` for ${plural(keys, "key")}`;
   return {
@@ -13,9 +13,6 @@ export function modelFacts(model: ExploredModel): Record<"checked" | "within" | 
     within: listFact(
       "bounds raised to fit the code",
       lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`),
-    ),
-    leftOut: neverTakenFact(
-      neverExercised.map((action) => (hidden.includes(action) ? `${action} (not visible in \`as\`)` : action)),
     ),
   };
 }

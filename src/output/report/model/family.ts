@@ -18,11 +18,18 @@ import { displayWidth, pad, wrap } from "../text/width.ts";
 import { conditionalClaims } from "../verdict/conditions.ts";
 import { outcomeText, verdictText } from "../verdict/expectation.ts";
 import { jsonWarning } from "../verdict/json.ts";
-import { boundNames, environmentTexts, heldProperties, mainParameters } from "../verdict/pass-scope.ts";
-import { omissionsOfResult } from "../verdict/search-omissions.ts";
+import {
+  boundNames,
+  environmentFacts,
+  heldProperties,
+  mainParameters,
+  type Untested,
+  untestedProperties,
+} from "../verdict/pass-scope.ts";
+import { omissionsOfResult, omissionsOfUntested } from "../verdict/search-omissions.ts";
 import { boundTexts, limitTexts } from "../verdict/verdict-line.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
-import { cannotFailFact, notWalkedFact, type ResultWording } from "./result-summary.ts";
+import { notWalkedFact, type ResultWording } from "./result-summary.ts";
 import { partialOrderNotes } from "./search-notes.ts";
 
 /**
@@ -76,8 +83,8 @@ export class FamilySummary {
   #limits: readonly string[] = [];
   /** The faults and capacities that differ between members, with their values in the last one. */
   #varyingLimits: readonly string[] = [];
-  /** The invariants that cannot fail in any member so far. */
-  #cannotFail: readonly string[] = [];
+  /** The properties that no member has tested so far. */
+  #untested: Required<Untested> = { cannotFail: [], vacuous: [] };
 
   constructor(family: Family) {
     this.#family = family;
@@ -98,9 +105,13 @@ export class FamilySummary {
     // The value of a parameter may differ between members.
     const { cutBy = [], fullNetworks = [] } = verdict.statistics;
     for (const name of [...cutBy, ...fullNetworks].flatMap(boundNames)) this.#cutBy.add(name);
-    const held = kind === "holds" ? heldProperties({ ...result, cannotFail: [] }).properties : [];
+    const held = kind === "holds" ? heldProperties({ ...result, cannotFail: [], vacuous: [] }).properties : [];
     this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
-    this.#cannotFail = (result.cannotFail ?? []).filter((name) => !this.#first || this.#cannotFail.includes(name));
+    const before = this.#first ? this.#untested : result;
+    this.#untested = {
+      cannotFail: (result.cannotFail ?? []).filter((name) => before.cannotFail?.includes(name)),
+      vacuous: untestedProperties(result).filter((name) => untestedProperties(before).includes(name)),
+    };
     this.#total.audited += verdict.audit?.states ?? 0;
     if (result.beyondBounds) this.#total.walked += 1;
     for (const name of result.beyondBounds?.except ?? []) this.#unwalked.add(name);
@@ -115,9 +126,9 @@ export class FamilySummary {
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;
-    const limits = [...mainParameters(job, [], {}), ...environmentTexts(job.model)];
+    const limits = [...mainParameters(job, [], {}), ...environmentFacts(job.model)];
     this.#limits = this.#first ? this.#limits.filter((one) => limits.includes(one)) : limits;
-    const varying = environmentTexts(job.model).filter((one) => !this.#limits.includes(one));
+    const varying = environmentFacts(job.model).filter((one) => !this.#limits.includes(one));
     if (varying.length > 0) this.#varyingLimits = [`for ${job.member.join(", ")}: ${varying.join(", ")}`];
     const kept = this.warnings.filter((one) => !needsEveryMember(one) || isAmong(one, warnings));
     const added = warnings.filter((one) => !this.#first || !(needsEveryMember(one) || isAmong(one, kept)));
@@ -209,7 +220,7 @@ export class FamilySummary {
       checked: [
         isWhole &&
           propertiesFact(
-            this.#held.filter((one) => !this.#cannotFail.includes(one)),
+            this.#held.filter((one) => !untestedProperties(this.#untested).includes(one)),
             wording,
           ),
         ...(isPass ? this.#conditional : []),
@@ -224,10 +235,12 @@ export class FamilySummary {
       ],
       leftOut: [
         !isWhole && this.#leftText,
+        this.#first &&
+          this.#first.job.member.length < this.#family.configuration.family!.binders.length &&
+          "the other members: excluded by `--set`",
         isSearched && stepsBeyondFact([...this.#cutBy]),
         notWalkedFact([...this.#unwalked], wording),
         isSearched && notableRiskText(this.#total),
-        isWhole && cannotFailFact(this.#cannotFail, wording),
         ...omissionFacts(checks, wording),
       ],
       cause: failed && `${failed.found} for ${failed.member}`,
@@ -281,7 +294,11 @@ export class FamilySummary {
   checks(): readonly Checked[] {
     const { name: suite, path: file, configuration } = this.#family;
     const omitted = [...this.#omissions.values()];
-    if (this.#left === 0) return omitted;
+    if (this.#left === 0)
+      return [
+        ...omitted,
+        ...omissionsOfUntested({ job: this.#first!.job, warnings: this.warnings, ...this.#untested }),
+      ];
     const cause = this.limit === "interrupted" ? "interrupt" : undefined;
     const place = configuration.span;
     return [

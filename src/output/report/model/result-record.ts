@@ -3,6 +3,7 @@
  * from it. The first two add its traces, each in its own format. Counts follow TLC: `states` counts distinct states,
  * `transitions` includes the initial states, and an initial state has `depth` 1.
  */
+
 import type { Span } from "../../../base/source/index.ts";
 import {
   explainFinding,
@@ -19,7 +20,7 @@ import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import type { JudgedWarnings } from "../checks/warnings.ts";
 import { growthFields } from "../growth/data.ts";
-import { agreeingWith, type ResultRecord } from "../summary/summary.ts";
+import { agreeingWith, type ResultRecord, withAcceptedWarnings } from "../summary/summary.ts";
 import { rounded } from "../text/numbers.ts";
 import { resultVerdict } from "../verdict/checks.ts";
 import { expectationOf } from "../verdict/expectation.ts";
@@ -87,7 +88,7 @@ export function resultRecord(result: JobResult, judged: JudgedWarnings, wording:
     ...(explanation && causeJson(explanation)),
     warnings: [],
     ...judgedFields(judged),
-    summary: summarizeResult(result, judged.checks, wording),
+    summary: withAcceptedWarnings(summarizeResult(result, judged.checks, wording), judged.warnings),
   };
 }
 
@@ -128,7 +129,7 @@ function searchFields(result: JobResult) {
 }
 
 /** What the model or the selection leaves out. */
-function scopeFields({ job, cannotFail }: JobResult) {
+function scopeFields({ job, cannotFail, vacuous = [] }: JobResult) {
   const { model, otherConfigurations: others, proofsNotRun } = job;
   const orders = namedOrders(model).map(({ what, span }) => ({ what, source: source(span) }));
   const exceptions = model.exceptions.map(({ theory, axiom, because }) => ({ theory, axiom, because }));
@@ -138,6 +139,7 @@ function scopeFields({ job, cannotFail }: JobResult) {
     ...(others.length > 0 && { otherConfigurations: others.map(({ name }) => name) }),
     ...(proofsNotRun && { proofsNotRun }),
     ...(cannotFail && { cannotFail }),
+    ...(vacuous.length > 0 && { vacuous }),
     ...quorumFields(model),
     ...(exceptions.length > 0 && { exceptions }),
     ...(removed.length > 0 && { removed }),

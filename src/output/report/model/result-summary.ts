@@ -19,7 +19,6 @@ import {
   holdsEverywhere,
   listFact,
   nameList,
-  neverTakenFact,
   omissionFacts,
   propertiesFact,
   stepsBeyondFact,
@@ -29,7 +28,7 @@ import {
 import { type NextStep, type VerdictSummary, verdictSummary } from "../summary/summary.ts";
 import { plural } from "../text/numbers.ts";
 import { notableRiskText } from "../text/statistics.ts";
-import { cannotFailReason, checksAfterSearch } from "../verdict/checks.ts";
+import { checksAfterSearch } from "../verdict/checks.ts";
 import { conditionalClaims } from "../verdict/conditions.ts";
 import { expectationOf } from "../verdict/expectation.ts";
 import { raisedText } from "../verdict/growth-checks.ts";
@@ -38,7 +37,7 @@ import { scenarioViolationFact } from "../verdict/scenarios.ts";
 import { limitTexts, resultHeadline } from "../verdict/verdict-line.ts";
 import { diskWarnings, fallbackNotes } from "./disk.ts";
 import { limitAdvice, type NoteOptions, searchFigures } from "./search-notes.ts";
-import { guidedWalksText, smallerViolationOf, smallerViolationText, untakenActions, walksFacts } from "./simulation.ts";
+import { guidedWalksText, smallerViolationOf, smallerViolationText, walksFacts } from "./simulation.ts";
 
 /** The commands or calls that a verdict can offer. */
 export interface ResultCommands {
@@ -157,7 +156,7 @@ function beyondBoundsFact({ beyondBounds }: JobResult, verbosity: Verbosity): st
 
 /** What the check was asked to decide, and has not decided. */
 function openFacts(result: JobResult, checks: readonly Checked[]): readonly (string | false | undefined)[] {
-  const { job, verdict, simulation } = result;
+  const { job, verdict } = result;
   const results = new Map(verdict.properties.map((one) => [one.name, one]));
   const isMet = (name: string): boolean => results.get(name)?.verdict === "holds";
   const isOpen = verdictKind(verdict) === "inconclusive";
@@ -169,7 +168,6 @@ function openFacts(result: JobResult, checks: readonly Checked[]): readonly (str
     isOpen && Boolean(queue) && `${plural(queue!, "state")} in the queue, and all that follows`,
     listFact("undecided", undecidedProperties(verdict)),
     isOpen && listFact("not reached so far", claims),
-    isOpen && simulation && neverTakenFact(untakenActions(job.model, simulation)),
     lost.length > 0 && `a witness of ${lost.join(", ")}: a limit stopped the search for it`,
     expected?.met === "unchecked" && `undecided: expected ${expected.expected}; found ${expected.found}`,
     ...undecidedFacts([...checksAfterSearch(result), ...checks.filter(({ name }) => name === "mutation")]),
@@ -191,7 +189,7 @@ function unexploredFacts(
   checks: readonly Checked[],
   verbosity: Verbosity,
 ): readonly (string | false | undefined)[] {
-  const { job, verdict, beyondBounds, cannotFail, expectation } = result;
+  const { job, verdict, beyondBounds, expectation } = result;
   const { model } = job;
   const isSearched = verdict.findings.length === 0;
   const walked = beyondBounds?.raised.map(({ name }) => name) ?? [];
@@ -204,19 +202,11 @@ function unexploredFacts(
     (isSearched || heldProperties(result).properties.length > 0) && stepsBeyondFact(bounds),
     notWalkedFact(beyondBounds?.except, verbosity),
     isSearched && notableRiskText(verdict.statistics),
-    cannotFailFact(cannotFail, verbosity),
     statesNothing && verdictKind(verdict) === "holds" && "the model declares no properties",
-    ...omissionFacts(
-      checks.filter((one) => !("reason" in one && one.reason === cannotFailReason)),
-      verbosity,
-    ),
+    ...omissionFacts(checks, verbosity),
   ];
 }
 
 /** Names the properties that the walks beyond the bounds have left out. */
 export const notWalkedFact = (names: readonly string[] = [], verbosity?: Verbosity): string | undefined =>
   names.length > 0 ? `${nameList(names, factLength, verbosity)}: not checked in the random walks` : undefined;
-
-/** Names the invariants that hold whatever the actions do. */
-export const cannotFailFact = (names: readonly string[] = [], verbosity?: Verbosity): string | undefined =>
-  names.length > 0 ? `${nameList(names, factLength, verbosity)}: ${cannotFailReason}` : undefined;

@@ -6,9 +6,7 @@
 import type { JobResult, Simulation } from "../../../checker/driver/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { count, plural } from "../text/numbers.ts";
-
-export const untakenActions = (model: Model, { taken }: Simulation): readonly string[] =>
-  model.actions.filter((_action, at) => taken[at] === 0).map(({ name }) => name);
+import { untakenActions } from "../verdict/search-omissions.ts";
 
 const walkName = ({ walk, followsSmaller }: NonNullable<Simulation["found"]>): string =>
   `walk ${count(walk)}${followsSmaller ? " along that trace" : ""}`;

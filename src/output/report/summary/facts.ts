@@ -29,10 +29,6 @@ export function nameList(names: readonly string[], length: number, { verbose }: 
 export const listFact = (title: string, names: readonly string[] = []): string | undefined =>
   names.length > 0 ? `${title}: ${names.join(", ")}` : undefined;
 
-export const neverTakenFact = (actions?: readonly string[]): string | undefined => listFact("never taken", actions);
-
-export const neverReachedFact = (claims?: readonly string[]): string | undefined => listFact("never reached", claims);
-
 export const stepsBeyondFact = (bounds: readonly string[]): string | undefined =>
   bounds.length > 0 ? `steps beyond ${[...new Set(bounds)].join(", ")}` : undefined;
 

@@ -12,7 +12,7 @@ import { truncate } from "../../../base/support/index.ts";
 import { type Checked, exitCodeOf } from "../checks/checked.ts";
 import { conclusionOf, failureCauses, isProblem, type Tone, verdictTone } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
-import { checkOfWarning, type Warning } from "../checks/warnings.ts";
+import { acceptedText, checkOfWarning, type Warning } from "../checks/warnings.ts";
 
 /** A verdict in the words of the text output. Those may change in any release, so a program should read other fields. */
 export interface VerdictSummary {
@@ -91,6 +91,12 @@ export function verdictSummary(checks: readonly Checked[], parts: SummaryParts):
 /** The last line of a run that fails only because of its warnings, or of advice in a strict check. */
 export const warningFailureSummary = (failing: readonly Warning[]): VerdictSummary =>
   verdictSummary(failing.map(checkOfWarning), { headline: `not passed: ${failureCauses(failing)}` });
+
+/** Lists the accepted ones among `warnings` as left out. */
+export const withAcceptedWarnings = (summary: VerdictSummary, warnings: readonly Warning[]): VerdictSummary => ({
+  ...summary,
+  leftOut: present([...summary.leftOut, acceptedText(warnings)]),
+});
 
 export interface ResultRecord extends WithSummary {
   readonly verdict: string;

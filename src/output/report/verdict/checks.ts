@@ -22,10 +22,9 @@ import { type CounterexampleOptions, shortestOption } from "./counterexample-opt
 import { type ExpectationText, expectationText, outcomeText } from "./expectation.ts";
 import { checksOfGrowth } from "./growth-checks.ts";
 import { exclusionReasons } from "./model-omissions.ts";
-import { omissionsOfResult } from "./search-omissions.ts";
+import { untestedProperties } from "./pass-scope.ts";
+import { omissionsOfResult, omissionsOfUntested } from "./search-omissions.ts";
 import { undecidedByStop } from "./verdict-line.ts";
-
-export const cannotFailReason = "cannot be false at these sizes";
 
 export interface CheckListOptions {
   /** Whether the search continued after the first violation. */
@@ -54,7 +53,12 @@ export function checksOfResult(result: JobResult, options: CheckListOptions = {}
     ...(at === 0 ? { seconds: verdict.statistics.seconds } : {}),
     ...(values.length === 0 ? {} : { name: `${check.name} for ${values.join(", ")}` }),
   }));
-  return [...named, ...checksOfGrowth(result), ...omissionsOfResult(result)];
+  return [
+    ...named,
+    ...checksOfGrowth(result),
+    ...omissionsOfResult(result),
+    ...(job.member.length > 0 ? [] : omissionsOfUntested(result)),
+  ];
 }
 
 /**
@@ -102,6 +106,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
     ...violatedBy(finding, explainFinding(finding, result.machine).title),
   });
   const results = new Map(verdict.properties.map((one) => [one.name, one]));
+  const untested = untestedProperties(result);
   const properties = [...job.model.properties, ...job.model.behaviours.properties].flatMap(
     ({ name, kind, span }): readonly Checked[] => {
       const matching = findings.filter(
@@ -109,7 +114,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
       );
       if (matching.length > 0) return matching.map((finding) => violated(`${kind} ${name}`, finding, span));
       const subject = { ...subjectOf(result, `${kind} ${name}`), place: span };
-      if (result.cannotFail?.includes(name)) return [{ ...subject, verdict: "not checked", reason: cannotFailReason }];
+      if (untested.includes(name)) return [];
       const found = results.get(name);
       return [{ ...subject, ...(found?.verdict === "holds" ? holdsWith(conditionOf(found)) : undecided(verdict)) }];
     },

@@ -178,8 +178,6 @@ export const exploreTerms: Readonly<Record<string, Term>> = {
         "A node may change a variable that a condition uses. A large search checks only some runs for that, so it can miss a rare change.",
       ambiguousClass:
         "Two classes have the same name, so `instanceof` can confuse the copies of their instances. If your code tests for one of them, rename it.",
-      caughtAssertion:
-        'A method of a store or a service throws an error that looks like an assertion, such as "Invariant failed": its name, class, code or first word contains "assert" or "invariant". The caller gets it like any other error, and may catch it. If the method throws an error of `node:assert` or `expect` instead, the search fails even if the caller catches it.',
       addon: "An asynchronous function of a native add-on really runs, and the search does not see its side effects.",
     },
   ),

@@ -16,8 +16,14 @@ export const briefExclusions = {
   expect: "expected to fail",
 } as const;
 
+const omittedClaimReasons = {
+  component: "checked only with the component alone",
+  binding: "invalid in the includer",
+  "stored search": "the stored search began without it",
+} as const;
+
 export function modelOmissions(model: Model, suite: Suite): readonly Checked[] {
-  const { exceptions, removed, excluded } = model;
+  const { exceptions, removed, omittedClaims, excluded } = model;
   const exemption = (label: string, of: string, reason: string, how: string, brief?: string): Omission => [
     `${label} of ${of}`,
     reason,
@@ -31,6 +37,7 @@ export function modelOmissions(model: Model, suite: Suite): readonly Checked[] {
     ...removed.map(({ name, model: base, because }) =>
       exemption(name, `${base} (removed)`, because, "removed by the variant"),
     ),
+    ...omittedClaims.map(({ name, cause }): Omission => [name, omittedClaimReasons[cause], { brief: "of components" }]),
     ...(excluded?.names.map(
       (name): Omission => [name, exclusionReasons[excluded.by], { brief: briefExclusions[excluded.by] }],
     ) ?? []),

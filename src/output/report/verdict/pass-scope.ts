@@ -21,15 +21,23 @@ import { count, plural } from "../text/numbers.ts";
 import { crop } from "../text/width.ts";
 import { networkName } from "./network-name.ts";
 
+export type Untested = Pick<JobResult, "cannotFail" | "vacuous">;
+
+/** The properties that hold although the search has not tested them. */
+export const untestedProperties = ({ cannotFail = [], vacuous = [] }: Untested): readonly string[] => [
+  ...new Set([...cannotFail, ...vacuous]),
+];
+
 /**
  * The names of the properties that hold, with the model's own before the axioms of theories, and of the `reachable` and
  * `possible` claims that are met. A claim says only that something can happen, so it is not counted as a property.
- * Nor is an invariant that cannot be false, which the search has not tested, or a claim that holds only with a condition.
+ * Nor is a property that the search has not tested, or a claim that holds only with a condition.
  */
-export function heldProperties({ job: { model }, verdict, cannotFail = [] }: JobResult) {
+export function heldProperties(result: JobResult) {
+  const [{ verdict }, { model }, untested] = [result, result.job, untestedProperties(result)];
   const verdicts = new Map(verdict.properties.map((one) => [one.name, one]));
   const held = [...model.properties, ...model.behaviours.properties].filter(
-    ({ name }) => verdicts.get(name)?.verdict === "holds" && !verdicts.get(name)!.ifStops && !cannotFail.includes(name),
+    ({ name }) => verdicts.get(name)?.verdict === "holds" && !verdicts.get(name)!.ifStops && !untested.includes(name),
   );
   const isClaim = ({ kind }: (typeof held)[number]) => kind === "reachable" || kind === "possible";
   const namesOf = (items: typeof held) => [...new Set(items.map(({ name }) => name))];
@@ -96,11 +104,13 @@ export const mainParameters = (job: Job, cutting: readonly string[], verbosity: 
   parameterTexts(listedParameters(job.model, job.settings.map(settingName), verbosity, cutting), verbosity);
 
 /** The row `within`: one fact for the parameters, and one for the faults and networks. */
-export function limitFacts(model: Model, parameters: readonly string[]): readonly string[] {
-  const lacksFaults = model.faults.length === 0 && model.messages.length > 0;
-  const environment = [...(lacksFaults ? ["no faults"] : []), ...environmentTexts(model)];
-  return [parameters.join(", "), environment.join(", ")].filter(Boolean);
-}
+export const limitFacts = (model: Model, parameters: readonly string[]): readonly string[] =>
+  [parameters.join(", "), environmentFacts(model).join(", ")].filter(Boolean);
+
+export const environmentFacts = (model: Model): readonly string[] => [
+  ...(model.faults.length === 0 && model.messages.length > 0 ? ["no faults"] : []),
+  ...environmentTexts(model),
+];
 
 /** Describes the faults with their restrictions, and the network capacities: `at most 1 restart (only Client)`. */
 export const environmentTexts = (model: Model): readonly string[] => [

@@ -1,5 +1,6 @@
 /** What the check of one configuration leaves out: the model's own omissions, and those of its search. */
 
+import type { WrittenPart } from "../../../base/support/index.ts";
 import type { RunResult, Verdict } from "../../../checker/counterexample/index.ts";
 import {
   checksProperty,
@@ -10,10 +11,12 @@ import {
   type Simulation,
 } from "../../../checker/driver/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
+import { accountOmissions, isLeftOutPart, untakenOmissions } from "../checks/account.ts";
 import { type Checked, type Omission, omissions } from "../checks/checked.ts";
 import { plural } from "../text/numbers.ts";
 import { raisedText } from "./growth-checks.ts";
 import { exclusionReasons, modelOmissions } from "./model-omissions.ts";
+import type { Untested } from "./pass-scope.ts";
 
 export function omissionsOfJob(job: Job): readonly Checked[] {
   const suite = { suite: job.name, file: job.path };
@@ -46,6 +49,7 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
     ...atLargerSizes,
     ...omissions(suite, [
       ...(simulation && !isViolated ? temporalOmissions(job.model, verdict, simulation) : []),
+      ...untakenOmissions(simulation && !isViolated ? untakenActions(job.model, simulation) : []),
       job.skippedRuns > 0 &&
         !verdict.fromScenario && [
           plural(job.skippedRuns, "scenario"),
@@ -56,6 +60,23 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
       proofs > 1 && [`the model's ${proofs} proofs`, "they need the command `prove --all`"],
     ]),
   ];
+}
+
+/** The properties that hold without having been tested. */
+export const untestedOmissions = ({ cannotFail = [], vacuous = [] }: Untested): readonly Omission[] => [
+  ...cannotFail.map((name): Omission => [name, "cannot be false at these sizes", { brief: "that cannot be false" }]),
+  ...vacuous.map(
+    (name): Omission => !cannotFail.includes(name) && [name, "vacuous at these sizes", { brief: "vacuous" }],
+  ),
+];
+
+/** The same, and the unused parts that are no warning, such as those of a component or of a narrowed run. */
+export function omissionsOfUntested(result: Pick<JobResult, "job" | "warnings"> & Untested): readonly Checked[] {
+  const { job, warnings, vacuous = [] } = result;
+  const parts = warnings
+    .flatMap((one): readonly WrittenPart[] => (isLeftOutPart(one) ? [{ ...one.part!, status: "left out" }] : []))
+    .filter((part) => !vacuous.some((name) => part.name === `a premise of ${name}`));
+  return omissions({ suite: job.name, file: job.path }, [...untestedOmissions(result), ...accountOmissions(parts)]);
 }
 
 /** With a fixed capacity, for example, a fourth replica may keep every vote from arriving, so that nothing commits. */
@@ -77,6 +98,9 @@ export function unselectedConfigurations({ name, path, otherConfigurations }: Jo
   const summary = { reason: plural(names.length, "other configuration"), isNote: true } as const;
   return omissions({ suite: name, file: path }, [names.length > 0 && [subject, "not selected", { summary }]]);
 }
+
+export const untakenActions = (model: Model, { taken }: Simulation): readonly string[] =>
+  model.actions.filter((_action, at) => taken[at] === 0).map(({ name }) => name);
 
 const temporalOmissions = (
   { behaviours }: Model,

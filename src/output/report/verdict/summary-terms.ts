@@ -3,10 +3,10 @@ import type { Term } from "./term.ts";
 
 export const summaryTerms: Readonly<Record<string, Term>> = {
   holds: {
-    aliases: ["every state", "in every state", "passes", "no violation", "as expected", "a tour of every state"],
+    aliases: ["every state", "in every state", "passes", "no violation", "as expected", "every state of the model"],
     title: "No violation exists within the limits of the check",
     explanation:
-      "The first line of a verdict says how strong a pass is. `in every state` means a complete search within the limits under `within`. `a sample` or `this one run` means that other runs may fail. `is proved` holds for all the sizes that it names. A tour makes every call of a real system in every state of its model. `as expected` means that the `expect` clause of the configuration predicts the outcome.",
+      "The first line of a verdict says how strong a pass is. `in every state` means a complete search within the limits under `within`. `a sample` or `this one run` means that other runs may fail. `is proved` holds for all the sizes that it names. For a real system, each call was made in every state of the model. `as expected` means that the `expect` clause of the configuration predicts the outcome.",
   },
   checked: {
     title: "What a verdict has found to be true",
@@ -52,6 +52,8 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
       "checked, but not proved",
       "other combinations of these limits",
       "states the definition excludes",
+      "of components",
+      "checked only with the component alone",
     ],
     title: "What a verdict says nothing about",
     explanation:
@@ -75,15 +77,21 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
     explanation:
       "For example, two logs of one entry always match. The search does not test such an invariant, but random walks at larger sizes do. Check a larger configuration too.",
   },
-  "never taken": {
-    aliases: ["never exercised"],
-    title: "Actions of the model that did not occur",
+  vacuous: {
+    aliases: ["vacuous at these sizes"],
+    title: "A property that holds only because it never applies",
     explanation:
-      "The verdict says nothing about them. The code may lack them, or the sizes or the sample may be too small.",
+      "For example, its premise needs a feature that a parameter turns off. It is not counted as checked. Check a configuration in which it applies.",
+  },
+  "never taken": {
+    aliases: ["never received", "never occurred", "never fired", "never called", "never true"],
+    title: "Actions, messages, faults, timers, listeners or premises that the check has not exercised",
+    explanation:
+      "The verdict says nothing about them. They are no warning here, because you have accepted them or narrowed the run, the sizes rule them out, they belong to a component or a base model, or the check is a sample.",
   },
   "never reached": {
-    aliases: ["not reached", "not reached so far", "not known to be reached"],
-    title: "`reachable` claims of the model that no visited state satisfies",
+    aliases: ["not reached", "not reached so far"],
+    title: "`reachable` claims of the model that no visited state was seen to satisfy",
     explanation: "The situations that they describe were not tested.",
   },
   "shown variables": {

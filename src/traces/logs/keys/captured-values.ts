@@ -7,6 +7,7 @@
 import { isRecord } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import { isBigInteger, showJson } from "../../input/index.ts";
+import { caseIndexOf } from "../model-value.ts";
 import { MappingError } from "./mapping-error.ts";
 
 /**
@@ -50,9 +51,7 @@ function convert(type: Type | undefined, value: unknown, subject: string): unkno
     case "record":
       return inFields((name, part) => convert(type.fields.find((field) => field.name === name)?.type, part, subject));
     case "variant":
-      return inFields((name, part) =>
-        inList(part, (at) => type.cases.find((one) => one.name === name)?.fields[at]?.type),
-      );
+      return inFields((name, part) => inList(part, (at) => type.cases[caseIndexOf(type, name)]?.fields[at]?.type));
     case "seq":
     case "set":
     case "bag":

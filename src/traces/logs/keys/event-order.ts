@@ -194,10 +194,10 @@ export class EventOrder {
   }
 
   /** Whether no order at all respects the versions, the sequences and the slack together. */
-  isContradictory(slack: number): boolean {
+  isContradictory(freedom: Freedom): boolean {
     if (this.isSortedValid) return false;
     for (let taken: Taken = [0]; taken[0]! < this.events.length; ) {
-      const [index] = this.next(taken, { slack });
+      const [index] = this.next(taken, freedom);
       if (index === undefined) return true;
       taken = withTaken(taken, index);
     }

@@ -55,8 +55,10 @@ function verdictInOrder(model: KeyModel, order: EventOrder, log: KeyedLog): KeyV
   const { limits } = model.settings;
   const maxSteps = limits.places + stepsPerEvent * order.events.length;
   model.forgetIds();
-  const allowance = { slack: slackOf(model, order), maxSteps, logEnd: log.lastTime };
-  if (order.isContradictory(allowance.slack)) return { kind: "undecided", reason: contradictionOf(model) };
+  const slack = slackOf(model, order);
+  // `lag: 0` declares that no line is late, so even those with equal times are in the order of their file.
+  const allowance = { slack, keepsLines: order.by === "time" && slack === 0, maxSteps, logEnd: log.lastTime };
+  if (order.isContradictory(allowance)) return { kind: "undecided", reason: contradictionOf(model) };
   const faultless = inAnyOrder(model, order, allowance);
   const limited =
     faultless.isAccepted || !model.hasUnloggedFaults
@@ -254,8 +256,8 @@ export function remediesOf(failure: KeyFailure): KeyRemedies {
   const maxSteps = stepsPerRemedy + order.events.length;
   const repeat = (changes: Partial<Allowance>) => search.repeat({ ...changes, maxSteps, hasUnlimitedSilence: false });
   model.forgetIds();
-  const unordered = order.by === "time" ? repeat({ slack: Infinity }) : undefined;
-  if (unordered?.isAccepted) return { lag: smallestLag(unordered) };
+  const unordered = order.by === "time" ? repeat({ slack: Infinity, keepsLines: false }) : undefined;
+  if (unordered?.isAccepted) return { lag: smallestLag(unordered) || 1 };
   const isNearStart = !failure.missing && failure.from.explained < maxEventsForWindow;
   if (isNearStart && !showsBeginning(search) && repeat({ partialStart: "unknown" }).isAccepted) return { window: true };
   if (order.by === "version") return {};

@@ -127,6 +127,7 @@ export const model = (parts: Partial<Model>): Model => ({
   warnings: [],
   exceptions: [],
   removed: [],
+  omittedClaims: [],
   runs: [],
   ...parts,
 });

@@ -10,7 +10,7 @@ import { matchingFields } from "../code/matching-notes.ts";
 import { type ComparisonResult, contractRulesOf, isNarrowed, reportedKind } from "./comparison.ts";
 import { summarizeComparison } from "./comparison-summary.ts";
 import { extentOf, raiseFieldOf } from "./search-extent.ts";
-import { hasSeveralSearches, type SearchesResult } from "./searches.ts";
+import type { SearchesResult } from "./searches.ts";
 import { combinedStatistics, statisticsFields } from "./statistics-fields.ts";
 import { systemFields } from "./system-verdict.ts";
 
@@ -24,8 +24,11 @@ export function comparisonRecord(total: SearchesResult, verbosity?: Verbosity) {
     ...skipped.map(({ name }) => ({ name, verdict: "not run" as const })),
   ];
   const { limit, reachable, fullNetworks, ...ofDecisive } = searchRecord(decisive);
+  const { cutShort } = decisive;
   return {
-    ...(hasSeveralSearches(total) ? { ...ofDecisive, ...totalFields(total) } : searchRecord(decisive)),
+    ...ofDecisive,
+    ...totalFields(total),
+    ...(cutShort && reportedKind(total) === "inconclusive" && { raise: raiseFieldOf(cutShort) }),
     ...(decisive.search && { search: decisive.search.name, searches }),
     summary: summarizeComparison(total, verbosity),
   };
@@ -35,14 +38,12 @@ export function searchRecord(result: ComparisonResult) {
   const { code, file, model, configuration, limit, statistics, system, seconds = 0 } = result;
   const explanation = result.explanation ?? result.design?.violation?.trace;
   const { pairs, steps, cut, unsent, never, warnings = [] } = statistics;
-  const raise = raiseFieldOf(result.empty);
   return {
     ...{ code, file, model: model.name, config: configuration, verdict: reportedKind(result) },
     ...(limit !== undefined && { limit }),
     ...{ pairs, steps, cut, unsent, never },
     ...extentOf([statistics]),
     ...(system && { system: systemFields(system) }),
-    ...(raise && { raise }),
     ...(!result.system && {
       ...(result.statistics.growing && { growing: result.statistics.growing }),
       ...(result.statistics.isNarrowed && { narrowed: true }),

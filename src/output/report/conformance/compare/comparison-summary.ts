@@ -9,7 +9,6 @@ import {
   factLength,
   holdsEverywhere,
   nameList,
-  neverTakenFact,
   omissionFacts,
   stepsBeyondFact,
   undecidedFacts,
@@ -28,7 +27,7 @@ import { stopText } from "../code/stopped-checks.ts";
 import type { ComparisonResult } from "./comparison.ts";
 import { designAdvice, designFacts } from "./design.ts";
 import { apartFromKnown, fixedVerdict } from "./known-failures.ts";
-import { growthAdvice, unreachedFacts } from "./search-extent.ts";
+import { growthAdvice } from "./search-extent.ts";
 import { limitsOfSearches } from "./search-limits.ts";
 import type { SearchesResult } from "./searches.ts";
 import { systemFacts, systemFailureVerdict, systemFigures, systemStrength } from "./system-verdict.ts";
@@ -145,11 +144,8 @@ const failureFacts = (result: ComparisonResult): Facts => ({
 });
 
 function scopeFacts(total: SearchesResult, verbosity: Verbosity): Facts {
-  const { results, skipped, totals, extent, decisive } = total;
+  const { results, skipped, decisive } = total;
   const own = decisive.system ? systemFacts(results, verbosity) : protocolFacts(total, verbosity);
-  // With several searches, what the code never does is judged across all of them.
-  const isWhole = skipped.length === 0 && !(results.length === 1 && decisive.search?.isOneOfSeveral);
-  const isSearched = results.every((one) => (one.system ? one.statistics.isComplete : one.statistics.isSearched));
   return {
     ...own,
     checked: [...(own.checked ?? []), ...designFacts(results, verbosity)],
@@ -162,8 +158,6 @@ function scopeFacts(total: SearchesResult, verbosity: Verbosity): Facts {
             : checks.filter((one) => !("reason" in one) || one.reason !== limit),
         ),
       ),
-      isWhole && isSearched && neverTakenFact(totals.never),
-      ...(isWhole && isSearched ? unreachedFacts(extent) : []),
       ...(own.leftOut ?? []),
       ...(results.length > 1 && decisive.search
         ? [stepsBeyondFact(unlistedBoundsOf(total)), "other combinations of these limits"]

@@ -27,6 +27,8 @@ export interface DesignResult {
   /** The names of the properties that were evaluated. */
   readonly properties: readonly string[];
   readonly hasAssertions: boolean;
+  /** Those of them that hold only because they never apply, or cannot be false. */
+  readonly untested?: readonly string[];
   /** Those that need whole behaviours. One that is also in `properties` has a part that does not. */
   readonly temporal: readonly string[];
   /** Those that the configuration expects to be violated. */
@@ -46,11 +48,11 @@ type Facts = ComparisonReportInput & { readonly model: Model; readonly design?: 
 
 function evaluatedNames(
   model: Model,
-  { properties, temporal, hasAssertions }: DesignResult,
+  { properties, untested = [], temporal, hasAssertions }: DesignResult,
   hasKinds = false,
 ): readonly string[] {
   const names = declaredProperties(model)
-    .filter(({ name }) => properties.includes(name))
+    .filter(({ name }) => properties.includes(name) && !untested.includes(name))
     .map(({ kind, name }) =>
       temporal.includes(name) ? `the invariant part of ${name}` : hasKinds ? `${kind} ${name}` : name,
     );

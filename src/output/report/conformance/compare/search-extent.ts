@@ -11,7 +11,6 @@ import type {
   RaisedSettings,
   SearchStatistics,
 } from "../../../../conformance/compare/index.ts";
-import { listFact, neverReachedFact } from "../../summary/facts.ts";
 import { printable } from "../../text/escape.ts";
 
 /** How far a lock-step search got within its bounds. */
@@ -46,18 +45,15 @@ export interface SearchExtent {
   };
 }
 
-/** A search that is inconclusive because its bounds stop the code too early. */
-export interface EmptySearch {
-  /** The first bound that the code met. */
+/** The first bound that has cut a step of a search in which the code did less than the model. */
+export interface CutShort {
   readonly bound: Bound;
-  /** Values that let the first cut step through, if any were found. */
+  /** Values that let that step through, if any were found. */
   readonly settings?: RaisedSettings | undefined;
-  /** `steps`: the code takes no step. `claims`: it reaches none of the claims that depend on its steps. */
-  readonly lacks: "steps" | "claims";
 }
 
-/** Combines the extents of one or more searches. A claim is reached if any of them reaches it. */
-export function extentOf(searches: readonly SearchStatistics[]): SearchExtent {
+/** Combines the extents of one or more searches. A claim is reached if any of them reaches it, or it is `alsoReached`. */
+export function extentOf(searches: readonly SearchStatistics[], alsoReached: readonly string[] = []): SearchExtent {
   const byText = new Map<string, SearchExtent["cutBy"][number]>();
   for (const { bound, steps } of searches.flatMap(({ cutBy }) => cutBy))
     byText.set(bound.text, {
@@ -72,7 +68,7 @@ export function extentOf(searches: readonly SearchStatistics[]): SearchExtent {
   if (!searches.every(({ claims }) => claims)) return bounds;
   const listed = (list: "reached" | "unreached" | "undecided", except: readonly string[]) =>
     [...new Set(searches.flatMap(({ claims }) => claims![list]))].filter((name) => !except.includes(name));
-  const reached = listed("reached", []);
+  const reached = [...new Set([...listed("reached", []), ...alsoReached])];
   const undecided = listed("undecided", reached);
   return { ...bounds, reachable: { reached, unreached: listed("unreached", [...reached, ...undecided]), undecided } };
 }
@@ -89,25 +85,11 @@ export function growthAdvice({ growing = [] }: ComparisonOutcome): readonly stri
   ];
 }
 
-export const unreachedFacts = ({ reachable }: SearchExtent): readonly (string | undefined)[] => [
-  neverReachedFact(reachable?.unreached),
-  listFact("not known to be reached (reads ghosts or uses `old`)", reachable?.undecided),
-];
-
-/** Says why the search is inconclusive and what to do. `syntax` is that in which the user gives settings. */
-export function emptySearchReason(
-  { bound, settings, lacks }: EmptySearch,
-  { claims }: ComparisonOutcome,
-  syntax: OptionSyntax,
-): string {
-  const which = claims?.reached.length ? "`reachable` claim that depends on its steps" : "`reachable` claim";
-  const problem =
-    lacks === "steps"
-      ? "no step of the code matches an action within the model's bounds"
-      : `steps were cut, and the code ${claims?.undecided.length ? "was not seen to reach any" : "reaches no"} ${which}`;
-  if (!settings) return `${problem}; ${bound.settings.length > 0 ? "raise" : "relax"} ${bound.text}`;
-  return `${problem}; raise ${Object.keys(settings).join(" and ")} with \`${settingsText(settings, syntax)}\``;
-}
+/** `syntax` is that in which the user gives settings. */
+export const raiseAdvice = ({ bound, settings }: CutShort, syntax: OptionSyntax): string =>
+  settings
+    ? `raise ${Object.keys(settings).join(" and ")} with \`${settingsText(settings, syntax)}\``
+    : `${bound.settings.length > 0 ? "raise" : "relax"} ${bound.text}`;
 
 function settingsText(settings: RaisedSettings, syntax: OptionSyntax): string {
   if (syntax !== "flags") return `set: ${valueText(settings)}`;
@@ -116,5 +98,7 @@ function settingsText(settings: RaisedSettings, syntax: OptionSyntax): string {
 }
 
 /** The `raise` field of the JSON report and of the library's error. */
-export const raiseFieldOf = (empty: EmptySearch | undefined) =>
-  empty && { bound: empty.bound.text, ...(empty.settings ? { set: empty.settings } : {}) };
+export const raiseFieldOf = ({ bound, settings }: CutShort) => ({
+  bound: bound.text,
+  ...(settings && { set: settings }),
+});

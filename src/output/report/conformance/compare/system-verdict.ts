@@ -122,7 +122,7 @@ export function systemStrength(
   outcomes: readonly SystemOutcome[],
 ): Pick<SummaryParts, "strength"> & { phrase: string } {
   const { method } = outcomes[0]!.coverage;
-  if (method === "tours") return { strength: "every state", phrase: "in a tour of every state" };
+  if (method === "tours") return { strength: "every state", phrase: "in every state of the model" };
   const runs = plural(sumOf(outcomes, "runs"), "random run");
   return { strength: "sample", phrase: method === "walks" ? `in a sample of ${runs}` : "in the saved calls" };
 }

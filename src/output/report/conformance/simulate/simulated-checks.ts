@@ -13,7 +13,9 @@ import {
   type SimulatedFailure,
 } from "../../../../conformance/simulation/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
+import { untakenOmissions } from "../../checks/account.ts";
 import { type Checked, type CheckOutcome, notRequested, omissions } from "../../checks/checked.ts";
+import { allHold } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { modelOmissions } from "../../verdict/model-omissions.ts";
@@ -101,6 +103,7 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
     ...checks,
     ...assumptionChecks({ ...scope, merged: result.merged }, suite),
     ...omissions(suite, [
+      ...untakenOmissions(allHold(checks) ? result.neverTaken : []),
       hasTimers && ["restarts and durations of timers", "use `compare`"],
       design.length > 0 && [design.join(", "), "check the model itself", { brief: "that need a check of the model" }],
       cutBy.length > 0 && [`steps beyond ${cutBy.join(", ")}`, "the model's bounds cut them"],
@@ -136,7 +139,10 @@ function uncheckedDesign(facts: SimulationReportInput): readonly string[] {
   const isEvaluated = (subject: string): boolean =>
     (hasWalks(facts) || validatedRuns(result) > 0) && !isLeftOpen(subject, result.warnings);
   const left = [...design.unevaluated, ...design.evaluated.filter((name) => !isEvaluated(name))];
-  const names = declaredProperties(model).flatMap(({ name }) => (left.includes(name) ? name : []));
+  const names = [
+    ...declaredProperties(model).flatMap(({ name }) => (left.includes(name) ? name : [])),
+    ...model.properties.flatMap(({ kind, name }) => (kind === "reachable" ? name : [])),
+  ];
   const own = names.length > 0 ? [`the model's ${names.join(", ")}`] : [];
   const areAsserted = design.hasAssertions && isEvaluated(assertionsSubject);
   return !areAsserted && hasAssertions(model) ? [...own, assertionsName] : own;

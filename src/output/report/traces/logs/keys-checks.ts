@@ -5,6 +5,7 @@
 
 import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
+import { untakenOmissions } from "../../checks/account.ts";
 import { type Checked, type CheckOutcome, omissions } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { checkOfWarning, type Warning } from "../../checks/warnings.ts";
@@ -16,7 +17,7 @@ import { undecidedChecksOf, warningsOf } from "./remarks.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { fittedOmissions } from "./sizes.ts";
 import { assertionsName, stoppedOutcome } from "./trace-checks.ts";
-import { mappingOmissions } from "./trace-lines.ts";
+import { mappingOmissions, neverTaken } from "./trace-lines.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
 
 const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
@@ -92,6 +93,7 @@ function keysOmissions(report: KeysReport): readonly Checked[] {
   return [
     ...(isPass ? fittedOmissions(fitted, suite) : []),
     ...omissions(suite, [
+      ...untakenOmissions(isPass ? neverTaken({ fitted, path: report.conformance.results }) : []),
       ...(log.events > 0 ? mappingOmissions(report.mapping) : []),
       log.unusedFaults > 0 && [
         plural(log.unusedFaults, "crash or restart", "crashes or restarts"),

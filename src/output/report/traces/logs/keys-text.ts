@@ -4,7 +4,7 @@ import { groupBy, shorten } from "../../../../base/support/index.ts";
 import { largeKeyAdvice } from "../../../../traces/logs/index.ts";
 import type { LineCount } from "../../../../traces/logs/keys/index.ts";
 import { verdictTone } from "../../checks/conclusion.ts";
-import { neverTakenFact, propertiesFact } from "../../summary/facts.ts";
+import { propertiesFact } from "../../summary/facts.ts";
 import { type VerdictSummary, verdictSummary } from "../../summary/summary.ts";
 import type { Evidence, TextStyle } from "../../summary/text.ts";
 import { printable } from "../../text/escape.ts";
@@ -25,7 +25,7 @@ import {
 import { keysRemarks } from "./keys-remarks.ts";
 import { declaredFacts, undecidedRemarkFacts, warningLines } from "./remarks.ts";
 import { fittingFacts, omittedArgumentNotes } from "./sizes.ts";
-import { type LogWording, neverTaken, silentNotes } from "./trace-lines.ts";
+import { type LogWording, silentNotes } from "./trace-lines.ts";
 import { logOmissionFacts } from "./unevaluated.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
@@ -111,7 +111,6 @@ export function summarizeKeys(report: KeysReport, wording: LogWording = {}): Ver
       more > 0 && `undecided for ${plural(more, "more reason")}, listed by --json`,
       ...undecidedRemarkFacts(remarks),
       results.unfinished.length > 0 && `not yet in a terminal state${inKeys(report, results.unfinished)}; ${allowed}`,
-      isPass && neverTakenFact(neverTaken({ fitted, path: results })),
       ...(hasEvents ? omittedArgumentNotes(omittedArguments) : []),
       ...logOmissionFacts(checks, isPass, wording),
       ...skippedNotes(report),

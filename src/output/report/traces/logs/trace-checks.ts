@@ -11,6 +11,7 @@ import {
   type Stop,
   verdictOf,
 } from "../../../../traces/logs/index.ts";
+import { untakenOmissions } from "../../checks/account.ts";
 import {
   type Checked,
   type CheckOutcome,
@@ -27,7 +28,14 @@ import { undecidedChecksOf, warningsOf } from "./remarks.ts";
 import { missingActionsText, requiredName } from "./required-actions.ts";
 import { fittedOmissions } from "./sizes.ts";
 import { skippedLines } from "./skipped-lines.ts";
-import { type ConformanceReport, mappingOmissions, positionName, stopText, violationText } from "./trace-lines.ts";
+import {
+  type ConformanceReport,
+  mappingOmissions,
+  neverTaken,
+  positionName,
+  stopText,
+  violationText,
+} from "./trace-lines.ts";
 import { logRemarks } from "./trace-remarks.ts";
 import { unevaluatedChecks } from "./unevaluated.ts";
 
@@ -77,7 +85,13 @@ export function claimsOfLog(report: ConformanceReport): readonly Checked[] {
   return [
     ...checks,
     ...(result.verdict === "accepted" ? fittedOmissions(fitted, subject("")) : []),
-    ...omissions(subject(""), [...mappingOmissions(report.mapping), ...delays, ...absent, skippedLines(survey.input)]),
+    ...omissions(subject(""), [
+      ...untakenOmissions(result.verdict === "accepted" && !stop ? neverTaken(report.conformance) : []),
+      ...mappingOmissions(report.mapping),
+      ...delays,
+      ...absent,
+      skippedLines(survey.input),
+    ]),
   ];
 }
 

@@ -14,7 +14,6 @@ import {
   type Remedy,
 } from "../../../../traces/logs/index.ts";
 import { verdictTone } from "../../checks/conclusion.ts";
-import { neverTakenFact } from "../../summary/facts.ts";
 import { type VerdictSummary, verdictSummary } from "../../summary/summary.ts";
 import type { Evidence, TextStyle } from "../../summary/text.ts";
 import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts";
@@ -30,7 +29,6 @@ import {
   inputNotes,
   itemName,
   type LogWording,
-  neverTaken,
   positionName,
   silentNotes,
   unmapped,
@@ -64,7 +62,6 @@ export function summarizeLog(report: ConformanceReport, wording: LogWording = {}
     leftOut: [
       ...undecidedNotes(report),
       ...undecidedRemarkFacts(remarks),
-      isAccepted && !stop && neverTakenFact(neverTaken(conformance)),
       ...inputNotes(report),
       ...path.leftOut,
       survey.losses.length > 0 &&

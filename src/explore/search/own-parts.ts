@@ -1,0 +1,56 @@
+/** What a search has done with the user's own timers and signal listeners, and with the actions of the model. */
+import { basename } from "node:path";
+import type { WrittenPart } from "../../base/support/index.ts";
+import type { ExploredModel } from "../model/results.ts";
+import { sourceOf } from "../outcome/violations.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { UserCode } from "../scenario/user-code.ts";
+import { lineKeyOf } from "../system/own-timers.ts";
+import type { System } from "../system/system.ts";
+import { formatCount } from "./findings.ts";
+
+/** `until` declares the timers after it as left out, and `late: 0` those that lose against a call. */
+export function timerParts({ facts, enabled }: System, settings: Settings): readonly WrittenPart[] {
+  const { faults, staging, until, declaresLate } = settings;
+  const unrefed = new Set(Array.from(enabled.unfiredTimers.values(), ({ site }) => lineKeyOf(site)));
+  return facts.ownTimers.all.map(({ delay, site, isExercised, racesCall }): WrittenPart => {
+    const isUnrefed = unrefed.has(lineKeyOf(site));
+    const isBeyondEnd = Number.isFinite(until) && (isUnrefed || !racesCall || delay > until);
+    // The faults of a retry are Lockstep's own.
+    const isDeclared = isBeyondEnd || (!isUnrefed && (staging?.isRetry || (declaresLate && faults.late === 0)));
+    const hint = isUnrefed
+      ? `runs end without waiting for an unref'ed timer, so ${staging?.last ? "let `finalRead` wait for it" : "set `until` beyond it"}`
+      : faults.late === 0
+        ? "calls are always answered before a timer fires; `faults: { late: 1 }` lets it win, and `late: 0` leaves that out"
+        : "the code always clears it in time, so add a request for which it does not";
+    return {
+      kind: "timer",
+      name: `${formatCount(delay)} ms timer in ${basename(site.file ?? "the code")}`,
+      status: isExercised ? "exercised" : isDeclared ? "left out" : "missing",
+      ...sourceOf(site),
+      ...(!isExercised && { hint }),
+    };
+  });
+}
+
+export const listenerParts = ({ runtime }: UserCode): readonly WrittenPart[] =>
+  [...runtime.signalListeners.values()]
+    .filter(({ site }) => !site.isInPackage)
+    .map(({ signal, site }) => ({
+      kind: "listener",
+      name: `${signal} listener in ${basename(site.file ?? "the code")}`,
+      status: "missing",
+      ...sourceOf(site),
+      hint: "no signal is sent, so to test its work, return it as a method and call that from another node",
+    }));
+
+/** An action that changes nothing that `as` shows cannot be seen. */
+export const actionParts = ({ exercised, neverExercised, hidden }: ExploredModel): readonly WrittenPart[] => [
+  ...exercised.map((name): WrittenPart => ({ kind: "action", name, status: "exercised" })),
+  ...neverExercised.map(
+    (name): WrittenPart =>
+      hidden.includes(name)
+        ? { kind: "action", name, status: "left out", hint: "it changes nothing that `as` shows" }
+        : { kind: "action", name, status: "missing", hint: "add a request that leads to it" },
+  ),
+];
