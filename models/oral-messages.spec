@@ -18,7 +18,7 @@ type Order = Retreat | Attack
 type Call = Seq<General, M>
 
 message Oral { call: Call, order: Order } from General to General
-/// Requests retransmission. It needs no handler, because a `set` network can always redeliver a message.
+/// Requests retransmission. Its handler does nothing, because a `set` network can always redeliver a message.
 message Listening from General to General
 network set
 
@@ -50,6 +50,8 @@ process General as g[1..Generals] ordered {
       broadcast Oral { call: [], order } to General ∖ {g1}
     } else { broadcast Listening to General ∖ {self} }
   }
+
+  on Listening { }
 
   on Oral from sender when round > 0 ∧ awaits(msg.call) ∧ sender = commanderOf(msg.call) { hear(msg.call, msg.order) }
 

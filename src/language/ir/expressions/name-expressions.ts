@@ -18,7 +18,7 @@ import { bool, never, type Type, type VariantType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { findLocal, localNames, readGhost, reportRestrictedRead, type Scope } from "../names/scope.ts";
-import { caseNamesAt } from "../program/component-names.ts";
+import { caseNamesAt, caseNamesInType } from "../program/component-names.ts";
 import { defineExpression } from "./defines.ts";
 import { howToShare } from "./sharing.ts";
 
@@ -227,7 +227,7 @@ export function findCase(
   expected?: Type,
 ): { type: VariantType; index: number } | "ambiguous" | undefined {
   const meanings = caseNamesAt(name, span);
-  const indexIn = (type: VariantType) => type.cases.findIndex((one) => meanings.includes(one.name));
+  const indexIn = (type: VariantType) => type.cases.findIndex((one) => caseNamesInType(name, span).includes(one.name));
   const at = (type: VariantType) => {
     context.listener?.case(span, type);
     return { type, index: indexIn(type) };

@@ -47,6 +47,12 @@ export const qualifiedAt = (name: string, { component }: Span): string =>
 export const caseNamesAt = (name: string, { component }: Span): readonly string[] =>
   component?.sharedCases.get(name) ?? [name];
 
+/** The same if the type is known. That may be a theory's, which has its own `Committed` beside the component's. */
+export const caseNamesInType = (name: string, span: Span): readonly string[] => [
+  ...caseNamesAt(name, span),
+  ...(span.component ? [name.slice(name.lastIndexOf(".") + 1)] : []),
+];
+
 /** Adds the `include` to an error in a component, since its `with` is the likely cause. */
 export function withInclude(error: Diagnostic): Diagnostic {
   const component = error.span?.component;
