@@ -48,7 +48,10 @@ const savedFailure = types.valueType(
 );
 
 const isWarningName = (name: unknown): boolean =>
-  typeof name === "string" && /^(?:errors of|top-level requests to) .|^one sequence of Math\.random$/.test(name);
+  typeof name === "string" &&
+  /^(?:errors of|top-level requests to|never-exercised) .|^one sequence of (?:Math\.random|crypto\.randomInt)$/.test(
+    name,
+  );
 const acceptances = types.valueType(
   'a list of pairs of operations, such as `[["like", "like"]]`, and of the names that warnings print',
   (value) => types.isListOf(value, (item) => isCase(item) || isWarningName(item)),

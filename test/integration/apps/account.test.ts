@@ -104,7 +104,7 @@ describe("explore", () => {
   const save = 'await db.set("k", 1);';
   const timeout = `const timer = setTimeout(() => db.get("k"), 5000); ${save} clearTimeout(timer);`;
   const heartbeat = `const timer = setInterval(() => {}, 5000); await db.get("k"); ${save} clearInterval(timer);`;
-  const sweeper = `setTimeout(() => db.get("k"), 1000).unref(); ${save}`;
+  const sweeper = `setTimeout(() => db.get("k"), 1000).unref(); ${save} return { stop() {} };`;
   const listener = `process.on("SIGINT", () => {}); process.on("SIGTERM", () => {}); ${save}`;
 
   it.each([
@@ -201,7 +201,7 @@ check default { } expect holds
       "door.spec": locking,
       "bad.spec": "model Bad\nstate n: 0..2 = 0\naction add { n := 2 }\ninvariant Low: n < 2",
     };
-    expect(await run(files, ". --set Locks=1")).toEqual(result(12, /repeat it: [^ ]+ (?!.*--set)/));
+    expect(await run(files, ". --set Locks=1")).toEqual(result(12, /repeat it: check \S+bad\.spec ✓/));
     expect(await run(files, ". --set Lockz=1")).toEqual(result(151, "unknown parameter"));
   });
 

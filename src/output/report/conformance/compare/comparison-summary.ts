@@ -19,6 +19,7 @@ import { printable } from "../../text/escape.ts";
 import { duration, plural } from "../../text/numbers.ts";
 import { cutTexts } from "../../text/statistics.ts";
 import { heapSetting } from "../../verdict/memory-advice.ts";
+import { exclusionReasons } from "../../verdict/model-omissions.ts";
 import { boundNames } from "../../verdict/pass-scope.ts";
 import { failingText, optOutStep, withFailing } from "../code/code-warnings.ts";
 import { matchingAdvice, matchingFacts, sumOfMatching } from "../code/matching-notes.ts";
@@ -211,7 +212,15 @@ const memoryAdvice = ({ isHeapFull }: Stop, syntax: OptionSyntax): string =>
 /** Lists an omission of several searches once, without its counts. One that only some of them have says so. */
 function omissionsOfSearches({ results, ownChecks, decisive }: SearchesResult): readonly Checked[] {
   if (results.length === 1) return [...decisive.checks, ...ownChecks];
-  const all = results.flatMap(({ checks }) => checks.filter(isOmitted).map((one) => ({ ...one, ...one.summary })));
+  // A property that one configuration does not list is not left out if another does.
+  const isNeverListed = (name: string): boolean => results.every(({ model }) => model.excluded?.names.includes(name));
+  const all = results
+    .flatMap(({ checks }) => checks.filter(isOmitted))
+    .flatMap((one) => {
+      const name =
+        one.reason === exclusionReasons.checks ? one.name.split(", ").filter(isNeverListed).join(", ") : one.name;
+      return name ? { ...one, ...one.summary, name } : [];
+    });
   const merged = [...groupBy(all, ({ name, label = name, reason }) => `${label} ${reason}`).values()].map((alike) => {
     const { name, label = name, brief } = alike[0]!;
     const share =
