@@ -163,6 +163,8 @@ export interface CheckResult extends WithAcceptedWarnings, WithCheckLists, WithS
   readonly proofsNotRun?: readonly string[];
   /** The invariants that no state can violate with these parameters, so that the pass does not test them. Absent if none is known. */
   readonly cannotFail?: readonly string[];
+  /** The properties that hold only because they never apply with these settings. Absent if there are none. */
+  readonly vacuous?: readonly string[];
   /** The wholes that `isQuorum(S)` has inferred for computed sets of integers. Absent if there are none. */
   readonly inferredQuorums?: readonly InferredQuorum[];
   readonly states: number;
@@ -925,8 +927,8 @@ export interface LockstepResult extends Report, SearchExtent, WithChecks, WithAc
  * The promise rejects exactly when `check compare` fails: if the code takes a step that the model does not allow, if
  * anything remains undecided, or if there is a warning. The error's message shows a shortest counterexample, and its
  * `replay` property can be passed back as an option, together with its `search` property. The error has the `result`,
- * and both list the verdict of each check in `checks`. If bounds stop the code before it reaches any `reachable` claim,
- * the error's `raise` property names the bound to raise.
+ * and both list the verdict of each check in `checks`. If a bound may have kept the code from doing all that the model
+ * does, the error's `raise` property names it.
  *
  * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
  * folders above it, then the working directory.
@@ -1838,7 +1840,7 @@ export interface Report {
   readonly cut: number;
   /** The number of crashes between a write and a send that were not explored because the model has no `fault loss`. */
   readonly unsent: number;
-  /** The actions of the model that the code never took. */
+  /** The actions of the model that the code never took. A name has its process or its guard if that tells it from another. */
   readonly never: readonly string[];
   /** The warnings, advice and notes. A check that passes has no warning. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
@@ -2367,8 +2369,6 @@ export interface SavedFailure {
   readonly now?: number;
   /** The time in the initial data because of which the run started at the real time. */
   readonly dataTime?: number;
-  /** The conditions that are known to be predicates, so that `undefined` fails in the replay too. */
-  readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
   /** The Redis stores that had `scans: "whole"`. */
   readonly wholeScans?: readonly string[];
   /** With `operations`: where it has happened. */
@@ -3055,6 +3055,8 @@ interface OutcomeBase {
   readonly standardAssumptions?: readonly string[];
   /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
   readonly omissions?: readonly Omission[];
+  /** What a search without a failure has done with your timers and signal listeners, and with the model's actions. */
+  readonly parts?: readonly WrittenPart[];
   /** The warnings, advice and notes. */
   readonly remarks: readonly Remark[];
   /** The messages of all `remarks`. */
@@ -3311,6 +3313,21 @@ interface Omission {
   readonly source?: SourceLine;
   /** What was left out, and what to do about it. It is also one of the `assumptions`. */
   readonly message: string;
+}
+/** Something that the user wrote, and what one or more searches did with it. */
+interface WrittenPart {
+  readonly kind: "action" | "claim" | "message" | "fault" | "premise" | "property" | "timer" | "listener";
+  /** `erase`, `on Clear`, `LeaderElected`, `5,000 ms timer in shop.js`. */
+  readonly name: string;
+  /** `left out` is allowed by a declaration, by the sizes, or because the check is only a sample. `missing` is a warning. */
+  readonly status: "exercised" | "missing" | "left out";
+  /** For a part of the code: its line. */
+  readonly source?: {
+    readonly file: string;
+    readonly line: number;
+  };
+  /** How to exercise it. */
+  readonly hint?: string;
 }
 /** Something that the search has noticed. A warning fails the check, advice fails a strict one, and a note never does. */
 interface Remark {

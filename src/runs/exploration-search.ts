@@ -1,6 +1,6 @@
 /** Validates the options of `explore`, loads the files that they name, and runs the search. */
 
-import { resolve } from "node:path";
+import { relative, resolve } from "node:path";
 import type { OptionSyntax } from "../base/options/index.ts";
 import type { Diagnostic } from "../base/source/index.ts";
 import { isUrl, recordVariables } from "../base/support/index.ts";
@@ -132,7 +132,7 @@ export async function searchSystem(options: unknown, host: SearchHost): Promise<
       settings.accept,
       createRunner(),
     );
-    return { ...searched, outcome: withSettledParts(outcome, parts, settings.accept) };
+    return { ...searched, outcome: withSettledParts(outcome, parts, settings.accept, (path) => relative(".", path)) };
   };
   const names = [file, ...settings.nodes.keys(), ...settings.stores.keys(), ...Object.keys(settings.operations ?? {})];
   const masked: Masking = ({ thrown, ...found }) => {

@@ -14,5 +14,7 @@ it("commits on one side of a partition and aborts on the other", async () => {
 
 it("still conforms to its model under a partition, so the flaw is in the protocol", async () => {
   const { goal: _, ...safety } = partitioned;
-  await lockstep({ ...safety, set: { Sites: 2 }, searches: undefined, unchecked: "all" });
+  // The code sends Align only to the sites that it takes to be up, and a backup of two sites knows of none.
+  const accept = [...(safety.accept ?? []), "never-exercised on Align", "never-exercised on Aligned"];
+  await lockstep({ ...safety, set: { Sites: 2 }, searches: undefined, unchecked: "all", accept });
 });

@@ -80,8 +80,8 @@ function referenceOf(path: string): Model {
   const unit = program.models.get(unitOf(path).name.text)!;
   const isKept = (node: Declaration): boolean =>
     node.kind === "property"
-      ? node.form === "invariant" || node.form === "lemma"
-      : !["fair", "satisfies", "refines", "check", "proof", "run"].includes(node.kind);
+      ? node.form !== "reachable" && node.form !== "possible"
+      : !["fair", "refines", "check", "proof", "run"].includes(node.kind);
   const declarations = unit.declarations.filter(isKept);
   return valueOfPhase(lower(program, { ...unit, declarations }, settingsOf(settingsTextOf(path))));
 }
@@ -112,7 +112,8 @@ export function expectSeparateCopies(path: string): void {
       ...messages.filter(({ isNotice }) => !isNotice),
     ]
       .map((part) => ("process" in part && part.process ? `${part.process.name}.${part.name}` : part.name))
-      .flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []));
+      .flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
+      .sort();
   const own = partsOf(referenceOf(path), "");
   expect([partsOf(model, "A."), partsOf(model, "B.")]).toEqual([own, own]);
 }

@@ -106,7 +106,7 @@ export const argsOf = (kind, { spec, config, protocol, system, log, code, histor
   ...(strict ? ["--strict"] : []),
 ];
 
-const fieldsNamed = (name, data) =>
+export const fieldsNamed = (name, data) =>
   Object.entries(typeof data === "object" ? (data ?? {}) : {}).flatMap(([key, value]) =>
     key === name ? value : fieldsNamed(name, value),
   );

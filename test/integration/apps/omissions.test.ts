@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { slowIf } from "../../tiers.ts";
 import { unwrapped } from "../../verdict-text.ts";
 import { observe } from "./cli/jobs/fake-queue.ts";
-import { argsOf, entryPoints, hostOf, projectOf, useProjects, without } from "./entry-points.ts";
+import { argsOf, entryPoints, fieldsNamed, hostOf, projectOf, useProjects, without } from "./entry-points.ts";
 
 useProjects();
 
@@ -61,12 +61,18 @@ describe.each(sources)("an omission from $name", (source) => {
       });
 
   for (const kind of reaches)
-    it(`in the text of ${kind}, and among the items of JSON`, slowIf(kind === "prove"), async () => {
+    it(`in the text of ${kind}, where each such fact has an item`, slowIf(kind === "prove"), async () => {
       const args = argsOf(kind, projectOf(source), true);
       const output = await printed(args);
       expect(output.split(text)).toHaveLength(2);
-      const { notChecked } = JSON.parse((await observe([...args, "--json"], hostOf())).output);
+      const json = JSON.parse((await observe([...args, "--json"], hostOf())).output);
+      const { notChecked } = json;
       expect(notChecked.filter(({ name, reason }) => `${name}: ${reason}`.includes(text))).toHaveLength(1);
+      for (const fact of fieldsNamed("leftOut", json).filter((one) => one.includes(": ")))
+        expect(
+          notChecked.filter(({ reason }) => fact.includes(reason)),
+          fact,
+        ).not.toEqual([]);
     });
 
   if (reaches.includes("conform"))

@@ -176,7 +176,9 @@ it("gives new random values to each call of a store that does not change", async
 });
 
 it("lets a check change only its own copy", async () => {
-  const always = ({ counter }) => counter.set(7);
+  const always = ({ counter }) => {
+    counter.set(7);
+  };
   expect(await endsOf({ ...racing(new Plain()), always }, ({ counter }) => counter.value)).toEqual(["1", "2"]);
 });
 

@@ -26,6 +26,7 @@ process Node as n[1..Nodes] ordered {
   durable seen: Set<1..Max> = {}
   durable entry: { number: 1..Max } = { number: 1 }
   action act(i in 1..Max, other in Node) { ${statements} }
+  on Note { }
 }
 fault partition { total: 1 }
 invariant Small: ∀ p ∈ Node: p.copy ≤ turn`;

@@ -7,6 +7,7 @@ import {
   exitCodes,
   jsonDocument,
   scenarioJson,
+  summarizeScenario,
 } from "../../../output/report/index.ts";
 import { runScenarios } from "../../../runs/scenarios.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
@@ -28,10 +29,11 @@ export function checkScenario(request: CheckRequest, context: CommandContext): E
     ),
   );
   const unwritten = request.traceOut === undefined ? [] : saveFirstTrace(traces[0], request, context);
-  const scenarios = results.map(({ job, result }) => ({
+  const scenarios = results.map(({ job, result, checks }) => ({
     model: job.model.name,
     config: job.configuration.name,
     ...scenarioJson(result),
+    summary: summarizeScenario(job, result, checks, { verbose: request.verbose }),
   }));
   return conclude(request, context, {
     strict: request.strict,

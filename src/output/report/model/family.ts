@@ -26,7 +26,7 @@ import {
   type Untested,
   untestedProperties,
 } from "../verdict/pass-scope.ts";
-import { omissionsOfResult, omissionsOfUntested } from "../verdict/search-omissions.ts";
+import { omissionsOfResult, omissionsOfUnused, untestedChecks } from "../verdict/search-omissions.ts";
 import { boundTexts, limitTexts } from "../verdict/verdict-line.ts";
 import { fallbackNotes, restartReason } from "./disk.ts";
 import { notWalkedFact, type ResultWording } from "./result-summary.ts";
@@ -297,7 +297,8 @@ export class FamilySummary {
     if (this.#left === 0)
       return [
         ...omitted,
-        ...omissionsOfUntested({ job: this.#first!.job, warnings: this.warnings, ...this.#untested }),
+        ...untestedChecks(this.#first!.job, this.#untested),
+        ...omissionsOfUnused({ job: this.#first!.job, warnings: this.warnings, ...this.#untested }),
       ];
     const cause = this.limit === "interrupted" ? "interrupt" : undefined;
     const place = configuration.span;

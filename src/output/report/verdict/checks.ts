@@ -23,7 +23,7 @@ import { type ExpectationText, expectationText, outcomeText } from "./expectatio
 import { checksOfGrowth } from "./growth-checks.ts";
 import { exclusionReasons } from "./model-omissions.ts";
 import { untestedProperties } from "./pass-scope.ts";
-import { omissionsOfResult, omissionsOfUntested } from "./search-omissions.ts";
+import { omissionsOfResult, omissionsOfUnused, untestedChecks } from "./search-omissions.ts";
 import { undecidedByStop } from "./verdict-line.ts";
 
 export interface CheckListOptions {
@@ -57,7 +57,7 @@ export function checksOfResult(result: JobResult, options: CheckListOptions = {}
     ...named,
     ...checksOfGrowth(result),
     ...omissionsOfResult(result),
-    ...(job.member.length > 0 ? [] : omissionsOfUntested(result)),
+    ...(job.member.length > 0 ? [] : omissionsOfUnused(result)),
   ];
 }
 
@@ -114,7 +114,9 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
       );
       if (matching.length > 0) return matching.map((finding) => violated(`${kind} ${name}`, finding, span));
       const subject = { ...subjectOf(result, `${kind} ${name}`), place: span };
-      if (untested.includes(name)) return [];
+      // A family lists what no member has tested.
+      if (untested.includes(name))
+        return job.member.length > 0 ? [] : untestedChecks(job, result).filter((one) => one.name === subject.name);
       const found = results.get(name);
       return [{ ...subject, ...(found?.verdict === "holds" ? holdsWith(conditionOf(found)) : undecided(verdict)) }];
     },

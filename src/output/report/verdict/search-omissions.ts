@@ -63,20 +63,21 @@ export function omissionsOfResult({ job, verdict, simulation, expectation, growt
 }
 
 /** The properties that hold without having been tested. */
-export const untestedOmissions = ({ cannotFail = [], vacuous = [] }: Untested): readonly Omission[] => [
-  ...cannotFail.map((name): Omission => [name, "cannot be false at these sizes", { brief: "that cannot be false" }]),
-  ...vacuous.map(
-    (name): Omission => !cannotFail.includes(name) && [name, "vacuous at these sizes", { brief: "vacuous" }],
-  ),
-];
+export const untestedChecks = (job: Job, { cannotFail = [], vacuous = [] }: Untested): readonly Checked[] =>
+  [...job.model.properties, ...job.model.behaviours.properties].flatMap(({ name, kind, span }): readonly Checked[] => {
+    const subject = { suite: job.name, file: job.path, name: `${kind} ${name}`, label: name, place: span };
+    const omitted = (reason: string, brief: string) => [{ ...subject, verdict: "not checked" as const, reason, brief }];
+    if (cannotFail.includes(name)) return omitted("cannot be false at these sizes", "that cannot be false");
+    return vacuous.includes(name) ? omitted("vacuous at these sizes", "vacuous") : [];
+  });
 
-/** The same, and the unused parts that are no warning, such as those of a component or of a narrowed run. */
-export function omissionsOfUntested(result: Pick<JobResult, "job" | "warnings"> & Untested): readonly Checked[] {
+/** The unused parts that are no warning, such as those of a component or of a narrowed run. */
+export function omissionsOfUnused(result: Pick<JobResult, "job" | "warnings"> & Untested): readonly Checked[] {
   const { job, warnings, vacuous = [] } = result;
   const parts = warnings
     .flatMap((one): readonly WrittenPart[] => (isLeftOutPart(one) ? [{ ...one.part!, status: "left out" }] : []))
     .filter((part) => !vacuous.some((name) => part.name === `a premise of ${name}`));
-  return omissions({ suite: job.name, file: job.path }, [...untestedOmissions(result), ...accountOmissions(parts)]);
+  return omissions({ suite: job.name, file: job.path }, accountOmissions(parts));
 }
 
 /** With a fixed capacity, for example, a fourth replica may keep every vote from arriving, so that nothing commits. */

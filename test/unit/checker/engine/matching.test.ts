@@ -14,6 +14,7 @@ it.each([4, 5, 9])("with %i slots", (slots) => {
   network set capacity ${slots} overflow block
   process A as a[1..3] ordered {
     action ping when self = a2 { send Ping to A }
+    on Ping {}
     action tell(k in 0..2) when self != a2 {
       broadcast Tell { n: k - 1, o: if k = 0 then None else Some(k), q: [0, k][3 - k..2], m: 7 * k }
     }

@@ -36,7 +36,8 @@ it("lets the code ignore an input whose action writes only ghost variables", asy
     recover: () => ({ lit: false }),
     step: (_, { type }) => (type === "light" ? { state: { lit: true } } : undefined),
   };
-  expect((await lockstep("lamp.spec", { Lamp: lamp })).never).toEqual(["dim"]);
+  const accept = ["never-exercised dim"];
+  expect((await lockstep({ model: "lamp.spec", processes: { Lamp: lamp }, accept })).never).toEqual(["dim"]);
 });
 
 it("is inconclusive if the code ignores all inputs", async () => {

@@ -186,7 +186,11 @@ describe("a system", () => {
   it("cannot replace two callers by one process", () => {
     const admin =
       "message Wipe from Admin to Server\nnetwork set\nprocess Admin as admin { action wipe { send Wipe to server } }";
-    expectRefusal(all({ spec: admin, impl: admin }).replace("= App", "= App, Admin = App"), "one for one");
+    const handler = "on Wipe { }";
+    expectRefusal(
+      all({ spec: admin, impl: admin, specServer: handler, server: handler }).replace("= App", "= App, Admin = App"),
+      "one for one",
+    );
   });
 
   it("cannot read a variable of a nested stand-in", () => {

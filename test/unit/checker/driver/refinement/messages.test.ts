@@ -49,6 +49,7 @@ function edited(text: string, edits: readonly Edit[]): string {
 const pair = (concrete: readonly Edit[] = [], abstract: readonly Edit[] = []): string =>
   edited(spec, abstract) + edited(store, concrete);
 
+const inWriter = (text: string): Edit => ["w[1..2] {", `w[1..2] { ${text}\n`];
 const early: Edit = ["to disk }", "to disk; broadcast Stored { value: msg.value } }"];
 const fairSpec: Edit = ["terminal", "fair weak tell\nterminal"];
 /** So many possible envelopes that the concrete network is not a bitset. */
@@ -57,7 +58,7 @@ const large: readonly Edit[] = [
     "network set carries Put, Stored",
     "message Log { n: 0..9999 } from Disk to Disk\nnetwork set carries Put, Stored, Log",
   ],
-  ["  on Write {", "  action log { send Log { n: 7 } to self }\n  on Write {"],
+  ["  on Write {", "  action log { send Log { n: 7 } to self }\n  on Log { }\n  on Write {"],
 ];
 
 describe.each(["compiled", "interpreter"] as const)("the %s engine", (engine) => {
@@ -128,7 +129,6 @@ describe("the explanation", () => {
 
 describe("what would hide a behaviour from a user", () => {
   const adding = (text: string): Edit => ["terminal", `${text}\nterminal`];
-  const inWriter = (text: string): Edit => ["w[1..2] {", `w[1..2] { ${text}\n`];
 
   it.each<[string, string, string]>([
     ["a missing message", pair([], [adding("message Gone from Front to Admin")]), "but this model has none"],
@@ -195,10 +195,10 @@ describe("what would hide a behaviour from a user", () => {
     ],
     [
       "any client for one that is not a caller",
-      pair([adding("message Maybe from Front to Writer")], [inWriter("durable busy: Bool = False")]).replace(
-        "disk.cell }",
-        "disk.cell, Writer.busy = False }",
-      ),
+      pair(
+        [adding("message Maybe from Front to Writer")],
+        [inWriter("durable busy: Bool = False\n on Stored { }")],
+      ).replace("disk.cell }", "disk.cell, Writer.busy = False }"),
     ],
   ])("accepts %s", (_, text) => {
     expect(diagnose(text)).toEqual([]);
@@ -228,7 +228,11 @@ invariant Written: sent(Cell.Stored) => isSet`;
     ["reads it through a definition", system("action peek { done := isSet }"), "cannot use its `Cell.cell`"],
     ["reads it at a restart", `${system("on restart { done := isSet }")}\nfault restart { of: App }`, "cannot use"],
     ["writes it", system("action wipe { Cell.cell := None }"), "cannot use its `Cell.cell`"],
-    ["replaces a process that is not a caller", system("", pair([restrict], [restrict])), "only with what Writer does"],
+    [
+      "replaces a process that is not a caller",
+      system("on Cell.Stored { }", pair([restrict, inWriter("on Stored { }")], [restrict, inWriter("on Stored { }")])),
+      "only with what Writer does",
+    ],
   ])("is refused if it %s", (_, text, message) => {
     expect(diagnose(text)).toMatchObject([{ rule: "refinement", message: expect.stringContaining(message) }]);
   });

@@ -31,7 +31,10 @@ ${more}`;
 const system = (included: string, more = ""): string => `
 model System
 include ${included} as S with { Client = User }
-process User as user { action ask { send S.Ask to S.server } }
+process User as user {
+  action ask { send S.Ask to S.server }
+  on S.Answer { }
+}
 ${more}`;
 const [spec, impl] = [service("Spec"), service("Impl", "refines Spec with { }")];
 const spy = "action look when up(client) { }";
@@ -134,7 +137,8 @@ describe("a variant of a specification", () => {
   it("cannot make a caller by a smaller size", () => {
     const keyed = `${spec}\nparam Keys = 2\n${impl}\nparam Keys = 2`
       .replaceAll("message Ask", "message Ask { key: 1..Keys }")
-      .replaceAll("send Ask", "send Ask { key: 1 }");
+      .replaceAll("send Ask", "send Ask { key: 1 }")
+      .replaceAll("action ask", "on Answer { }\naction ask");
     const user = system("Small").replace("send S.Ask", "send S.Ask { key: 1 }");
     expect(errorsIn(keyed, "model Small from Spec\nreplace param Keys = 1", user)).toEqual(refusal("value of `key`"));
   });

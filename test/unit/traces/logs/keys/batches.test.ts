@@ -15,7 +15,8 @@ it.each([
   ["create:5@0 pay:5@14 ship@10", { lag: 4 }, "accepted"],
   ["create:5@0 pay:5@14 ship@10", { lag: 3 }, "rejected"],
   ["ship@20 pay:5@10 create:5@0", { lag: 0 }, "accepted"],
-  ["create:5@0 ship@10 pay:5@10", { lag: 0 }, "accepted"],
+  ["create:5@0 ship@10 pay:5@10", { lag: 0 }, "rejected"],
+  ["create:5@0 pay:5@10 ship@10", { lag: 0 }, "accepted"],
   ["create:5@0 ship@10 pay:5@11", { lag: 5, ordered: "file" }, "rejected"],
   ["create:5@0#1 ship@10#2 pay:5@11#3", { lag: 5 }, "rejected"],
 ] as const)("decides the batch %s with %o like separate lines", async (batch, mapping, verdict) => {
