@@ -3,7 +3,7 @@
 export type { ExploredModel } from "./model/results.ts";
 export type { ModuleTools, ScenarioSource } from "./modules/index.ts";
 export type * from "./outcome/outcome.ts";
-export { asWarning, withRemarks } from "./outcome/remarks.ts";
+export { asWarning, withCommonAccepts, withRemarks } from "./outcome/remarks.ts";
 export { headlineOf } from "./outcome/violations.ts";
 export { type Settings, settingsOf } from "./scenario/options.ts";
 export { exploreAsyncCode } from "./search/exploration.ts";

@@ -102,16 +102,18 @@ interface Searched {
   readonly question: ComparisonRequest;
 }
 
-/** A claim that reads ghosts was sought only briefly, so a search is repeated if the verdict depends on such a claim. */
+/**
+ * A claim that reads ghosts was sought only briefly, and none was sought between the model's steps within one step of the
+ * code. So a search is repeated if the verdict depends on a claim.
+ */
 async function accountOf(searches: readonly Searched[], judge: MessageJudge, runner: CheckerSupervisor) {
   const accounts = searches.map(
     ({ compared: { result }, question }): SearchAccount => ({
       parts: partsOfSearch(result),
       model: result.model,
       nameOf: (action) => distinctName(result.model, action),
-      async seekClaims(claims) {
-        const soughtClaims = claims.filter((name) => result.statistics.claims!.undecided.includes(name));
-        if (result.system || soughtClaims.length === 0) return [];
+      async seekClaims(soughtClaims) {
+        if (result.system) return [];
         const again = await compareFile({ ...question, onCalls: undefined, soughtClaims });
         return ("result" in again && again.result.statistics.claims?.reached) || [];
       },

@@ -78,7 +78,7 @@ describe("the tests that e171ace1c saved for a `system`", () => {
 
   it("are known failures until the code is repaired", () => {
     const line = `${cli} compare cell.mjs --workers 1`;
-    expect(run(line, { KNOWN: "1" })).toMatchObject(saying(0, /apart from\s+2 known failures/));
+    expect(run(line, { KNOWN: "1" })).toMatchObject(saying(0, /apart\s+from\s+2 known failures/));
     expect(run(line, { KNOWN: "1", REPAIRED: "1" })).toMatchObject(saying(1, "2 known failures pass now"));
   });
 

@@ -7,7 +7,8 @@ import { groupBy } from "./unordered-lists.ts";
 
 /** Something that the user wrote, and what one or more searches did with it. */
 export interface WrittenPart {
-  readonly kind: "action" | "claim" | "message" | "fault" | "premise" | "property" | "timer" | "listener";
+  /** A `timeout` is a timer that was set beside a call, and has fired only after its answer and without a visible effect. */
+  readonly kind: "action" | "claim" | "message" | "fault" | "premise" | "property" | "timer" | "timeout" | "listener";
   /** `erase`, `on Clear`, `LeaderElected`, `5,000 ms timer in shop.js`. */
   readonly name: string;
   /** `left out` is allowed by a declaration, by the sizes, or because the check is only a sample. `missing` is a warning. */
@@ -23,9 +24,8 @@ const statuses: readonly WrittenPart["status"][] = ["exercised", "missing", "lef
 /** Combines several searches. A part is exercised if any has exercised it, and otherwise missing if any has missed it. */
 export const mergedParts = (parts: readonly WrittenPart[]): readonly WrittenPart[] =>
   Array.from(
-    groupBy(
-      parts,
-      ({ kind, name, source }) => `${kind} ${source && kind === "timer" ? `${source.file}:${source.line}` : name}`,
+    groupBy(parts, ({ kind, name, source }) =>
+      source && kind !== "listener" ? `${source.file}:${source.line}` : `${kind} ${name}`,
     ).values(),
     (alike) => alike.toSorted((one, other) => statuses.indexOf(one.status) - statuses.indexOf(other.status))[0]!,
   );

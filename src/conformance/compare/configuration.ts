@@ -81,6 +81,8 @@ export function validateCode(model: Model, processes: Processes): string | undef
     const unsupported = Object.keys(process).find((part) => !processProperties.includes(part));
     if (unsupported !== undefined)
       return `the code of ${name} has \`${unsupported}\`, which is not supported${suggestion(unsupported, processProperties)}`;
+    if (process.inputs !== undefined && typeof process.inputs !== "function")
+      return `the \`inputs\` of ${name} must be a function that returns the list, as in \`inputs: () => [{ type: "put" }]\``;
     const [uncomputed] =
       Object.entries(process.shows ?? {}).find(
         ([key, show]) => show && typeof show !== "function" && model.variables.some((one) => isListed(one, [key])),

@@ -50,17 +50,19 @@ export class Replays {
         completed < wanted && runs < 4 * (completed > 0 ? wanted : repetitions);
         runs++
       ) {
-        let [last, isSkipped] = [0, false];
+        let [last, isSkipped, routes] = [0, false, 1];
         const script = scriptOf(steps.length, (at, position) => {
           const moves = steps[at]!.meaningsIn(position.candidates[0]!.state).flatMap(
             (call) => this.#moveOf(position, call, runs > 0) ?? [],
           );
-          variants = Math.max(variants, moves.length);
+          // A known failure is avoided after the call before it, so the last two calls get all pairs of values.
+          const stride = findsAll && at === steps.length - 1 ? routes : 1;
+          [variants, routes] = [Math.max(variants, stride * moves.length), moves.length || routes];
           if (moves[0]) last = at;
           else if (!isSkipped) [stale, isSkipped] = [at, true];
           // The calls may need different values, so every second run mixes them.
           const isMixed = runs % 2 === 1 && moves.length > 1 && !failures[0];
-          return isMixed ? this.#random.pick(moves) : moves[variant % moves.length];
+          return isMixed ? this.#random.pick(moves) : moves[Math.floor(variant / stride) % moves.length];
         });
         const run = await this.#run(script, settings);
         if (run) failures.push({ run, isAtEnd: run.calls.length > 0 && last === steps.length - 1 });

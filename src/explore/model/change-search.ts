@@ -6,6 +6,7 @@
  */
 
 import type { Pausable } from "../../base/row-search/index.ts";
+import { groupBy } from "../../base/support/index.ts";
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action, Property } from "../../language/ir/index.ts";
 import type { FittedMachine } from "../../traces/logs/index.ts";
@@ -189,13 +190,16 @@ export function visibleActions(end: PathNode): readonly Action[] {
   return actions.reverse();
 }
 
-/** The actions of all shortest paths to some nodes. */
-export function actionsLeadingTo(ends: readonly PathNode[]): ReadonlySet<Action> {
-  const actions = new Set<Action>();
+/** The actions of all shortest paths to some nodes. Those that lead from one state to the same next one are in one list. */
+export function actionsLeadingTo(ends: readonly PathNode[]): readonly (readonly Action[])[] {
+  const actions: Action[][] = [];
   const nodes = new Set(ends);
   for (const { edges, depth } of nodes)
-    for (const { from, step } of edges.filter((edge) => edge.from.depth < depth)) {
-      actions.add(step.label.action);
+    for (const [from, alike] of groupBy(
+      edges.filter((edge) => edge.from.depth < depth),
+      (edge) => edge.from,
+    )) {
+      actions.push(alike.map(({ step }) => step.label.action));
       nodes.add(from);
     }
   return actions;

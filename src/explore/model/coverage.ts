@@ -13,6 +13,8 @@ export class ModelCoverage {
   /** The texts of the projections with which a key started, although no initial state has them. */
   readonly seeded = new Set<string>();
   readonly #exercised = new Set<string>();
+  /** The actions that have explained a step that no other action explains. */
+  readonly #certain = new Set<string>();
   readonly #shown = new Set<string>();
   readonly #keys = new Set<string>();
   readonly #seededKeys = new Set<string>();
@@ -30,7 +32,11 @@ export class ModelCoverage {
   }
 
   addExplanation({ ends }: ChangeSearch): void {
-    for (const action of actionsLeadingTo(ends)) this.#exercised.add(actionName(action));
+    for (const alternatives of actionsLeadingTo(ends)) {
+      const names = new Set(alternatives.map(actionName));
+      for (const name of names) this.#exercised.add(name);
+      for (const name of names.size === 1 ? names : []) this.#certain.add(name);
+    }
   }
 
   summary({ machine: { model }, lifted }: FittedMachine): ExploredModel {
@@ -40,8 +46,10 @@ export class ModelCoverage {
       own.filter((action) => [...summaryOf(action).writes.keys()].some((one) => this.#shown.has(qualifiedName(one)))),
     );
     const temporalProperties = model.behaviours.properties.map(({ name }) => name);
+    const ambiguous = namesOf(own).filter((name) => this.#exercised.has(name) && !this.#certain.has(name));
     return {
       name: model.name,
+      ...(ambiguous.length > 0 && { ambiguous }),
       ...(temporalProperties.length > 0 && { temporalProperties }),
       exercised: namesOf(own).filter((name) => this.#exercised.has(name)),
       neverExercised: namesOf(own).filter((name) => !this.#exercised.has(name)),

@@ -21,6 +21,8 @@ export interface ExploredModel {
   /** The actions that explained a change of `as`, and the others. */
   readonly exercised: readonly string[];
   readonly neverExercised: readonly string[];
+  /** Those of `exercised` whose every change another action explains too. Absent if there are none. */
+  readonly ambiguous?: readonly string[];
   /** The actions that write no variable that `as` shows. They count as exercised only if a change needed them. */
   readonly hidden: readonly string[];
   /** The temporal properties of the model, which are not checked. Absent if it has none. */

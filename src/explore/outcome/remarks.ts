@@ -35,6 +35,18 @@ export const asWarning = (message: string, option: string, list: readonly unknow
   accept: `${option}: ${listText(list)},`,
 });
 
+/** An option has only one value, so each warning gets the line that accepts all warnings with that option. */
+export function withCommonAccepts(remarks: readonly Remark[]): readonly Remark[] {
+  const lines = remarks.map(({ accept = "" }) => /^(\w+): (\[.*\]),$/.exec(accept));
+  return remarks.map((remark, at) => {
+    const option = lines[at]?.[1];
+    if (option === undefined) return remark;
+    const items = lines.flatMap((line): unknown[] => (line?.[1] === option ? JSON.parse(line[2]!) : []));
+    const distinct = new Map(items.map((item) => [JSON.stringify(item), item]));
+    return { ...remark, ...asWarning(remark.message, option, [...distinct.values()]) };
+  });
+}
+
 /** `outcome` with these remarks in place of its own. */
 export function withRemarks<Outcome extends Omit<ExploreOutcome, "remarks" | "warnings">>(
   { unreached: _unreached, ...outcome }: Outcome,

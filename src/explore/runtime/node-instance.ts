@@ -124,7 +124,7 @@ export class NodeInstance {
       timers: new VirtualTimers({
         checkRunning: () => this.#running(),
         emit: (effect) => this.#effects.push(effect),
-        site: () => this.#site(options.routes && timerSite),
+        site: () => this.#site(() => timerSite(Boolean(options.routes))),
         lane: () => this.lane,
       }),
       network: new NodeNetwork(runtime.hosts, options),

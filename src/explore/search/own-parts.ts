@@ -13,9 +13,11 @@ import { formatCount } from "./findings.ts";
 export function timerParts({ facts, enabled }: System, settings: Settings): readonly WrittenPart[] {
   const { faults, staging, until, declaresLate } = settings;
   const unrefed = new Set(Array.from(enabled.unfiredTimers.values(), ({ site }) => lineKeyOf(site)));
-  return facts.ownTimers.all.map(({ delay, site, isExercised, racesCall }): WrittenPart => {
+  const timers = facts.ownTimers.list(faults.late > 0).toSorted((one, other) => one.site.line! - other.site.line!);
+  const missing: string[] = [];
+  return timers.map(({ delay, site, isExercised, racesCall, hasFired, wasCleared }): WrittenPart => {
     const isUnrefed = unrefed.has(lineKeyOf(site));
-    const isBeyondEnd = Number.isFinite(until) && (isUnrefed || !racesCall || delay > until);
+    const isBeyondEnd = Number.isFinite(until) && (isUnrefed || delay > until || !(racesCall || wasCleared));
     // The faults of a retry are Lockstep's own.
     const isDeclared = isBeyondEnd || (!isUnrefed && (staging?.isRetry || (declaresLate && faults.late === 0)));
     const hint = isUnrefed
@@ -23,9 +25,14 @@ export function timerParts({ facts, enabled }: System, settings: Settings): read
       : faults.late === 0
         ? "calls are always answered before a timer fires; `faults: { late: 1 }` lets it win, and `late: 0` leaves that out"
         : "the code always clears it in time, so add a request for which it does not";
+    // An `accept` entry stands for one timer, but must outlast a change of its line.
+    const title = `${formatCount(delay)} ms timer`;
+    const file = basename(site.file ?? "the code");
+    if (!isExercised && !isDeclared) missing.push(title + file);
+    const count = isExercised || isDeclared ? 1 : missing.filter((one) => one === title + file).length;
     return {
-      kind: "timer",
-      name: `${formatCount(delay)} ms timer in ${basename(site.file ?? "the code")}`,
+      kind: hasFired && !isExercised ? "timeout" : "timer",
+      name: `${title}${count > 1 ? ` #${count}` : ""} in ${file}`,
       status: isExercised ? "exercised" : isDeclared ? "left out" : "missing",
       ...sourceOf(site),
       ...(!isExercised && { hint }),

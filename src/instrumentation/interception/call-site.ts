@@ -6,6 +6,8 @@ export interface CallSite {
   readonly line?: number;
   /** Whether a package has made the call, on behalf of that line. */
   readonly isInPackage?: boolean;
+  /** For any timer or listener: whether the user's own code has set it, and not a package that this line calls. */
+  readonly isUsersOwn?: boolean;
 }
 
 /** The stack depth to capture: enough to reach the step from inside a logging library. */

@@ -9,9 +9,7 @@ $ check compare raft-membership --search small --set MaxLog=1
 |   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=1,
 |             Heartbeats=True, Founders=2, MaxChanges=1, Loyal=True, 5 more
 |             any message loss, at most 1 message in flight
-|   left out  never taken: changeMembership, leaveJointConfiguration
-|             never reached: ChangeCommitted, CandidateDisregarded
-|             inferred matches for reconfigure, removeServer
+|   left out  inferred matches for reconfigure, removeServer
 |             steps beyond MaxLog, the definition's `within`, InFlight,
 |               MaxElections
 |             searches sole-member and 6 more: not selected
@@ -19,4 +17,6 @@ $ check compare raft-membership --search small --set MaxLog=1
 |             some states: excluded by the definition's `within`
 |             Termination: excepted by the model
 |             Server.apply, refines ReplicatedLog: removed by the variant
+|             never taken: changeMembership, leaveJointConfiguration
+|             never reached: ChangeCommitted, CandidateDisregarded
 exit 0

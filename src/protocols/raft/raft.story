@@ -5,13 +5,14 @@ $ check compare raft --set MaxElections=1
 | ✓ raft conforms to Raft (small) in every state within these limits  0.0 s
 |   checked   the state and the messages after each of 438 steps of the code
 |             satisfies its contract · reaches its goal
-|             17 properties of the model: ElectionSafety and 16 more
+|             16 properties of the model: ElectionSafety and 15 more
 |   within    Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=1,
 |             Heartbeats=True, 4 more
 |             at most 1 restart, any message loss, at most 1 message in flight
 |   left out  steps beyond MaxElections, InFlight, MaxLog
 |             Termination: excepted by the model
 |             the named searches: this run has settings of its own
+|             vacuous, or cannot be false: LogMatching
 exit 0
 
 # A model that lacks a step yields a trace up to that step. In this model candidates never become leaders, so the

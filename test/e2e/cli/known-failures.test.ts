@@ -50,7 +50,7 @@ it("keeps a build green until the saved failures are fixed", async () => {
   const KNOWN = "known.test.mjs";
   expect(node(`${cli} compare cell.mjs`, { KNOWN })).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/apart from\s+3 known failures.*known to fail, in known.test.mjs: /s),
+    stdout: expect.stringMatching(/apart\s+from\s+3 known failures.*known to fail, in known.test.mjs: /s),
   });
   expect(node(KNOWN, { KNOWN }).status).toBe(0);
   expect(node(`${cli} compare cell.mjs --test-out ${KNOWN}`, { KNOWN }).stderr).toContain("refusing to overwrite");

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { conformResult } from "../../conform-result.ts";
 import type { Sample } from "../../sample.ts";
-import { outcomeOf } from "../../unit/explore/outcomes.ts";
+import { partialOutcomeOf } from "../../unit/explore/outcomes.ts";
 import { logOf } from "../../unit/traces/logs/command-run.ts";
 import { rolled } from "../soundness/dice.ts";
 import { CounterModel, type Event, isSame, type Shown, start, type Truth } from "./counters.ts";
@@ -58,7 +58,7 @@ const ofNodes = oneByOne(async (model, run, shown) => {
 
 const explored = oneByOne(async (model, run) => {
   const states = run.map(({ after }) => after);
-  const { verdict } = await outcomeOf({
+  const { verdict } = await partialOutcomeOf({
     stores: { db: new Map([["counters", start]]) },
     nodes: {
       async client({ db }) {

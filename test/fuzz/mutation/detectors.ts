@@ -3,10 +3,10 @@
  * linearizability of client histories, trace validation, and lock-step. Each takes a protocol and returns its finding,
  * or undefined.
  */
-import { lockstep, type Protocol } from "lockstep";
+import type { Protocol } from "lockstep";
 import type { ConformanceOutcome } from "../../../src/traces/logs/index.ts";
 import { modelPathOf, simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
-import { testSearchesOf } from "../../unit/protocols/searches.ts";
+import { runAsOneSearch, testSearchesOf } from "../../unit/protocols/searches.ts";
 import type { Subject } from "../../unit/protocols/subject.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
 import { type CheckOptions, checkLog, verdictOf } from "../../unit/traces/logs/logs.ts";
@@ -116,7 +116,7 @@ const lockStep: Detector = {
   async examine(protocol, name, { pairs }) {
     for (const search of searchesOf(protocol, name))
       try {
-        await lockstep(search, {}, { maxStates: pairs, partial: true });
+        await runAsOneSearch(search, { maxStates: pairs, partial: true });
       } catch (problem) {
         return (problem as Error).message.split("\n")[0];
       }

@@ -171,7 +171,7 @@ check default { } expect holds
       (await run({ "door.spec": locking }, "door.spec --json")).text,
     ).results;
     expect(JSON.stringify([checks, summary.checked])).not.toContain("Shut");
-    expect(notChecked).toContainEqual(expect.objectContaining({ name: "Shut" }));
+    expect(notChecked).toContainEqual(expect.objectContaining({ name: "invariant Shut" }));
   });
 
   it.each([

@@ -95,7 +95,7 @@ it("omissions with one reason share a line, and each has its own item", async ()
     variant: "check default { } checks Defined, deadlock expect holds",
   });
   const args = argsOf("check", project);
-  expect(await printed(args)).toContain("properties: 40 not in `checks`");
+  expect(await printed(args)).toContain("properties: 1 that cannot be false, 40 not in `checks`");
   expect(unwrapped(await printed([...args, "--verbose"]))).toContain(`${names.join(", ")}: not in the`);
   const { notChecked } = JSON.parse((await observe([...args, "--json"], hostOf())).output);
   expect(notChecked.map(({ name }) => name)).toEqual(["invariant Defined", ...names]);
@@ -108,7 +108,10 @@ it("a family lists an omission once, however many members have it", async () => 
     variant: 'remove Second because "too strict"\ncheck sizes for N in 0..3 { } expect holds',
   });
   const { notChecked } = JSON.parse((await observe([...argsOf("check", project), "--json"], hostOf())).output);
-  expect(notChecked).toEqual([{ suite: "Dimmed (sizes)", name: "Second of Light (removed)", reason: "too strict" }]);
+  expect(notChecked).toEqual([
+    { suite: "Dimmed (sizes)", name: "Second of Light (removed)", reason: "too strict" },
+    { suite: "Dimmed (sizes)", name: "invariant Defined", reason: "cannot be false at these sizes" },
+  ]);
 });
 
 it("the total of several searches names the model's omission once", async () => {

@@ -72,7 +72,7 @@ action assign { pick j in fresh(Id); give(j) }`),
     neverReads,
   ),
   "a `require` after a query and a send that is cut": `message Note from Client to Server
-${client("set capacity 1 overflow bound", `${askOnce} action note { if sent(Ask) { send Note to server }; require asks = 0 }`, "")}`,
+${client("set capacity 1 overflow bound", `${askOnce} action note { if sent(Ask) { send Note to server }; require asks = 0 }`, "on Note { }")}`,
   "a restart that would block after a send that is cut": `${client(
     "unordered capacity 1 overflow bound",
     `${askOnce} on restart { send Ask to server; require asks = 0 }`,
@@ -92,7 +92,7 @@ terminal when up(client) and client.asks = 1`,
     "ghost count: 0..1 = 0  on Ask bound seen < 1 { seen := 1; count += 1 }",
   ),
   "a redelivery that would send the same message behind a bound": `message Answer from Server to Client
-${client("set capacity 3 overflow bound", askOnce, "on Ask bound seen < 1 { reply Answer; require seen >= 0; seen := 1 }")}`,
+${client("set capacity 3 overflow bound", `${askOnce} on Answer { }`, "on Ask bound seen < 1 { reply Answer; require seen >= 0; seen := 1 }")}`,
   "an empty `pick` behind a bound": workers(
     "action assign bound jobs < 2 { pick w in idle; remove w from idle; jobs += 1 }",
   ),
@@ -120,7 +120,7 @@ action assign bound jobs < 2 { take(); jobs += 1 }`),
     "on Ask bound seen < 1 { seen := 1 }",
   ),
   "a redelivery that sends the same message": `message Answer from Server to Client
-${client("set", askOnce, "on Ask { reply Answer }")}`,
+${client("set", `${askOnce} on Answer { }`, "on Ask { reply Answer }")}`,
 };
 
 const going = {

@@ -102,6 +102,10 @@ it("says which of the steps the code takes", async () => {
     matching: "inferred",
     step: ({ n }, { type }) => (type === "up" && n < 2 ? { state: { n: n + 1 } } : undefined),
   };
-  const { reachable } = await lockstep(modelFile(text), { Node: node });
+  const { reachable } = await lockstep(
+    modelFile(text),
+    { Node: node },
+    { accept: ["never-exercised skip", "never-exercised Skips"] },
+  );
   expect(reachable).toEqual({ reached: ["Counts"], unreached: ["Skips"], undecided: [] });
 });

@@ -91,7 +91,7 @@ describe("time", () => {
   const app = ({ log }) => Promise.race([log.add("a"), sleep(100).then(() => "timeout")]);
 
   it("passes a pending call only if it may be late", async () => {
-    expect(await endsOf({ ...log, nodes: { app } }, ({ app }) => app)).toEqual(["1"]);
+    expect(await endsOf({ ...log, nodes: { app }, faults: { late: 0 } }, ({ app }) => app)).toEqual(["1"]);
     expect(await endsOf({ ...log, nodes: { app }, faults: { late: 1 } }, ({ app }) => app)).toEqual(['"timeout"', "1"]);
   });
 

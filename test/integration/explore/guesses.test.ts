@@ -113,8 +113,8 @@ const cases: readonly (readonly [name: string, typeof inTest, Files, expected: s
   ["two classes of one name", inCommand, twoClasses("Refusal"), "ambiguousClass"],
   ["two classes of one name, without `load`", inTest, twoClasses("Refusal", false), "ambiguousClass"],
   ["two classes of different names", inCommand, twoClasses("Timeout"), ""],
-  ["an invariant in a store", inTest, throwing('new Error("Invariant failed: paid twice")', "stores"), "caughtAssertion"],
-  ["an assertion in a service", inTest, throwing('Object.assign(new Error("no"), { code: "ERR_ASSERTION" })', "nodes"), "caughtAssertion"],
+  ["an invariant in a store", inTest, throwing('new Error("Invariant failed: paid twice")', "stores"), "inconclusive"],
+  ["an assertion in a service", inTest, throwing('Object.assign(new Error("no"), { code: "ERR_ASSERTION" })', "nodes"), "inconclusive"],
   ["an ordinary error", inTest, throwing('Object.assign(new Error("conflict"), { expected: 1, actual: 2 })', "stores"), ""],
   ["a bare import of a package without side effects", inCommand, withBarrel('import "barrel";'), "violated"],
   ["a named import of such a package", inCommand, withBarrel(""), ""],
@@ -158,9 +158,10 @@ describe("a condition that returns `undefined` in every state", () => {
     ({ db }) => {
       db.size === 1;
     },
-    ({ db }) => {
-      db.size > 0 && db.has("sent");
-    },
+    ({ db }) => db.forEach((value) => void expect(value).toBe(true)),
+    ({ db }) => verify(db),
+    ({ db }) => db.get("sent") && verify(db),
+    ({ db }) => db.get("order") && expect(db.size).toBe(2),
     ({ a }) => a,
     ({ db }) => isPaid(db),
     ({ orders }) => orders.lookUp(1),
@@ -171,7 +172,7 @@ describe("a condition that returns `undefined` in every state", () => {
       const paid = await db.get("paid");
       return paid;
     },
-  ])("is a predicate that is never true: %s", async (atEnd) => {
+  ])("returns a value that is never true: %s", async (atEnd) => {
     const { violation, replay } = (await outcomeOf({ ...options, atEnd })).counterexample;
     expect(violation.message).toContain("atEnd returned undefined");
     expect((await outcomeOf({ ...options, atEnd, replay })).verdict).toBe("violated");
@@ -185,18 +186,21 @@ describe("a condition that returns `undefined` in every state", () => {
 
   it.each([
     ({ db }) => expect(db.size).toBe(1),
-    ({ db }) => db.get("order") && expect(db.size).toBe(2),
-    ({ db }) => db.forEach((value) => void expect(value).toBe(true)),
-    ({ db }) => verify(db),
-    ({ db }) => db.get("sent") && verify(db),
-    ({ db }) => db.get("orders")?.forEach((order) => void expect(order.isPaid).toBe(true)),
+    ({ db }) => {
+      db.get("order") && expect(db.size).toBe(2);
+    },
+    ({ db }) => {
+      verify(db);
+    },
     async ({ db }) => {
       await Promise.all([...db.values()].map(async (value) => expect(value).toBe(true)));
     },
     ({ db }) => {
       expect([...db.keys()]).includes("sent");
     },
-    ({ orders }) => orders.verify(),
+    ({ orders }) => {
+      orders.verify();
+    },
     ({ db }) => {
       if (db.size === 0) return;
       expect([...db.keys()].map((key) => key.length)).toEqual([4]);

@@ -279,7 +279,8 @@ it.each([
     setInterval(() => lookup("localhost", () => {}), ms);
     return { handle() {} };
   };
-  const { verdict, omissions = [] } = await search(app);
+  const accept = ["never-exercised 86,400,000 ms timer in housekeeping.test.ts"];
+  const { verdict, omissions = [] } = await search(app, { accept });
   expect([verdict, omissions.some(({ kind }) => kind === "refusedTimer")]).toEqual([expected, expected === "holds"]);
 });
 

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Sample } from "../../sample.ts";
 import { slowIf } from "../../tiers.ts";
-import { outcomeOf } from "../../unit/explore/outcomes.ts";
+import { partialOutcomeOf } from "../../unit/explore/outcomes.ts";
 
 const digit = fc.nat(2);
 /** A variable and a value. */
@@ -123,7 +123,7 @@ function explored(given: Case, projections: readonly State[]) {
       : Object.fromEntries(values.map((value, at) => [`v${at}`, value]));
     return given.isKeyed ? new Map([["key", data]]) : data;
   });
-  return outcomeOf({
+  return partialOutcomeOf({
     stores: { db: new Map([["at", 0]]) },
     nodes: {
       async app({ db }) {

@@ -224,7 +224,8 @@ it.each([
   const real = JSON.parse(
     execFileSync(process.execPath, ["--no-warnings", "--input-type=module"], { input: script, env: {} }),
   );
-  expect(await resultsOf(file)).toEqual([[real, real]]);
+  const accept = ["never-exercised SIGTERM listener in a.mjs"];
+  expect(await resultsOf(file, { accept })).toEqual([[real, real]]);
 });
 
 it.each([

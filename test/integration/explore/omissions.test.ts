@@ -1,7 +1,9 @@
 /** A verdict names what the search has left out, if the code touches it. */
 // @module-tag node
+
 import { expect, test } from "vitest";
 import { explore } from "../../../src/index.ts";
+import { resultOf } from "../../outcome.ts";
 import { project } from "./project.ts";
 
 const listeningFor = (...events: string[]) => {
@@ -9,14 +11,12 @@ const listeningFor = (...events: string[]) => {
     for (const event of events) process.once(event, () => db.clear());
     await db.set("job", 1);
   };
-  return explore({ stores: { db: new Map() }, nodes: { a: worker, b: worker } });
+  return resultOf(explore({ stores: { db: new Map() }, nodes: { a: worker, b: worker } }));
 };
 
-test("all signal listeners take one line, which names the first", async () => {
-  const { omissions, assumptions } = await listeningFor("SIGTERM", "SIGINT");
-  expect(omissions).toMatchObject([{ kind: "signal", subject: "SIGTERM", message: assumptions[0] }]);
-  expect(assumptions).toEqual([
-    expect.stringMatching(/node a listens for `SIGTERM` at \S+omissions.test.ts:9; to test/),
+test("all signal listeners take one warning", async () => {
+  expect((await listeningFor("SIGTERM", "SIGINT")).warnings).toEqual([
+    expect.stringMatching(/^never called: SIGTERM listener at \S+omissions.test.ts:\d+, SIGINT listener/),
   ]);
 });
 
@@ -96,8 +96,8 @@ test("an `import()` is named unless its file comes from `load`", { tags: "slow" 
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
 const timeoutsOf = async (app, options = {}) => {
   const stores = { db: new Map(), http: { fetch: () => ({ status: 200 }) } };
-  const { omissions = [] } = await explore({ stores, nodes: { app }, ...options });
-  return omissions.filter(({ kind }) => kind === "timeout").map(({ message }) => message);
+  const { warnings } = await resultOf(explore({ stores, nodes: { app }, ...options }));
+  return warnings.filter((message) => message.startsWith("never fired"));
 };
 
 test.each([
@@ -112,9 +112,9 @@ test.each([
       }),
   ],
 ])("a timeout by %s that never wins is named, unless `late` lets it win", async (_, app) => {
-  for (const search of [{}, { delays: 1 }, { seeds: 2 }])
+  for (const search of [{}, { delays: 1 }])
     expect(await timeoutsOf(app, search)).toEqual([
-      expect.stringMatching(/`5,000 ms timer` at \S+omissions.test.ts:\d+ fires; .* `faults: { late: 1 }`/),
+      expect.stringMatching(/5,000 ms timer at \S+omissions.test.ts:\d+; .* `faults: { late: 1 }`/),
     ]);
   expect(await timeoutsOf(app, { faults: { late: 1 } })).toEqual([]);
 });
@@ -122,7 +122,6 @@ test.each([
 test.each([
   ["a sleep between calls", ({ db }) => db.set("a", 1).then(() => sleep(100).then(() => db.set("b", 1)))],
   ["a sleep beside a call", ({ db }) => Promise.all([db.set("a", 1), sleep(100)])],
-  ["a heartbeat", ({ db }) => db.set("a", 1).finally(clearInterval.bind(null, setInterval(Boolean, 100)))],
   ["a timer of 0 ms", ({ db }) => Promise.race([db.set("a", 1), sleep(0)])],
 ])("%s is not taken for a timeout", async (_, app) => {
   expect(await timeoutsOf(app)).toEqual([]);

@@ -80,11 +80,11 @@ describe("a condition that returns", () => {
     expect((await counterexampleOf({ ...failing, replay })).violation).toEqual(violation);
   });
 
-  it("`false` on one path and nothing on the others passes", async () => {
+  it("`false` on one path and nothing on the others fails", async () => {
     function always({ db }) {
       if (db.orders.entries.length > 1) return false;
     }
-    expect((await explore({ ...options, always })).verdict).toBe("holds");
+    expect((await counterexampleOf({ ...options, always })).violation.message).toContain("always returned undefined");
   });
 
   it("nothing in every state passes", async () => {

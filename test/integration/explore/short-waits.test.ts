@@ -53,7 +53,9 @@ it.each(cases)("lets another request run during %s: %j", async (name, search) =>
   expect(tasksOf(found)).toHaveLength(1);
   expect(found.replay.format).toBe("lockstep/explore/5");
   expect((await counterexampleOf({ ...claims(wait), replay: found.replay })).steps).toEqual(found.steps);
-  expect(await outcomeOf({ ...claims(wait, true), ...search })).toMatchObject({ verdict: "holds" });
+  expect(
+    await outcomeOf({ ...claims(wait, true), ...search, accept: ["one sequence of crypto.randomInt"] }),
+  ).toMatchObject({ verdict: "holds" });
 });
 
 it("is found by `operations`", { tags: "slow" }, async () => {

@@ -63,7 +63,9 @@ it.each([
   }
   const system = systemOf(["403"]);
   for (const search of [{}, { delays: 1 }])
-    expect(await outcomeOf({ ...system, ...search, nodes: { ...system.nodes, app } })).toMatchObject({
+    expect(
+      await outcomeOf({ ...system, ...search, nodes: { ...system.nodes, app }, faults: { late: 0 } }),
+    ).toMatchObject({
       verdict,
     });
 });

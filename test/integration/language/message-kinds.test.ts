@@ -165,7 +165,9 @@ invariant One: client.pending <= 1`,
   it("has a case for each rule", () => {
     const advice = ["no-choice", "surviving-edit", "unchanged"];
     // `prover/default-check.test.ts` has the rules for bounds in a proof.
-    const others = [...advice, "weak-property", "bounded-progress", "fixed-bound"];
+    const ofProofs = ["weak-property", "bounded-progress", "fixed-bound"];
+    // `apps/account.test.ts` has those for components.
+    const others = [...advice, ...ofProofs, "omitted-fault", "omitted-claim", "unchecked-size"];
     expect(new Set([...cases.map(([rule]) => rule), ...others])).toEqual(new Set(Object.keys(modelWarningRules)));
   });
 

@@ -1,12 +1,12 @@
 /** The checks of a bundled protocol that the integration tier and the extended tier share. */
 import path from "node:path";
 import { Range } from "immutable";
-import { lockstep, type Options, type Protocol, type Report, simulate } from "lockstep";
+import { type Options, type Protocol, type Report, simulate } from "lockstep";
 import { expect } from "vitest";
 import { withoutTime } from "../../fuzz/compare/outcome.ts";
 import { loadEdited } from "../../fuzz/mutation/load.ts";
 import { modelPathOf, simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
-import { type TestSearch, testSearchesOf } from "../../unit/protocols/searches.ts";
+import { runAsOneSearch, type TestSearch, testSearchesOf } from "../../unit/protocols/searches.ts";
 import type { PlantedBug, Settings } from "../../unit/protocols/subject.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
 
@@ -44,7 +44,7 @@ export async function protocolChecks(name: string) {
   const reports = new Map<TestSearch, Report>();
   /** Runs a search of the correct code, unless an earlier test has. */
   const reportOf = async (search: TestSearch) =>
-    reports.get(search) ?? reports.set(search, await lockstep(search.applyTo(protocol))).get(search)!;
+    reports.get(search) ?? reports.set(search, await runAsOneSearch(search.applyTo(protocol))).get(search)!;
 
   /** Simulates `count` runs from `seed` on, and a tenth as many in each further cluster. */
   async function expectRunsToPass(count: number, seed: number): Promise<void> {
@@ -70,7 +70,7 @@ export async function protocolChecks(name: string) {
   /** Returns the counterexample that lock-step finds for the bug. */
   async function findInLockstep(bug: PlantedBug, options: Options = {}): Promise<string> {
     const wrong = await plant(bug);
-    const report = await firstReport(searchesFor(bug), (one) => lockstep(one.applyTo(wrong), {}, options));
+    const report = await firstReport(searchesFor(bug), (one) => runAsOneSearch(one.applyTo(wrong), options));
     expect(report).toContain(bug.isUndecided ? "undecided: reaches its goal" : "✗");
     expect(report).toContain(bug.shows);
     return withoutTime(report);
@@ -90,7 +90,7 @@ export async function protocolChecks(name: string) {
 
   async function findWithoutContract(bug: PlantedBug): Promise<void> {
     const wrong = { ...(await plant(bug)), contract: {} };
-    expect(await firstReport(searchesFor(bug), (one) => lockstep(one.applyTo(wrong)))).toContain(bug.lacks);
+    expect(await firstReport(searchesFor(bug), (one) => runAsOneSearch(one.applyTo(wrong)))).toContain(bug.lacks);
   }
 
   return {

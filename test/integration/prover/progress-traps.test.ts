@@ -458,7 +458,12 @@ property Live: asked ∧ «◇ |»□ ¬light ⇝ □ ◇ asked`,
   trap("a witness may leave its domain", counting("□ ∀ v ∈ {x}: ◇ □ (x = v«| ∨ x = N»)"));
   trap("the domain of `∃` is that of its own position", counting("«|◇ »∃ v ∈ {x}: ◇ (v = N ∧ x = N)"));
   trap("`let` keeps its value", counting("let first = x in ◇ □ (x = first«| ∨ x = N»)"));
-  trap("`if` tests its own position", counting("if initially(x = N) then ◇ x = N else □ ◇ x «<|=» N"));
+  trap(
+    "`if` tests its own position",
+    counting(
+      "if initially(x = N) then ◇ x = N else □ ◇ x «<|=» N // lockstep-ignore empty-implication: that is the trap",
+    ),
+  );
   trap("an equivalence implies its right side", blinking("(□ ◇ light) <=> («◇ □|□ ◇» ¬light)"));
   trap("an equivalence implies its left side", blinking("(«◇ □|□ ◇» ¬light) <=> (□ ◇ light)"));
   trap("a definition evaluates a condition again", `${counting("stays(x = «0|N»)")}\ndefine stays(p: Bool) = p ⇝ □ p`);

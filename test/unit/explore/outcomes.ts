@@ -1,6 +1,8 @@
 /** Runs `explore` for its outcome, whether it resolves or rejects. */
 import { expect } from "vitest";
 import { explore } from "../../../src/index.ts";
+import { withOfferedAccept } from "../../offered-accept.ts";
+import { resultOf } from "../../outcome.ts";
 
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -9,6 +11,10 @@ export const outcomeOf = (options: object) =>
     if (!error.result) throw error;
     return error.result;
   });
+
+/** The same for code that takes only some of its model's actions. */
+export const partialOutcomeOf = (options: object) =>
+  resultOf(withOfferedAccept((more) => explore({ ...options, ...more } as never)));
 
 export async function counterexampleOf(options: object) {
   const outcome = await outcomeOf(options);

@@ -1,5 +1,5 @@
 /** Lists the lock-step searches that the tests run for a protocol. */
-import type { Protocol, Search } from "lockstep";
+import { lockstep, type Options, type Protocol, type Search } from "lockstep";
 import { withSearch } from "../../../src/conformance/protocol/definition/index.ts";
 import type { Subject } from "./subject.ts";
 
@@ -18,6 +18,10 @@ const withOnly = (protocol: Protocol, search: Search): Protocol => ({
   ...withSearch(protocol, search),
   searches: undefined,
 });
+
+/** Runs a protocol as one of several searches, so that it need not take every action by itself. */
+export const runAsOneSearch = (protocol: Protocol, options: Options = {}) =>
+  lockstep({ ...protocol, searches: { chosen: {}, other: {} } }, {}, { ...options, search: "chosen" });
 
 /** The entries of `searches` in their order, followed by the other named searches. */
 export function testSearchesOf({ searches, named, bugs }: Subject): readonly TestSearch[] {

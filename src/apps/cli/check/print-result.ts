@@ -16,8 +16,10 @@ import { defaultSampleAbove, expectsFailure, withSampling } from "../../../langu
 import {
   coverageText,
   diagnosticText,
+  fixedHeadline,
   type JudgedWarnings,
   type ModelRecord,
+  markOf,
   type NextStep,
   omitsTraces,
   profileText,
@@ -75,6 +77,8 @@ export function printResult(
     saves && verdict.findings.some((one) => "trace" in one && one.trace),
   );
   const summary = summarizeResult(result, withUnselected(judged, job, request).checks, wording);
+  const fixed = fixedHeadline({ ...result, warnings: judged.warnings });
+  if (fixed && !request.asRun) print(`${markOf(fixed.tone, paint)} ${fixed.title}\n`);
   if (request.asRun) {
     const named = job.isNarrowedByUser ? witnessesOf(result) : [];
     for (const finding of [...verdict.findings, ...named]) printAsRun(finding, job, machine, printedRuns, context);

@@ -8,8 +8,22 @@ const maxGuardLength = 40;
 /** Equal for the same action of a model at other sizes. */
 export const actionKey = ({ process, name, span }: Action): string => `${process?.name} ${name} ${span.start}`;
 
+/** If the start of their guards does not tell two handlers apart either, the later one is `on Put #2`. */
+export function distinctName(model: Model, action: Action): string {
+  const name = shortestName(model, action);
+  const earlier = model.actions.filter(
+    (one) =>
+      one.name === action.name &&
+      !one.dropsReply &&
+      one.span.start < action.span.start &&
+      shortestName(model, one) === name,
+  );
+  const count = new Set(earlier.map(actionKey)).size;
+  return count > 0 ? `${name} #${count + 1}` : name;
+}
+
 /** The shortest of `on Put`, `Replica.on Put` and `on Put when msg.term > term` that tells an action from the others. */
-export function distinctName({ actions }: Model, action: Action): string {
+function shortestName({ actions }: Model, action: Action): string {
   const { name, process, guard } = action;
   const namesakes = actions.filter(
     (one) => one.name === name && !one.dropsReply && actionKey(one) !== actionKey(action),

@@ -1,5 +1,5 @@
 /** Identifies the steps in which the code takes an action of the model. A check without such a step proves nothing. */
-import type { Action } from "../../../language/ir/index.ts";
+import { type Action, allCodeIn } from "../../../language/ir/index.ts";
 import type { Successor } from "./outcome.ts";
 
 /** Whether a process declares the action, as opposed to a fault or the clock. */
@@ -9,3 +9,12 @@ export const isDeclared = ({ kind }: Action): boolean => kind === "action" || ki
 export const isActiveStep = ({ event, ways }: Successor & { readonly kind: "pair" }): boolean =>
   event.kind === "round" ||
   (event.kind === "code" && ways.some(({ steps }) => steps.some(({ label }) => isDeclared(label.action))));
+
+/** Whether the action only sends, and the code has sent that again. On a `network set`, such a step changes nothing. */
+export function isRetransmission(action: Action, resent: ReadonlySet<string>): boolean {
+  const code = action.receives ? [] : allCodeIn([action]);
+  return (
+    !code.some(({ kind }) => kind === "assign") &&
+    code.some((one) => one.kind === "send" && resent.has(one.message.name))
+  );
+}

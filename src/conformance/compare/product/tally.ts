@@ -30,6 +30,8 @@ interface StepSummary {
   readonly actions: readonly Action[];
   /** The keys of the model actions of all matches. */
   readonly taken: readonly string[];
+  /** The messages of a step that matches no action. A `network set` has them already. */
+  readonly resent: readonly string[];
 }
 
 export interface Counter {
@@ -41,6 +43,7 @@ export interface Counter {
 
 export interface Totals extends Pick<StepSummary, "steps" | "cut" | "unsent" | "isActive"> {
   readonly taken: ReadonlySet<string>;
+  readonly resent: ReadonlySet<string>;
   /** The number of steps that each bound cut, in the order in which the bounds were first met. */
   readonly cutBy: ReadonlyMap<Bound, number>;
 }
@@ -57,8 +60,8 @@ export class Tally {
   /** Returns the counter for successors like this one. The caller increments it. */
   counterOf(successor: CountedSuccessor): Counter {
     const summary = this.#summaryOf(successor);
-    const { steps, cut, bound, unsent, isActive, isStutter, isInterrupted, actions, taken } = summary;
-    const key = `${steps} ${cut} ${unsent} ${isActive} ${isStutter} ${isInterrupted} ${actions.map(({ id }) => id)} ${taken} ${bound?.text}`;
+    const { steps, cut, bound, unsent, isActive, isStutter, isInterrupted, actions, taken, resent } = summary;
+    const key = `${steps} ${cut} ${unsent} ${isActive} ${isStutter} ${isInterrupted} ${actions.map(({ id }) => id)} ${taken} ${resent} ${bound?.text}`;
     const ids = this.#callIds;
     const calls = ids && callsOf(successor);
     const suffix = calls ? ` ${calls.isCompared} ${calls.calls.map((call) => cached(ids, call, () => ids.size))}` : "";
@@ -71,7 +74,14 @@ export class Tally {
   }
 
   totals(): Totals {
-    const totals = { steps: 0, cut: 0, unsent: 0, isActive: false, taken: new Set<string>() };
+    const totals = {
+      steps: 0,
+      cut: 0,
+      unsent: 0,
+      isActive: false,
+      taken: new Set<string>(),
+      resent: new Set<string>(),
+    };
     const cutBy = new Map<Bound, number>();
     for (const { summary, count } of this.counters()) {
       if (summary.bound) cutBy.set(summary.bound, (cutBy.get(summary.bound) ?? 0) + summary.cut * count);
@@ -80,6 +90,7 @@ export class Tally {
       totals.unsent += summary.unsent * count;
       totals.isActive ||= summary.isActive;
       for (const name of summary.taken) totals.taken.add(name);
+      for (const name of summary.resent) totals.resent.add(name);
     }
     return { ...totals, cutBy };
   }
@@ -98,6 +109,8 @@ export class Tally {
       isStutter: isCodeStep && actions.length === 0,
       isInterrupted: isCodeStep && event.effects?.interrupted !== undefined,
       actions,
+      resent:
+        isCodeStep && actions.length === 0 ? [...new Set(event.effects?.sent.map(({ message }) => message.name))] : [],
       taken: [...new Set(matches.flatMap(({ steps }) => steps.map(({ label }) => actionKey(label.action))))],
     };
   }

@@ -41,11 +41,12 @@ export function callerSite(frames = currentFrames()): CallSite {
   return cached(sites, `${fileOf(frame)}:${frame.getLineNumber()}:${frame.getColumnNumber()}`, () => siteOf(frame));
 }
 
-/** Like `callerSite`, with `isInPackage`. */
-export function timerSite(): CallSite {
+/** Like `callerSite`, with `isUsersOwn`. `marksPackages` adds `isInPackage`, which changes how a search treats a timer. */
+export function timerSite(marksPackages = true): CallSite {
   const frames = currentFrames();
   const file = frames.map(fileOf).find(isProgramFile);
-  return { ...callerSite(frames), isInPackage: file === undefined || packageOf(file) !== undefined };
+  const isUsersOwn = file !== undefined && packageOf(file) === undefined;
+  return { ...callerSite(frames), isUsersOwn, ...(marksPackages && { isInPackage: !isUsersOwn }) };
 }
 
 /** The packages on the stack above the innermost line of the user's own files, innermost first. */

@@ -12,6 +12,7 @@ const titles: Readonly<Record<WrittenPart["kind"], string>> = {
   premise: "never true",
   property: "vacuous, or cannot be false",
   timer: "never fired",
+  timeout: "never fired during its call",
   listener: "never called",
 };
 

@@ -102,6 +102,9 @@ function searchOmissions({ name: suite, file, outcome, model, isVerbose }: Explo
   const followed = [outcome, ...(outcome.operations?.cases.map((one) => one.outcome) ?? [])].flatMap(
     (one) => (one.verdict === "holds" && one.model) || [],
   );
+  const isCertain = (name: string): boolean =>
+    followed.some(({ exercised, ambiguous }) => exercised.includes(name) && !ambiguous?.includes(name));
+  const ambiguous = [...new Set(followed.flatMap((one) => one.ambiguous ?? []))].filter((name) => !isCertain(name));
   const seededKeys = Math.max(0, ...followed.map((one) => one.seededKeys ?? 0));
   return [
     ...(model ? modelOmissions(model, { suite, file }) : []),
@@ -115,6 +118,7 @@ function searchOmissions({ name: suite, file, outcome, model, isVerbose }: Explo
           !kind.endsWith("invariant") && [name, "not an invariant, so check the model itself"],
       ),
       model && ["that a change is the action that its request asked for", "only changes of the data are matched"],
+      ambiguous.length > 0 && [`which of ${ambiguous.join(", ")} the code takes`, "they change what `as` shows alike"],
       followed.some(({ keys }) => keys !== undefined) && ["properties across keys", "each key was checked by itself"],
       seededKeys > 0 && [`the earlier steps of ${plural(seededKeys, "key")}`, "already in the initial data"],
       standard > 0 && [plural(standard, "standard assumption"), "`--verbose` lists them"],

@@ -1,6 +1,6 @@
 /** Words the warnings about the timers, listeners and actions that an exploration has never exercised. */
 import { acceptEntryOf, groupBy, isMissing, type WrittenPart } from "../../../base/support/index.ts";
-import { asWarning, withRemarks } from "../../../explore/index.ts";
+import { asWarning, withCommonAccepts, withRemarks } from "../../../explore/index.ts";
 import type { SystemOutcome } from "../../../explore/operations/index.ts";
 import { unexercisedFacts } from "../checks/account.ts";
 
@@ -12,7 +12,7 @@ const withLine = (part: WrittenPart, showPath: (file: string) => string): Writte
       }
     : part;
 
-/** Adds a warning for each remedy. The options have only one `accept`, so each warning has the line for all. */
+/** Adds a warning for each remedy. */
 export function withSettledParts(
   outcome: SystemOutcome,
   parts: readonly WrittenPart[],
@@ -26,5 +26,5 @@ export function withSettledParts(
     ([hint, alike]) =>
       asWarning(`${unexercisedFacts(alike.map((part) => withLine(part, showPath)))[0]}; ${hint}`, "accept", entries),
   );
-  return withRemarks({ ...outcome, parts }, [...warnings, ...outcome.remarks]);
+  return withRemarks({ ...outcome, parts }, withCommonAccepts([...warnings, ...outcome.remarks]));
 }

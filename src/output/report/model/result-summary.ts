@@ -30,7 +30,7 @@ import { plural } from "../text/numbers.ts";
 import { notableRiskText } from "../text/statistics.ts";
 import { checksAfterSearch } from "../verdict/checks.ts";
 import { conditionalClaims } from "../verdict/conditions.ts";
-import { expectationOf, fixedHeadline } from "../verdict/expectation.ts";
+import { expectationOf } from "../verdict/expectation.ts";
 import { raisedText } from "../verdict/growth-checks.ts";
 import { cutBoundNames, heldProperties, limitFacts, mainParameters } from "../verdict/pass-scope.ts";
 import { scenarioViolationFact } from "../verdict/scenarios.ts";
@@ -62,7 +62,6 @@ export function summarizeResult(result: JobResult, checks: readonly Checked[], w
   const growth = growthFacts(result, wording);
   const smaller = smallerViolationOf(result);
   const held = heldFacts(result, wording);
-  const fixed = fixedHeadline(result);
   // A violation is real, whatever was left out.
   const claimsNothing = isViolated && verdictTone(checks) === "bad" && heldProperties(result).properties.length === 0;
   return verdictSummary(checks, {
@@ -70,7 +69,6 @@ export function summarizeResult(result: JobResult, checks: readonly Checked[], w
     ...(isPass && { strength: "every state" }),
     figures: searchFigures(result, wording),
     checked: [
-      fixed?.tone === "good" && fixed.title,
       ...(claimsNothing ? [] : [...held, ...result.runs.map(scenarioViolationFact)]),
       ...growth.checked,
       ...fallbackNotes(result),
@@ -85,7 +83,6 @@ export function summarizeResult(result: JobResult, checks: readonly Checked[], w
       smaller && smallerViolationText(smaller),
     ],
     leftOut: [
-      fixed?.tone === "open" && fixed.title,
       verdict.fromScenario &&
         `the rest of the search: ${limitTexts[verdict.limit!]}; the counterexample is from run ${verdict.fromScenario}`,
       ...openFacts(result, checks),

@@ -39,11 +39,11 @@ it("reports how much was compared, and what was not", async () => {
     0,
     `✓ right conforms to Lock in every state within these limits  0.0 s
   checked   the state and the messages after each of 22 steps of the code
-            1 property of the model: OneHolder
   within    Clients=1
             at most 1 crash (only Server), at most 4 messages in flight
   left out  crashes between a write and a send: the model's budget for lost
               messages is used up
+            vacuous, or cannot be false: OneHolder
 `,
   ]);
 });

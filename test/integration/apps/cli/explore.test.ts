@@ -281,7 +281,7 @@ describe("finds the system", () => {
 });
 
 it("does not wait for a timer from before the last awaited call", async () => {
-  const calls = "setTimeout(() => {}, 20_000);\nawait explore(one);";
+  const calls = "setTimeout(() => {}, 20_000);\nawait explore({ ...one, faults: { late: 0 } });";
   const path = write("earlier-timer.ts", `import { explore } from "lockstep";\n${counter}${calls}\n`);
   expect((await run([path])).exit).toBe(0);
 });

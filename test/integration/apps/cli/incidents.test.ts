@@ -146,7 +146,7 @@ describe("a scenario that violates a property", () => {
     const text =
       "action jump { pick n in 6..7; x := n }\naction back when x = 6 { x := 0 }\ninvariant P: x != 7\nrun r { jump; back }";
     expect((await json("--scenario r", counter(text))).scenarios).toEqual([
-      { model: "Counter", config: "default", name: "r", passed: true },
+      { model: "Counter", config: "default", name: "r", passed: true, summary: expect.anything() },
     ]);
   });
 

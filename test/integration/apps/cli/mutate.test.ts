@@ -193,6 +193,7 @@ describe("edits", () => {
           tries := min(tries + 1, 3)
           ${statement}
         }
+        ${statement.startsWith("send") ? "on Try { }" : ""}
       }
       fault restart { total: 1 }
       ${declaration}

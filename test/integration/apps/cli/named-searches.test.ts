@@ -75,7 +75,7 @@ describe("the command", () => {
       `✓ right conforms to Dial in every state of 3 searches  0.0 s
   checked   the state and the messages after each of 12 steps of the code
   within    Last=2|5, Resets=False|True, Rings=False
-  left out  never taken: ring · other combinations of these limits
+  left out  other combinations of these limits · never taken: ring
 `,
     ]);
   });

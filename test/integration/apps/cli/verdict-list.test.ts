@@ -229,8 +229,8 @@ describe("a limit that expires", () => {
     const args = ["m.spec", flag, "--max-time", "1000"];
     const whole = { calls: 0 };
     expect((await run(files, args, {}, endingAt(Infinity, "time", whole))).exit).toBe(0);
-    // The last unit of work looks for warnings.
-    const { exit, verdicts } = await run(files, args, {}, endingAt(whole.calls - 1, "time", { calls: 0 }));
+    // The last two units of work look for warnings.
+    const { exit, verdicts } = await run(files, args, {}, endingAt(whole.calls - 2, "time", { calls: 0 }));
     expect(exit).toBe(3);
     expect(verdicts).toMatchObject({ "no deadlock": "holds", [flag.slice(2)]: "undecided" });
   });

@@ -19,6 +19,8 @@ it.each([2, 5, 27, 28, 60])("finds the envelopes in a bitset, with a field of 0.
   process A as a[1..3] ordered {
     shared heard: Option<(A, 0..${max}, Bool)> = None
     action fill when self = a1 { send Before to A send After to A }
+    on Before { }
+    on After { }
     action first when self != a2 { send Tell { n: 0, last: False } to a3 }
     action last { send Tell { n: ${max}, last: True } to A }
     on Tell from sender { heard := Some((sender, msg.n, msg.last)) }

@@ -148,10 +148,10 @@ describe("`reachable` claims", () => {
     expect((await run(model, resetter)).reachable).toEqual({ reached: ["Twice"], unreached: ["Never"], undecided: [] });
   });
 
-  it("are undecided if there are too many paths", async () => {
+  it("are sought on more paths if the model reaches them", async () => {
     const model = resetting("reachable One: node.n = 1\nreachable Often: resets = Other");
     const { reachable } = await run(model, resetter, { set: { Other: 5_000 } });
-    expect(reachable).toEqual({ reached: ["One"], unreached: [], undecided: ["Often"] });
+    expect(reachable).toEqual({ reached: ["One", "Often"], unreached: [], undecided: [] });
   });
 
   it("are undecided, and do not fail the search, if they depend on an action without a visible effect", async () => {
@@ -167,10 +167,10 @@ describe("`reachable` claims", () => {
     expect((await run(bounded("reachable One: node.n = 1"), twice, repeatedly)).reachable?.reached).toEqual(["One"]);
   });
 
-  it("do not fail a search if the model cannot reach them either, or if no step is cut", async () => {
+  it("fail a search only if the model can reach them", async () => {
     expect((await run(bounded("reachable Three: node.n = 3"))).reachable?.unreached).toEqual(["Three"]);
     const once: Process = { ...counter, step: (_, { type }) => (type === "add" ? { state: { n: 1 } } : undefined) };
-    expect((await run(bounded("reachable Two: node.n = 2"), once)).reachable?.unreached).toEqual(["Two"]);
+    await expect(run(bounded("reachable Two: node.n = 2"), once)).rejects.toThrow("never reached: Two");
   });
 });
 
@@ -181,11 +181,11 @@ describe("a search that its bounds stop before every claim", () => {
     step: ({ n }, { type }) => (type === "add" ? { state: { n: n === 0 ? 1 : n + 3 } } : undefined),
   };
 
-  it("is inconclusive, with the settings that let the first cut step through", async () => {
+  it("is a warning, with the settings that let the first cut step through", async () => {
     const model = counterModel("0..Other", "bound n < Max", "reachable Far: node.n ≥ 2");
     const error = await errorOf(run(model, leaping, { ...repeatedly, set: { Other: 2 } }));
     expect(error.raise).toEqual({ bound: "Max = 2", set: { Max: 4, Other: 4 } });
-    expect(error.checks).toMatchObject([{ verdict: "undecided" }]);
+    expect(error.checks).toMatchObject([{ verdict: "holds" }, { verdict: "violated", rule: "never-exercised" }]);
     expect((await run(model, leaping, { ...repeatedly, set: error.raise.set })).reachable?.reached).toEqual(["Far"]);
   });
 
@@ -194,9 +194,7 @@ describe("a search that its bounds stop before every claim", () => {
       reachable Start: node.n = 0\nreachable Rang: clock.rang\nreachable Far: node.n ≥ 2`;
     const error = await errorOf(run(counterModel("0..9", "bound n < 3", more), leaping, repeatedly));
     expect(error.reachable).toEqual({ reached: ["Start", "Rang"], unreached: ["Far"], undecided: [] });
-    expect(error.checks[0].reason).toBe(
-      "steps were cut, and the code reaches no `reachable` claim that depends on its steps; relax `n < 3` (line 6)",
-    );
+    expect(error.message).toMatch(/never reached: Far\n.*relax `n < 3` \(line 6\)/s);
   });
 
   it("names the bound if every step is cut, even without claims", async () => {
@@ -243,7 +241,7 @@ it("uses the model's claims against an empty pass if the configuration lists non
     recover: () => ({ n: 0, done: false }),
     step: ({ n }, { type }) => (type === "add" ? { state: { n: n + 1, done: n > 5 } } : undefined),
   };
-  expect((await errorOf(run(model, code))).message).toMatch(/^\?.*reaches\s+no\s+`reachable`/s);
+  expect((await errorOf(run(model, code))).message).toMatch(/^\?.*never reached: Done/s);
 });
 
 it.each([

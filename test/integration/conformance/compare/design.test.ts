@@ -37,9 +37,11 @@ process Guest as g[1..Guests] {
     booked := True
     ${booking}
   }
-  action cancel when booked { booked := False }
+  action cancel when booked { booked := False; extra := 0 }
 }
-define bookings = count(g in Guest where g.booked)
+// Its type alone does not keep it within the number of guests.
+ghost extra: 0..1 = 0
+define bookings = count(g in Guest where g.booked) + extra
 ${declarations}
 `,
   ),
@@ -68,12 +70,17 @@ it.each([
   [
     "invariant Few",
     "Few violated",
-    "ghost seen: Set<Guest> = {}\ninvariant Few: len(seen) <= 2",
+    "ghost seen: Set<Guest> = {}\ninvariant Few: len(seen) + extra <= 2",
     "insert self into seen",
   ],
   ["the model's assertions", "assertion failed", "", 'assert Guests <= 2, "overbooked"'],
   ["invariant Defined", "model error", "invariant Defined: 6 mod (3 - bookings) >= 0", ""],
-  ["invariant Any", "model error (range)", "ghost last: 0..2 = 0\ninvariant Any: last <= 2", "last := bookings"],
+  [
+    "invariant Any",
+    "model error (range)",
+    "ghost last: 0..2 = 0\ninvariant Any: last + extra <= 2",
+    "last := bookings",
+  ],
 ])("evaluates %s at the compared size", async (name, title, declarations, booking) => {
   const protocol = rooms(declarations, booking);
   const small = await lockstep(protocol);
@@ -138,9 +145,10 @@ it("searches past a value that outgrows its type, as the comparison does", async
 param Max = 1
 process Node as n[1..3] {
   volatile total: 0..Max = 0
-  action add { total += 1 }
+  action add { total += 1; extra := 0 }
 }
-invariant Low: count(n in Node where n.total = 1) <= ${limit}`,
+ghost extra: 0..1 = 0
+invariant Low: count(n in Node where n.total = 1) + extra <= ${limit}`,
     );
   const Node = {
     recover: () => ({ total: 0 }),

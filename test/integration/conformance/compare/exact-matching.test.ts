@@ -206,14 +206,17 @@ process Box as box {
   action dim { lit := False }
 }`);
   const Box = `{ matching: "inferred", recover: () => ({ lit: false }), step: (_, { type }) => type === "light" ? { state: { lit: true } } : undefined }`;
-  writeFileSync(`${model}.mjs`, `export default { model: ${JSON.stringify(model)}, processes: { Box: ${Box} } };`);
+  writeFileSync(
+    `${model}.mjs`,
+    `export default { model: ${JSON.stringify(model)}, processes: { Box: ${Box} }, accept: ["never-exercised dim"] };`,
+  );
   const run = (...flags: string[]) => {
     const session = createSession(300);
     for (const path of [model, `${model}.mjs`]) session.files.set(path, readFileSync(path, "utf8"));
     return session.run([...command, `${model}.mjs`, ...flags]);
   };
   const { code, text } = await run();
-  expect(text).toContain("declined or deferred: dim\n");
+  expect(text).toMatch(/declined or deferred: dim · never taken: (Box\.)?dim\n/);
   expect(code).toBe(0);
   expect(JSON.stringify(JSON.parse((await run("--json")).output))).toContain(
     '"declinedRequests":[{"process":"Box","action":"dim","declined":1,"hidden":0}]',

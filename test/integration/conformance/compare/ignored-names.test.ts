@@ -41,7 +41,9 @@ const misspeltRule = rules({
 });
 
 const texts = ({ warnings = [] }: Pick<Awaited<ReturnType<typeof lockstep>>, "warnings">) =>
-  warnings.map(({ rule, message, hint }) => `${rule}: ${message}; ${hint}`);
+  warnings
+    .filter(({ rule }) => rule !== "never-exercised")
+    .map(({ rule, message, hint }) => `${rule}: ${message}; ${hint}`);
 
 it.each<[string, Protocol, RegExp]>([
   ["a key of `shows`", desk({ shows: { holdr: owner } }), /^ignored-name: `holdr`.*mean `holder`/],

@@ -28,5 +28,7 @@ describe.each(["tables", "interpreter"] as const)("with the engine %s", (engine)
 
 it("compares the requests in `inputs`, however large their domain is", async () => {
   const inputs = () => [{ type: "put", from: "client", value: huge }];
-  expect((await lockstep({ ...wrongOn("", { inputs }), set: { Argument: huge } })).never).toEqual(["open"]);
+  expect(
+    (await lockstep({ ...wrongOn("", { inputs }), set: { Argument: huge }, accept: ["never-exercised open"] })).never,
+  ).toEqual(["open"]);
 });

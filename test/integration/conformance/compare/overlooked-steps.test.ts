@@ -1,9 +1,11 @@
 /** Tests wrong steps that another path, another choice of the adversary or a model with larger bounds could excuse. */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { lockstep, type Options, type Process, type Protocol, simulate } from "../../../../src/index.ts";
+import { withOfferedAccept } from "../../../offered-accept.ts";
 
 const folder = mkdtempSync(path.join(tmpdir(), "lockstep-overlooked-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -18,7 +20,7 @@ function modelOf(text: string): string {
 type Failure = Pick<Error, "message"> & Pick<Options, "replay">;
 
 const failureOf = (protocol: Protocol, options: Options): Promise<Failure> =>
-  lockstep(protocol, {}, options).then(
+  withOfferedAccept((more) => lockstep(protocol, {}, { ...options, ...more })).then(
     () => ({ message: "nothing was found" }),
     (error: Failure) => error,
   );

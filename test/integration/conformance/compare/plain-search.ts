@@ -2,9 +2,10 @@
  * Compares the search with tables against the plain search, which interprets every step. The bundled protocols and
  * their planted bugs serve as inputs.
  */
-import { lockstep } from "lockstep";
+
 import { expect, it } from "vitest";
 import { bucketOf, runSeed } from "../../../sample.ts";
+import { runAsOneSearch } from "../../../unit/protocols/searches.ts";
 import { subjects } from "../../../unit/protocols/subjects.ts";
 import { protocolChecks } from "../../protocols/protocol-checks.ts";
 
@@ -27,8 +28,8 @@ const comparisons = {
       .map(({ title, applyTo }) => [
         title,
         async () =>
-          expect(await lockstep(applyTo(protocol), {}, { engine: "interpreter" }), title).toEqual(
-            await lockstep(applyTo(protocol)),
+          expect(await runAsOneSearch(applyTo(protocol), { engine: "interpreter" }), title).toEqual(
+            await runAsOneSearch(applyTo(protocol)),
           ),
       ]),
   "planted bug": ({ subject, findInLockstep }: Checks): readonly Comparison[] =>

@@ -31,6 +31,7 @@ const limiter = (readings: Readings["admit"]): Process => ({
 /** A node that only takes the input `look`. */
 const looking = (readings: Readings["look"], step: Process["step"], more: Partial<Protocol> = {}): Protocol => ({
   model: "test/unit/conformance/compare/poke.spec",
+  accept: ["never-exercised go"],
   processes: {
     Node: {
       readings: { look: readings },

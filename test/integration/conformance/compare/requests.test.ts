@@ -9,6 +9,7 @@ import { disk } from "../../../../src/host/host.ts";
 import { lockstep, type Protocol, rules, simulate } from "../../../../src/index.ts";
 import { conformResult } from "../../../conform-result.ts";
 import { createSession } from "../../../e2e/docs/session.ts";
+import { offeredAccept, withOfferedAccept } from "../../../offered-accept.ts";
 import { resultOf } from "../../../outcome.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
@@ -81,6 +82,9 @@ const payAndShip: Handlers[string] = ({ paid, shipped }, { id }) => ({
 const send: Handlers[string] = ({ status }) => status === "Open" && { status: "Sent" };
 const audit = () => ({ audited: true });
 const credit = [{ type: "credit", amount: 1 }];
+/** No code here has all actions of the model. */
+const partly = (code: Protocol, options = {}) =>
+  withOfferedAccept((more) => lockstep(code, {}, { ...options, ...more }));
 const flat = (text: string) => text.replace(/\s+/g, " ");
 const outcomeOf = (check: Promise<unknown>) =>
   check.then(
@@ -183,7 +187,7 @@ describe("compare", () => {
       expect(outcome).toContain(why);
       expect(outcome).toContain(`sequences: ${JSON.stringify(sequences).replaceAll(",", ", ")}`);
     }
-    expect(await outcomeOf(lockstep({ ...code, sequences }))).toBe("passes");
+    expect(await outcomeOf(partly({ ...code, sequences }))).toBe("passes");
   });
 
   it.each<[string, Protocol]>([
@@ -202,7 +206,7 @@ describe("compare", () => {
     ["a timer for an action with parameters", shop({ pay, tick: ({ paid }) => ({ shipped: paid }) })],
     ["a request with another name", shop({ credit: ({ balance }) => ({ balance: balance + 1 }) }, credit)],
   ])("accepts %s", async (_what, code) => {
-    expect(await outcomeOf(lockstep(code))).toBe("passes");
+    expect(await outcomeOf(partly(code))).toBe("passes");
   });
 
   it.each<[string, Protocol]>([
@@ -211,6 +215,7 @@ describe("compare", () => {
   ])("warns: %s", async (text, code) => {
     expect((await resultOf(lockstep(code))).warnings).toMatchObject([
       { rule: "ignored-name", message: expect.stringContaining(text) },
+      { rule: "never-exercised" },
     ]);
   });
 
@@ -232,8 +237,10 @@ function step(state, { type }) {
 export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { matching: "inferred", recover, step, ${options} } } };`,
     );
     const host = { ...createFakeHost(new Map(), { columns: 300 }), ...disk };
-    expect(await main(["compare", path], host)).toBe(0);
-    expect(host.written.map(({ text }) => text).join("")).toContain(`inferred matches: ${match}`);
+    expect(await main(["compare", path], host)).toBe(15);
+    const output = host.written.map(({ text }) => text).join("");
+    expect(output).toContain(`inferred matches: ${match}`);
+    expect(offeredAccept(output)).toContain("never-exercised withdraw");
   });
 
   it.each([
@@ -243,7 +250,7 @@ export default { model: ${JSON.stringify(resolve(model))}, processes: { Shop: { 
     [["pack", "posd"], "did you mean `post`?"],
     [[], "a list of lists of action names"],
   ])("applies the declaration %j", async (items, outcome) => {
-    expect(await outcomeOf(lockstep(shop({ post: send }), {}, { sequences: [items] }))).toContain(outcome);
+    expect(await outcomeOf(partly(shop({ post: send }), { sequences: [items] }))).toContain(outcome);
   });
 
   it("takes `--sequence` only for programs, and checks its names", async () => {

@@ -6,6 +6,7 @@ type Handler = (value: number, input: { x: number; from: string }) => object | u
 
 const primary = (handlers: Record<string, Handler>): Protocol => ({
   model: "test/integration/conformance/compare/sending-requests.spec",
+  accept: ["never-exercised add", "never-exercised sync"],
   processes: {
     Primary: {
       recover: (disk) => ({ value: 0, ...disk }),

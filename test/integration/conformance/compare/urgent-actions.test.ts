@@ -33,7 +33,8 @@ it.each(["", "\nvolatile timer spare: 0..1"])("lets the code wait for a poll %j"
 });
 
 it("lets the code decline an urgent action that is a listed request", async () => {
-  expect(await verdictOf(mill(), { ...polled(false), inputs: listed("fill", "grind") })).toBe("passes");
+  const code = { ...polled(false), inputs: listed("fill", "grind") };
+  expect(await verdictOf(mill(), code, { accept: ["never-exercised grind"] })).toBe("passes");
 });
 
 it("lets a timer poll for a time that the search does not reach", async () => {

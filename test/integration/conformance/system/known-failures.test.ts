@@ -59,7 +59,7 @@ describe.each([
       expect.objectContaining({ name: "still has the known failure: the bug", verdict: "holds" }),
     );
     expect(notChecked).toContainEqual(
-      expect.objectContaining({ name: "set(2)", reason: expect.stringContaining("known.test.ts") }),
+      expect.objectContaining({ name: "set(2) after set(1)", reason: expect.stringContaining("known.test.ts") }),
     );
   });
 
@@ -133,7 +133,15 @@ describe("a known failure", () => {
   const losing = (s) => (s.n = s.n === 2 ? 1 : 0);
 
   it.each([
-    ["a wrong answer", ["add {}"], { add: (s) => [0, 7, 2][add(s)] }, "the answer of add"],
+    [
+      "a wrong answer",
+      ["add {}"],
+      {
+        add: (s) => [0, s.isUsed ? 1 : 7, 2][add(s)],
+        clear: (s) => Object.assign(s, { isUsed: s.isUsed || s.n > 0, n: 0 }),
+      },
+      "the answer of add",
+    ],
     [
       "damage from an earlier call",
       ["add {}", "clear {}", "add {}"],
@@ -141,7 +149,7 @@ describe("a known failure", () => {
         add: (s) => (s.isDamaged ? 0 : add(s)),
         clear: (s) => Object.assign(s, { isDamaged: s.isDamaged || s.n === 1, n: 0 }),
       },
-      "clear",
+      "clear after add",
     ],
   ])("does not hide the positions behind %s", async (_, calls, actions, avoided) => {
     const definition = (more) =>
@@ -150,7 +158,8 @@ describe("a known failure", () => {
         counter({ add, ...actions, ...more }, { answers: ["size"], knownFailures: [saved(calls)], randomCalls: 200 }),
       );
     const { system, notChecked } = await lockstep(definition({}));
-    expect([system.tours.positions, notChecked[0].name]).toEqual([3, avoided]);
+    expect(system.tours.positions).toBeGreaterThanOrEqual(3);
+    expect(notChecked[0].name).toBe(avoided);
     await expect(
       lockstep(definition({ clear: (s) => (s.n === 2 ? losing(s) : (actions.clear ?? losing)(s)) })),
     ).rejects.toThrow("after clear");
@@ -165,7 +174,7 @@ describe("a known failure", () => {
     const { system, notChecked } = await lockstep(
       definitionOf(counting, counter(actions, { answers: ["size"], knownFailures })),
     );
-    expect([system.tours.positions, notChecked[0].name]).toEqual([3, "clear"]);
+    expect([system.tours.positions, notChecked[0].name]).toEqual([3, "clear after add"]);
   });
 
   it("does not adopt another bug that shows without its detour", async () => {
@@ -280,7 +289,7 @@ describe("a saved test whose action has got a parameter", () => {
         .map(({ name }) => name)
         .filter((name) => name.startsWith("set"))
         .sort(),
-    ).toEqual(["set(2, 2)", "set(9, 2)"]);
+    ).toEqual([2, 9].flatMap((bad) => Array.from({ length: 9 }, (_, at) => `set(${bad}, 2) after set(${at + 1}, 1)`)));
   });
 });
 

@@ -126,9 +126,11 @@ describe("an unref'ed job of two servers", () => {
     ["interval", { atEnd: isSentOnce, until: 1000 }, "violated", false],
     ["chain", { atUntil: isSentOnce, until: 1000 }, "violated", false],
   ])("fires or is named: %s with %o", async (kind, options, racyVerdict, isNamed) => {
-    expect((await search(kind, false, options)).verdict).toBe(racyVerdict);
-    const { verdict, omissions = [] } = await search(kind, true, options);
-    expect([verdict, omissions.map(({ kind }) => kind)]).toEqual(["holds", isNamed ? ["unrefTimer"] : []]);
+    const accepting = { ...options, accept: ["never-exercised 300 ms timer in real-sockets.test.ts"] };
+    expect((await search(kind, false, accepting)).verdict).toBe(racyVerdict);
+    const { verdict, omissions = [], parts } = await search(kind, true, accepting);
+    const named = [...omissions, ...parts.filter(({ status }) => status === "left out")];
+    expect([verdict, named.length]).toEqual(["holds", Number(isNamed)]);
   });
 });
 

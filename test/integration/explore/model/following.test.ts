@@ -1,7 +1,9 @@
 /** `explore` with a model: forbidden transitions, declared sequences, keys, real values, and what the reports say. */
+
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { ModelFollower } from "../../../../src/explore/model/follower.ts";
 import { explore } from "../../../../src/index.ts";
+import { withOfferedAccept } from "../../../offered-accept.ts";
 import { offeredGrow } from "../../../offered-grow.ts";
 import { outcomeOf } from "../../../unit/explore/outcomes.ts";
 
@@ -27,7 +29,10 @@ async function withOfferedGrow(...given: Given) {
   return grow ? { ...system, grow } : system;
 }
 
-const passes = async (...given: Given) => (await explore((await withOfferedGrow(...given)) as never)).model!;
+async function passes(...given: Given) {
+  const system = await withOfferedGrow(...given);
+  return (await withOfferedAccept((more) => explore({ ...system, ...more } as never))).model!;
+}
 
 async function fails(...given: Given) {
   const outcome = await outcomeOf(await withOfferedGrow(...given));

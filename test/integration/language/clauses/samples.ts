@@ -161,7 +161,7 @@ const data = `${common} state s: Set<0..3> = {} state q: Seq<0..3, 3> = [] state
 
 const statements: Group = {
   places: {
-    handler: `model M ${data} ${messages} network set process P as p[1..2] { durable timer t: 0..3 on W {\nHERE\n} }
+    handler: `model M ${data} ${messages} network set process P as p[1..2] { durable timer t: 0..3 on V { } on W {\nHERE\n} }
       process Clock as clock[1..2] ordered { shared timer ttl: 0..3 }`,
   },
   samples: [

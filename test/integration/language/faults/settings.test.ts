@@ -43,7 +43,8 @@ describe("the settings of faults", () => {
     network set
     process Owner as owner { action ask(n in 1..2) { send Open { tag: Mac(k1) } to lock; send Note { large: Big(n) } to lock } }
     process Lock as lock { durable seen: Option<Tag> = None
-      on Open { seen := Some(msg.tag) } }
+      on Open { seen := Some(msg.tag) }
+      on Note { } }
     invariant Secret: not known(k1) or lock.seen = None
     terminal when True`;
   const values: Readonly<Record<FaultSetting, string>> & Readonly<Record<string, string>> = {

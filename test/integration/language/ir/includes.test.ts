@@ -183,10 +183,12 @@ describe("with", () => {
     ],
     [
       "the process of another component",
-      "model M include Log as A with { Caller = B.Server } include Log as B",
+      `model Feed message News from Source to Reader network unordered capacity 1 overflow drop
+      process Source as source { action tell { broadcast News } } process Reader as reader { on News { } }
+      model M include Feed as A with { Reader = B.Server } include Log as B`,
       "",
       150,
-      "A.Reply is sent to B.Server",
+      "A.News is sent to B.Server",
     ],
     ["the bound that cuts, with a bound parameter", M, "", 0, "walks with Max=2"],
     ["the bound that cuts, after a setting", M, "--set L.Slots=1", 0, "walks with L.Slots=2"],
@@ -331,7 +333,7 @@ describe("omitted faults", () => {
     ["loss { of: Ping }", "loss { of: A.Ping }", undefined],
   ])("%s in the component, %s in the includer", async (inner, outer, omitted) => {
     const { code, text } = await run(system(inner, outer));
-    expect(code, text).toBe(0);
+    expect(code, text).toBe(omitted ? 15 : 0);
     expect(/is checked without (.*) of C/.exec(text)?.[1]).toBe(omitted);
   });
 });
@@ -507,8 +509,8 @@ describe("what is inherited", () => {
     [
       "faults",
       "model C process P as p { } fault crash model M include C as X",
-      "--strict",
-      0,
+      "",
+      15,
       "`X` is checked without `fault crash` of C",
     ],
     ["assertions", `model C action a { assert False, "inner" } model M include C as X`, "", 14, "inner"],

@@ -136,7 +136,10 @@ describe.each(["a service's log", "Lockstep's format"])("%s", (format) => {
 
   it("names a refinement as not checked", async () => {
     const result = await check("refines Growth with { total = n }", "up");
-    expect(result).toMatchObject({ report: "", notChecked: [{ name: "refinement Growth" }] });
+    expect(result).toMatchObject({
+      report: "",
+      notChecked: [{ name: "refinement Growth" }, { reason: "never taken: reset" }],
+    });
   });
 });
 

@@ -69,11 +69,11 @@ describe("a size that acts through a variable", () => {
     expect([Object.keys(outcomes(result)), result.keys.failing]).toEqual([["1"], 1]);
   });
 
-  it("is found in a long key, which is undecided if no tried value explains it", async () => {
+  it("is found in a long key, which is rejected if no tried value explains it", async () => {
     const puts = "put ".repeat(300);
     const lines = linesOf({ long: `${puts}seal`, longBad: `${puts}seal put`, bad: "put put put seal put" });
     const result = await checkModel(`${countdown}\naction seal when left = 0 { }`, lines, { grow: ["Max"] });
-    expect(outcomes(result)).toEqual({ longBad: "undecided", bad: "rejected" });
+    expect(outcomes(result)).toEqual({ longBad: "rejected", bad: "rejected" });
   });
 
   it("leaves a violation beside a large amount", async () => {

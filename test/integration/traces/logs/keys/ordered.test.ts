@@ -18,13 +18,13 @@ const swapped = {
   back: "create:5@0 ship@9 pay:5@1",
 };
 
-it("names every reordering, also between equal times", async () => {
+it("names every reordering, and makes none between equal times with `lag: 0`", async () => {
   expect(await checkOrders(swapped, { lag: 5, grow: ["MaxCents"] })).toMatchObject({
     verdict: "accepted",
     reorderedKeys: ["tie", "near"],
   });
   const { report } = await checkOrders({ tie: swapped.tie, back: swapped.back, bad: "ship@0" }, { lag: 0 });
-  expect(report).toMatch(/needed reordering, between lines with equal times.*key tie: log:3 was moved earlier/s);
+  expect(report).toContain("2 of 3 keys do not conform");
   expect(report).toContain("lines were reordered by their times: 1 key, back");
 });
 
