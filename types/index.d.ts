@@ -3268,6 +3268,8 @@ interface ExploredModel {
   /** The actions that explained a change of `as`, and the others. */
   readonly exercised: readonly string[];
   readonly neverExercised: readonly string[];
+  /** Those of `exercised` whose every change another action explains too. Absent if there are none. */
+  readonly ambiguous?: readonly string[];
   /** The actions that write no variable that `as` shows. They count as exercised only if a change needed them. */
   readonly hidden: readonly string[];
   /** The temporal properties of the model, which are not checked. Absent if it has none. */
@@ -3316,7 +3318,8 @@ interface Omission {
 }
 /** Something that the user wrote, and what one or more searches did with it. */
 interface WrittenPart {
-  readonly kind: "action" | "claim" | "message" | "fault" | "premise" | "property" | "timer" | "listener";
+  /** A `timeout` is a timer that was set beside a call, and has fired only after its answer and without a visible effect. */
+  readonly kind: "action" | "claim" | "message" | "fault" | "premise" | "property" | "timer" | "timeout" | "listener";
   /** `erase`, `on Clear`, `LeaderElected`, `5,000 ms timer in shop.js`. */
   readonly name: string;
   /** `left out` is allowed by a declaration, by the sizes, or because the check is only a sample. `missing` is a warning. */

@@ -41,7 +41,9 @@ export const atLeastOnce = {
 /** Fails: a call can fail after it has taken effect, and the retry repeats it. */
 export const atMostOnce = {
   ...system,
-  always: ({ mailer }) => assert(new Set(mailer.sent).size === mailer.sent.length, "a mail is sent twice"),
+  always: ({ mailer }) => {
+    assert(new Set(mailer.sent).size === mailer.sent.length, "a mail is sent twice");
+  },
 };
 
 /** Holds: while the breaker is not closed, it lets one trial call through at a time. */

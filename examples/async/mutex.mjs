@@ -17,8 +17,9 @@ const counter = (createHandler) => ({
       return results.filter(({ status }) => status === "fulfilled").length;
     },
   },
-  atEnd: ({ db, app }) =>
-    assert(db.get("count") === app, `${app} requests succeeded, but the count is ${db.get("count")}`),
+  atEnd: ({ db, app }) => {
+    assert(db.get("count") === app, `${app} requests succeeded, but the count is ${db.get("count")}`);
+  },
 });
 
 /** Fails: two requests read the same value. */

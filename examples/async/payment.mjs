@@ -13,7 +13,9 @@ class Bank {
 const system = {
   stores: { db: new Map(), bank: new Bank() },
   faults: { crash: 1, fail: 1 },
-  always: ({ bank }) => assert(Object.keys(bank.charges).length <= 1, "the order is charged twice"),
+  always: ({ bank }) => {
+    assert(Object.keys(bank.charges).length <= 1, "the order is charged twice");
+  },
 };
 
 // A shop may give up after a failed call, so its errors are caught.

@@ -18,8 +18,12 @@ const buyer = async (_, customer) => (await send("POST", "/orders", { product: 1
 export const overselling = {
   ...common,
   nodes: { shop, ann: buyer, bob: buyer },
-  always: ({ db }) => assert(db.products[0].stock >= 0, "sold more than was in stock"),
-  atEnd: ({ ann, bob }) => assert.deepEqual([ann, bob].sort(), [201, 409]),
+  always: ({ db }) => {
+    assert(db.products[0].stock >= 0, "sold more than was in stock");
+  },
+  atEnd: ({ ann, bob }) => {
+    assert.deepEqual([ann, bob].sort(), [201, 409]);
+  },
 };
 
 async function payer() {
@@ -31,7 +35,9 @@ export const doubleCharge = {
   ...common,
   nodes: { shop, cy: payer },
   faults: { fail: 1 },
-  atEnd: ({ db }) => assert(db.charges.length === 1, `charged ${db.charges.length} times`),
+  atEnd: ({ db }) => {
+    assert(db.charges.length === 1, `charged ${db.charges.length} times`);
+  },
 };
 
 const visitor = async () => (await send("GET", "/prices/1")).json();
@@ -44,7 +50,9 @@ async function admin() {
 export const staleCache = {
   ...common,
   nodes: { shop, ann: visitor, admin },
-  atEnd: ({ admin }) => assert(admin === 50, "the old price is still shown"),
+  atEnd: ({ admin }) => {
+    assert(admin === 50, "the old price is still shown");
+  },
 };
 
 const fixed = (system) => ({ ...system, env: { ...system.env, FIXED: "1" } });

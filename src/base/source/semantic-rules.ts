@@ -335,7 +335,7 @@ export const semanticRules = {
   "unhandled-message": {
     title: "The receiver has no handler for a message",
     explanation:
-      "Nothing would ever react to the message. On a `network set`, it needs no handler if `sent` reads it. To ignore it on purpose, write a handler with an empty body. A handler whose guard is false is not an error: the message waits until the guard holds.",
+      "Nothing would ever react to the message. On a `network set`, it needs no handler if `sent` reads it, or if the receiver is a caller, which has no state and stands for any user. To ignore it on purpose, write a handler with an empty body. A handler whose guard is false is not an error: the message waits until the guard holds.",
   },
   "unknown-action": {
     title: "Unknown action",

@@ -5,7 +5,7 @@ import type { ExploredModel } from "../model/results.ts";
 import { sourceOf } from "../outcome/violations.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
-import { lineKeyOf } from "../system/own-timers.ts";
+import { isExercisedTimer, lineKeyOf } from "../system/own-timers.ts";
 import type { System } from "../system/system.ts";
 import { formatCount } from "./findings.ts";
 
@@ -13,18 +13,23 @@ import { formatCount } from "./findings.ts";
 export function timerParts({ facts, enabled }: System, settings: Settings): readonly WrittenPart[] {
   const { faults, staging, until, declaresLate } = settings;
   const unrefed = new Set(Array.from(enabled.unfiredTimers.values(), ({ site }) => lineKeyOf(site)));
-  const timers = facts.ownTimers.list(faults.late > 0).toSorted((one, other) => one.site.line! - other.site.line!);
+  const timers = facts.ownTimers.all.toSorted((one, other) => one.site.line! - other.site.line!);
   const missing: string[] = [];
-  return timers.map(({ delay, site, isExercised, racesCall, hasFired, wasCleared }): WrittenPart => {
+  return timers.map((timer): WrittenPart => {
+    const { delay, site, racesCall, overlapsCall, hasFired, wasCleared } = timer;
+    const isExercised = isExercisedTimer(timer, faults.late > 0);
     const isUnrefed = unrefed.has(lineKeyOf(site));
     const isBeyondEnd = Number.isFinite(until) && (isUnrefed || delay > until || !(racesCall || wasCleared));
+    const losesToCall = !isUnrefed && (racesCall || overlapsCall) && faults.late === 0;
     // The faults of a retry are Lockstep's own.
-    const isDeclared = isBeyondEnd || (!isUnrefed && (staging?.isRetry || (declaresLate && faults.late === 0)));
+    const isDeclared = isBeyondEnd || (!isUnrefed && staging?.isRetry) || (losesToCall && declaresLate);
     const hint = isUnrefed
       ? `runs end without waiting for an unref'ed timer, so ${staging?.last ? "let `finalRead` wait for it" : "set `until` beyond it"}`
-      : faults.late === 0
+      : losesToCall
         ? "calls are always answered before a timer fires; `faults: { late: 1 }` lets it win, and `late: 0` leaves that out"
-        : "the code always clears it in time, so add a request for which it does not";
+        : wasCleared
+          ? "the code always clears it in time, so add a request for which it does not"
+          : "its node ends before it is due, so keep the node running";
     // An `accept` entry stands for one timer, but must outlast a change of its line.
     const title = `${formatCount(delay)} ms timer`;
     const file = basename(site.file ?? "the code");
@@ -48,7 +53,7 @@ export const listenerParts = ({ runtime }: UserCode): readonly WrittenPart[] =>
       name: `${signal} listener in ${basename(site.file ?? "the code")}`,
       status: "missing",
       ...sourceOf(site),
-      hint: "no signal is sent, so to test its work, return it as a method and call that from another node",
+      hint: "no signal is sent, so test its work as a method that another node calls, and accept this",
     }));
 
 /** An action that changes nothing that `as` shows cannot be seen. */

@@ -108,7 +108,8 @@ async function checkSpec(block: SpecBlock, page: Page, session: Session): Promis
   if (block.transitions !== undefined) expect(first?.transitions).toBe(block.transitions);
 }
 
-function outcome({ search: verdict, property, error }: Report["results"][number]): string {
+function outcome({ search, verdict: judged, property, error }: Report["results"][number]): string {
+  const verdict = search === "holds" ? judged : search;
   if (verdict === "violated" || verdict === "unreached") return `violates:${property}`;
   if (verdict === "deadlock") return "deadlocks";
   return error ? `error:${error.rule}` : verdict;

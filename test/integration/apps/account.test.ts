@@ -1,7 +1,7 @@
 /** Each part that the user wrote ends a check as exercised, as left out by a declaration, or as a warning. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { observe } from "./cli/jobs/fake-queue.ts";
 import { hostOf } from "./entry-points.ts";
@@ -12,7 +12,10 @@ afterAll(() => rmSync(home, { recursive: true }));
 /** Writes the files, and runs the command, in which their names and `.` stand for their paths and their folder. */
 async function run(files: Record<string, string>, command: string) {
   const folder = mkdtempSync(join(home, "project-"));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
   const args = command.split(" ").map((arg) => (arg in files || arg === "." ? join(folder, arg) : arg));
   const { exit, output, errors } = await observe(args, hostOf());
   return { exit, text: (output + errors).replace(/\s+/g, " ") };
@@ -85,6 +88,33 @@ terminal when True`;
   it("lists, and does not fail for, what a sample has not taken", async () =>
     expect(await run(project("delete"), "simulate store.mjs --seeds 3")).toEqual(result(0, /never taken: .*erase/)));
 
+  const pinger = (actions: string, inputs: string) => ({
+    "ping.spec": `model Pinger message Ping from Node to Node network set terminal when True
+      process Node as node { volatile began: Bool = False  on Ping { }  ${actions} }`,
+    "ping.mjs": `const step = ({ began }, { type }) => ${inputs}.includes(type) && (began || type === "begin")
+        ? { state: { began: true }, send: { type: "Ping", to: "node" } } : undefined;
+      export default { model: "ping.spec", processes: { Node: { matching: "inferred", recover: () => ({ began: false }), step } } };`,
+  });
+  it.each([
+    ['["begin", "again"]', 0, /^(?!.*never)/],
+    ['["begin"]', 15, "never taken: again"],
+  ])("sees a retransmission on a `network set` for the requests %s", async (inputs, exit, text) => {
+    const actions = "action begin { began := True; send Ping to node } action again when began { send Ping to node }";
+    expect(await run(pinger(actions, inputs), "compare ping.mjs")).toEqual(result(exit, text));
+  });
+
+  it("tells handlers apart whose guards begin alike", async () => {
+    const long = "Erasing = True and Erasing != False and Erasing";
+    const files = project("delete", `accept: [${entries}]`);
+    files["store.spec"] = store
+      .replace(
+        "on Put { full := True }",
+        `on Put when ${long} and not full { full := True } on Put when ${long} and full { full := False }`,
+      )
+      .replace("when not full { full := True; send", "{ full := True; send");
+    expect(await run(files, "compare store.mjs")).toEqual(result(15, /never taken: on Put when .*… #2/));
+  });
+
   it("has the warning in JSON", async () => {
     const { text } = await run(project("delete"), "compare store.mjs --json");
     expect(JSON.parse(text).lockstep).toMatchObject({
@@ -107,7 +137,15 @@ describe("explore", () => {
   const sweeper = `setTimeout(() => db.get("k"), 1000).unref(); ${save} return { stop() {} };`;
   const listener = `process.on("SIGINT", () => {}); process.on("SIGTERM", () => {}); ${save}`;
 
+  const debounce = `${save} clearTimeout(setTimeout(() => {}, 300));`;
+  const lostRace = `await Promise.race([db.set("k", 1), new Promise((done) => setTimeout(done, 5000))]);`;
+
   it.each([
+    [lostRace, "", 15, "never fired during its call: 5,000 ms timer"],
+    [debounce, "", 15, "always clears it"],
+    [debounce, "faults: { late: 0 }, until: 1000", 15, "always clears it"],
+    [`${debounce}\n${debounce}`, 'accept: ["never-exercised 300 ms timer in app.mjs"]', 15, "300 ms timer #2"],
+    [`randomInt(10); ${debounce}`, "", 15, 'timer in app.mjs", "one sequence of crypto.randomInt"]'],
     [timeout, "", 15, "never fired: 5,000 ms timer at"],
     [timeout, "faults: { late: 0 }", 0, "never fired: 5,000 ms timer in app.mjs"],
     [timeout, "faults: { late: 1 }", 0, /^(?!.*never)/],
@@ -124,6 +162,18 @@ describe("explore", () => {
   ])("accounts for %s with { %s }", async (node, more, exit, text) =>
     expect(await run(scenario(node, more), "explore app.mjs")).toEqual(result(exit, text)),
   );
+
+  it("does not ask for the timers of a package", async () => {
+    const files = scenario(`const stop = (await import("watchdog")).start(); ${save} stop();`);
+    const watchdog = "exports.start = () => clearTimeout.bind(null, setTimeout(() => {}, 5000));";
+    expect(await run({ ...files, "node_modules/watchdog/index.js": watchdog }, "explore app.mjs")).toEqual(result(0));
+  });
+
+  it("names the actions that it cannot tell apart", async () => {
+    const model = "model Key\nstate set: Bool = False\naction put { set := True }\naction restore { set := True }";
+    const files = { ...scenario(save, 'model: "key.spec", as: ({ db }) => ({ set: db.has("k") })'), "key.spec": model };
+    expect(await run(files, "explore app.mjs")).toEqual(result(0, "which of put, restore the code takes"));
+  });
 
   it.each([
     ["True", 15],

@@ -20,6 +20,10 @@ async function survivorsOf(protocol: Protocol): Promise<{ tried: number; survivo
   const survivors: string[] = [];
   for (const [search, settings] of Object.entries(protocol.searches!)) {
     const { never, reachable, actions } = await lockstep(protocol, {}, { search });
+    // Code without `rules` has a handler for each message.
+    for (const [, kind, type] of actions.map(({ name }) => /^(.+)\.on (\w+)$/.exec(name) ?? []))
+      if (kind in protocol.processes && !open.some((one) => one.kind === kind && one.type === type))
+        open.push({ kind, type, isTried: false });
     const leftOut = [...never, ...reachable!.unreached, ...reachable!.undecided];
     const accept = [...(protocol.accept ?? []), ...leftOut.map((name) => `never-exercised ${name}`)];
     const alone = { ...withSearch(protocol, settings), searches: undefined, accept };

@@ -10,11 +10,21 @@ export const isActiveStep = ({ event, ways }: Successor & { readonly kind: "pair
   event.kind === "round" ||
   (event.kind === "code" && ways.some(({ steps }) => steps.some(({ label }) => isDeclared(label.action))));
 
-/** Whether the action only sends, and the code has sent that again. On a `network set`, such a step changes nothing. */
-export function isRetransmission(action: Action, resent: ReadonlySet<string>): boolean {
+/** Names the message of a step that matches no action, with the request or the timer that has caused it. */
+export const resendsOf = ({ event }: Successor): readonly string[] =>
+  event.kind === "code" && !event.received
+    ? [...new Set(event.effects?.sent.map(({ message }) => `${message.name} ${event.input.type}`))]
+    : [];
+
+/**
+ * Whether the action only sends, and the code has sent that again. On a `network set`, such a step changes nothing. It
+ * does not count if its input asks for another of `actions`.
+ */
+export function isRetransmission(action: Action, actions: readonly Action[], resent: ReadonlySet<string>): boolean {
   const code = action.receives ? [] : allCodeIn([action]);
-  return (
-    !code.some(({ kind }) => kind === "assign") &&
-    code.some((one) => one.kind === "send" && resent.has(one.message.name))
-  );
+  const sent = code.flatMap((one) => (one.kind === "send" ? one.message.name : []));
+  const isOwn = (text: string): boolean =>
+    sent.some((message) => text.startsWith(`${message} `)) &&
+    actions.every(({ name }) => name === action.name || !text.endsWith(` ${name}`));
+  return !code.some(({ kind }) => kind === "assign") && [...resent].some(isOwn);
 }

@@ -7,7 +7,7 @@ import type { Action } from "../../../language/ir/index.ts";
 import type { NodeCall } from "../code/node.ts";
 import { actionKey } from "../model/action-names.ts";
 import type { Bound } from "../model/bound.ts";
-import { isActiveStep } from "./activity.ts";
+import { isActiveStep, resendsOf } from "./activity.ts";
 import { callsOf, type StepCalls } from "./explored-calls.ts";
 import type { Successor } from "./outcome.ts";
 
@@ -30,7 +30,7 @@ interface StepSummary {
   readonly actions: readonly Action[];
   /** The keys of the model actions of all matches. */
   readonly taken: readonly string[];
-  /** The messages of a step that matches no action. A `network set` has them already. */
+  /** See `resendsOf`. */
   readonly resent: readonly string[];
 }
 
@@ -109,8 +109,7 @@ export class Tally {
       isStutter: isCodeStep && actions.length === 0,
       isInterrupted: isCodeStep && event.effects?.interrupted !== undefined,
       actions,
-      resent:
-        isCodeStep && actions.length === 0 ? [...new Set(event.effects?.sent.map(({ message }) => message.name))] : [],
+      resent: isCodeStep && actions.length === 0 ? resendsOf(successor) : [],
       taken: [...new Set(matches.flatMap(({ steps }) => steps.map(({ label }) => actionKey(label.action))))],
     };
   }
