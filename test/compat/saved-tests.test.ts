@@ -89,6 +89,6 @@ describe("the tests that e171ace1c saved for a `system`", () => {
 
   it("are known failures of a server, whose kills are avoided everywhere", { tags: "slow" }, () => {
     const line = `${cli} simulate kills.mjs --seeds 1 --workers 1`;
-    expect(run(line, { KNOWN: "1" })).toMatchObject(saying(0, /apart from 4 known\s+failures/));
+    expect(run(line, { KNOWN: "1" })).toMatchObject(saying(0, /apart\s+from\s+4\s+known\s+failures/));
   });
 });

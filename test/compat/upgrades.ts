@@ -18,6 +18,8 @@ interface Upgrade {
 /** By fixture and recorded line. */
 export const upgrades: Readonly<Record<string, Upgrade>> = {
   "e171ace1c/definitions: compare declines.mjs --workers 1 --json": { exit: 15, says: "never-exercised release" },
+  "e171ace1c/tutorials: explore timeout.mjs --workers 1": { flags: "--fault late=0" },
+  "e171ace1c/tutorials: explore payout.mjs --workers 1": { exit: 15, says: "never-exercised reopen" },
   "e171ace1c/commands: --replay low.itf.json --json": { exit: 12, says: '"verdict": "confirmed"' },
   "e171ace1c/commands: --replay low.itf.json --as-run": { exit: 12, says: "run replayed" },
   [`0f38c42/logs: conform ${models}/raft.spec raft.jsonl`]: { flags: raft },

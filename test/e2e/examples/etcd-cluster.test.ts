@@ -60,7 +60,7 @@ function readAfterPause(serializable: boolean) {
 }
 
 it("finds a stale serializable read", async () => {
-  await expect(readAfterPause(true)).rejects.toThrow(/wrong answer to read.*m3 +read +read +answers 0.*seen +0 +1/s);
+  await expect(readAfterPause(true)).rejects.toThrow(/wrong answer to read.*seen +0 +1.*m3 +read +read +answers 0/s);
 });
 
 it("passes the same calls with a linearizable read, which times out instead", async () => {

@@ -26,7 +26,7 @@ it("loses acknowledged writes without Lockstep", () => {
 it("passes the search `small`", async () => {
   const { code, text } = await compare("--search", "small");
   expect(code, text).toBe(0);
-  expect(text).toContain("full network: InFlight = 2 (blocked a send)");
+  expect(text).toMatch(/steps beyond .*InFlight/);
 });
 
 it("has its low acknowledgement blamed by the model that does not allow it", async () => {

@@ -58,7 +58,7 @@ for (const [name, [property, old, fixed]] of Object.entries(fixes))
     expect(failed.filter((one) => !one.startsWith("run "))).toEqual([`expect violates ${property}`]);
     expect(status).toBe(1);
     const replayed = check("--replay", savedTraces(`${name}.spec`)[0]!);
-    expect(replayed.stdout).toMatch(
+    expect(replayed.stdout.replace(/\s+/g, " ")).toMatch(
       /is stale for .*: (step \d+ .* is no longer possible|all steps are possible, and violate nothing)/,
     );
     expect(replayed.stdout).not.toContain("another violation");

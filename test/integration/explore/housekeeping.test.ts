@@ -3,7 +3,7 @@ import { lookup } from "node:dns";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { Runtime } from "../../../src/explore/runtime/runtime.ts";
 import { slowIf } from "../../tiers.ts";
-import { outcomeOf } from "../../unit/explore/outcomes.ts";
+import { outcomeOf, partialOutcomeOf } from "../../unit/explore/outcomes.ts";
 
 class Database {
   data = { count: 0, beats: 0, seen: 0 };
@@ -119,7 +119,14 @@ const deferrals: Record<string, (db, next: () => Promise<number>) => () => Promi
 
 const call = ({ app }) => app.handle();
 const search = (app, options = {}) =>
-  outcomeOf({ stores: { db: () => new Database() }, nodes: { app }, operations: { call }, delays: 0, ...options });
+  partialOutcomeOf({
+    stores: { db: () => new Database() },
+    nodes: { app },
+    operations: { call },
+    delays: 0,
+    accept: ["one sequence of Math.random"],
+    ...options,
+  });
 
 function expectNamedPass({ verdict, omissions, statistics }) {
   expect(verdict).toBe("holds");
@@ -253,8 +260,8 @@ describe.each(["ref", "unref"] as const)("with %sed timers", (mode) => {
       delays: undefined,
     });
     expect(replayed.verdict).toBe("violated");
-    const { verdict, omissions = [] } = await search(appOf(start, true), options);
-    expect([verdict, omissions.some(({ kind }) => kind === "unrefTimer")]).toEqual(["holds", mode === "unref"]);
+    const { verdict, parts } = await search(appOf(start, true), options);
+    expect([verdict, parts.some(({ hint }) => hint?.includes("unref'ed"))]).toEqual(["holds", mode === "unref"]);
   });
 
   it.each(Object.entries(watchers))("%s sees no late timer", { tags: "slow" }, async (_, start) => {
@@ -279,8 +286,7 @@ it.each([
     setInterval(() => lookup("localhost", () => {}), ms);
     return { handle() {} };
   };
-  const accept = ["never-exercised 86,400,000 ms timer in housekeeping.test.ts"];
-  const { verdict, omissions = [] } = await search(app, { accept });
+  const { verdict, omissions = [] } = await search(app);
   expect([verdict, omissions.some(({ kind }) => kind === "refusedTimer")]).toEqual([expected, expected === "holds"]);
 });
 

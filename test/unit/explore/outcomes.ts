@@ -12,9 +12,9 @@ export const outcomeOf = (options: object) =>
     return error.result;
   });
 
-/** The same for code that takes only some of its model's actions. */
-export const partialOutcomeOf = (options: object) =>
-  resultOf(withOfferedAccept((more) => explore({ ...options, ...more } as never)));
+/** The same for code that takes only some of its model's actions, or has timers that never fire. */
+export const partialOutcomeOf = ({ accept: own = [], ...options }) =>
+  resultOf(withOfferedAccept(({ accept = [] }) => explore({ ...options, accept: [...own, ...accept] } as never)));
 
 export async function counterexampleOf(options: object) {
   const outcome = await outcomeOf(options);
