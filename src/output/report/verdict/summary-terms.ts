@@ -84,7 +84,14 @@ export const summaryTerms: Readonly<Record<string, Term>> = {
       "For example, its premise needs a feature that a parameter turns off. It is not counted as checked. Check a configuration in which it applies.",
   },
   "never taken": {
-    aliases: ["never received", "never occurred", "never fired", "never called", "never true"],
+    aliases: [
+      "never received",
+      "never occurred",
+      "never fired",
+      "never fired during its call",
+      "never called",
+      "never true",
+    ],
     title: "Actions, messages, faults, timers, listeners or premises that the check has not exercised",
     explanation:
       "The verdict says nothing about them. They are no warning here, because you have accepted them or narrowed the run, the sizes rule them out, they belong to a component or a base model, or the check is a sample.",
