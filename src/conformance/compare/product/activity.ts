@@ -1,6 +1,7 @@
 /** Identifies the steps in which the code takes an action of the model. A check without such a step proves nothing. */
 import { type Action, allCodeIn } from "../../../language/ir/index.ts";
 import type { Successor } from "./outcome.ts";
+import type { ProductEvent } from "./product-state.ts";
 
 /** Whether a process declares the action, as opposed to a fault or the clock. */
 export const isDeclared = ({ kind }: Action): boolean => kind === "action" || kind === "step" || kind === "handler";
@@ -11,7 +12,7 @@ export const isActiveStep = ({ event, ways }: Successor & { readonly kind: "pair
   (event.kind === "code" && ways.some(({ steps }) => steps.some(({ label }) => isDeclared(label.action))));
 
 /** Names the message of a step that matches no action, with the request or the timer that has caused it. */
-export const resendsOf = ({ event }: Successor): readonly string[] =>
+export const resendsOf = (event: ProductEvent): readonly string[] =>
   event.kind === "code" && !event.received
     ? [...new Set(event.effects?.sent.map(({ message }) => `${message.name} ${event.input.type}`))]
     : [];

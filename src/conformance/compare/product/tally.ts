@@ -109,7 +109,7 @@ export class Tally {
       isStutter: isCodeStep && actions.length === 0,
       isInterrupted: isCodeStep && event.effects?.interrupted !== undefined,
       actions,
-      resent: isCodeStep && actions.length === 0 ? resendsOf(successor) : [],
+      resent: isCodeStep && actions.length === 0 ? resendsOf(event) : [],
       taken: [...new Set(matches.flatMap(({ steps }) => steps.map(({ label }) => actionKey(label.action))))],
     };
   }
