@@ -159,8 +159,6 @@ describe("a condition that returns `undefined` in every state", () => {
       db.size === 1;
     },
     ({ db }) => db.forEach((value) => void expect(value).toBe(true)),
-    ({ db }) => verify(db),
-    ({ db }) => db.get("sent") && verify(db),
     ({ db }) => db.get("order") && expect(db.size).toBe(2),
     ({ a }) => a,
     ({ db }) => isPaid(db),
@@ -189,9 +187,8 @@ describe("a condition that returns `undefined` in every state", () => {
     ({ db }) => {
       db.get("order") && expect(db.size).toBe(2);
     },
-    ({ db }) => {
-      verify(db);
-    },
+    ({ db }) => verify(db),
+    ({ db }) => db.get("sent") && verify(db),
     async ({ db }) => {
       await Promise.all([...db.values()].map(async (value) => expect(value).toBe(true)));
     },

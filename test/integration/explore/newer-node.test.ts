@@ -10,6 +10,8 @@ import { explore } from "../../../src/index.ts";
 async function resultsOf(code: () => unknown): Promise<readonly unknown[]> {
   const results = new Set<string>();
   await explore({
+    // Cancelling clears the timer of `throttle`.
+    accept: ["never-exercised 400 ms timer in newer-node.test.ts"],
     stores: { db: new Map() },
     nodes: {
       app: async ({ db }) => db.set("result", JSON.stringify(await code())),
